@@ -68,6 +68,7 @@
     <httpcore5.version>5.4.3</httpcore5.version>
     <jackson.version>2.23.0</jackson.version>
     <nimbus.version>10.5</nimbus.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <jetty.version>12.1.16</jetty.version>
     <micrometer.version>1.17.2</micrometer.version>
     <picocli.version>4.7.7</picocli.version>

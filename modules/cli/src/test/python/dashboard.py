@@ -143,12 +143,31 @@ def a_switch_stops_if_the_situation_changes(page):
     expect(region(page, "Services")).to_contain_text("search is served by search-east")
 
 
+def follow(link):
+    """Returns the tab that a link opens."""
+    with link.page.expect_popup() as popup:
+        link.click()
+    return popup.value
+
+
+def the_past_has_the_switch_with_its_author_and_its_report(page):
+    expect(page.get_by_role("img", name="Availability of search")).to_be_visible()
+    row = region(page, "History").get_by_role("row").filter(has_text="search moved to search-west: planned maintenance")
+    expect(row.get_by_role("cell").nth(2)).to_have_text("ann")
+    with follow(row.get_by_role("link", name="Report")) as report:
+        expect(report.get_by_role("main")).to_contain_text("ordered by ann")
+        assert report.evaluate("origin") == "null", "a report must not get the session"
+
+
 def a_dead_node_is_explained_and_its_replacement_approved(page):
     api("POST", "holds", subject="logs", reason="rolling upgrade", **{"for": "2h"})
     cause("a node dies")
-    incident = region(page, "Needs you").get_by_role("listitem").filter(has_text="blocked by: approval")
+    incident = region(page, "Needs you").get_by_role("listitem").filter(has_text="has not passed: approval")
     expect(incident).to_contain_text("a person must approve it")
     inspect(page, "trouble", ("phone", "dark"), ("desktop", "light"))
+    with follow(incident.get_by_role("link", name="Runbook")) as runbook:
+        expect(runbook.get_by_role("heading", name="NodeDown")).to_be_in_viewport()
+        runbook.screenshot(path=SHOTS / "runbook-desktop.png", caret="initial")
     order(incident, "Acknowledge")
     expect(incident).to_contain_text("acknowledged by ann")
 
@@ -156,6 +175,7 @@ def a_dead_node_is_explained_and_its_replacement_approved(page):
     expect(region(page, "us-east-1b")).to_contain_text("Connection refused")
     page.get_by_role("button", name="Simulate").click()
     expect(page.get_by_role("main")).to_contain_text("would be FAILED")
+    expect(page.get_by_role("img", name="Mean latency: peak 12 ms")).to_be_visible()
     inspect(page, "cluster", ("phone", "light"))
     go_home(page)
 
@@ -171,10 +191,20 @@ def a_dead_node_is_explained_and_its_replacement_approved(page):
     expect(region(page, "Standing orders")).to_contain_text("SILENCE search-east/data-2")
 
 
+def a_storm_is_resumed(page):
+    cause("many nodes die")
+    stop = region(page, "Stopped by Evenkeel").get_by_role("listitem").filter(has_text="a storm")
+    order(stop, "Resume", "power is back")
+    expect(stop).to_be_hidden()
+
+
 def check_reading_calls():
     blocked = api("GET", "status").json()["blocked"][0]
     calls = {
         "alerts": {},
+        "history": {},
+        "searches": {"cluster": "search-east"},
+        "unblocks/preview": {"service": "search"},
         "cluster": {"name": "search-east"},
         "incident": {"id": blocked["incident"]},
         "approvals/preview": {"incident": blocked["incident"], "subject": blocked["subject"]},
@@ -254,7 +284,9 @@ def the_report_of_a_drill_needs_no_other_file(page):
 def pipeline_story(page):
     a_reader_sees_everything_and_has_no_buttons(page)
     a_switch_stops_if_the_situation_changes(page)
+    the_past_has_the_switch_with_its_author_and_its_report(page)
     a_dead_node_is_explained_and_its_replacement_approved(page)
+    a_storm_is_resumed(page)
     markup_in_a_reason_stays_text(page)
     everything_can_be_stopped_without_the_stream_and_without_reads(page)
     old_data_turns_grey_and_recovers(page)
@@ -275,6 +307,16 @@ def lab_story(page):
         expect(region(page, "Timeline")).to_contain_text(f"clients reach {active}")
         go_home(page)
         expect(services).to_contain_text(f"search is served by {active}")
+        expect(services).not_to_contain_text("READY")
+        inspect(page, "lab-blocked", ("desktop", "light"))
+        order(services, "Unblock", "clients have moved", "search")
+        go_home(page)
+        expect(services).to_contain_text("READY")
+    region(page, "Fleet").get_by_role("link", name="primary").click()
+    with follow(page.get_by_role("row").filter(has_text="terminate-instance on search").get_by_role("link")) as report:
+        expect(report.locator("header")).to_contain_text("PASSED")
+    inspect(page, "lab-cluster", ("desktop", "light"))
+    go_home(page)
     the_last_picture_stays_while_kafka_is_away(page, "primary")
 
 

@@ -88,7 +88,7 @@ class PreflightCheckTest {
                         seen -> seen.copies(new Copies(
                                 new TreeMap<>(Map.of("data-1", new LastCopies(2, List.of("a[0]", "b[1]"))))))),
                 new Blocking("allocation: 4 delayed, 0 relocating, 0 initializing, 4 unassigned",
-                        seen -> seen.allocation(new Allocation(0, 0, 4, 4))),
+                        seen -> seen.allocation(new Allocation(0, 0, 4, 4, ClusterView.Colour.YELLOW))),
                 new Blocking("disk-headroom: the other nodes have 4 GiB free below the high watermark, 5 GiB needed",
                         seen -> seen.disks(
                                 Map.of("data-1", new NodeDisk(5L << 30, 0), "data-2", new NodeDisk(1, 4L << 30)))));

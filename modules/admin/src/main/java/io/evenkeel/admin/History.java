@@ -2,6 +2,7 @@ package io.evenkeel.admin;
 
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.admin.past.LastMonth;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.decision.event.Decision;
@@ -43,6 +44,11 @@ public final class History {
         this.topics = topics;
         this.log = log;
         this.clock = clock;
+    }
+
+    /** Keep the result, because it remembers what it has read. */
+    public LastMonth lastMonth() {
+        return new LastMonth(topics, log);
     }
 
     /** The error for an unknown incident. */

@@ -4,6 +4,7 @@ import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.OrderRefusedException;
 import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.text.Product;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.config.ConfigException;
@@ -25,7 +26,7 @@ import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The executable. */
-@Command(name = "evenkeel", version = "evenkeel 0.1.0-SNAPSHOT", scope = ScopeType.INHERIT,
+@Command(name = "evenkeel", version = Product.NAME_AND_VERSION, scope = ScopeType.INHERIT,
         header = "Automatic failover for Elasticsearch on AWS", description = """
                 Watches clusters from several zones, replaces failed nodes, and moves clients to a standby cluster.""",
         synopsisHeading = "%nUsage: ", descriptionHeading = "%n", parameterListHeading = "%n", optionListHeading = "%n",

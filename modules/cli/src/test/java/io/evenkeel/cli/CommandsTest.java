@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.core.text.Product;
 import io.evenkeel.server.process.AdminSessions;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -242,5 +243,12 @@ class CommandsTest {
         var check = Evenkeel.commandLine().setOut(closed).getSubcommands().get("doctor");
         var output = (OutputOption) Objects.requireNonNull(Objects.requireNonNull(check).getMixins().get("output"));
         assertThatIllegalStateException().isThrownBy(() -> output.printJson("text"));
+    }
+
+    @Test
+    void theProgramAndBothClientsHaveOneVersion() {
+        assertThat(Path.of("../../pom.xml")).content().contains("\n  <version>" + Product.VERSION + "</version>");
+        assertThat(Path.of("../client-python/pyproject.toml")).content()
+                .contains("\nversion = \"" + Product.VERSION.replace("-SNAPSHOT", ".dev0") + '"');
     }
 }

@@ -88,7 +88,7 @@ public final class DrillRunner {
         var startedAt = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         abortAt = startedAt.plus(drill.abort().after());
         record = new RunRecord(session, new DrillRun(UUID.randomUUID().toString().substring(0, 8), drill.name(),
-                gates.attribution().by(), site.service().id(), target, DrillRun.Status.RUNNING, null, startedAt));
+                gates.attribution().by(), site.service().id(), target, DrillRun.Status.RUNNING, null, startedAt, null));
         clients = new DrillClients(site, target.cluster(), this::await);
         moves = new TrafficMoves(gates, this::await, this::watch);
         measurement = new Measurement(gates, record.run(), clients.all());
@@ -114,7 +114,8 @@ public final class DrillRunner {
                 reasons.addAll(moves.describeRest(record.run()));
             }
             var report = measurement.report(status, reasons, stages.reached());
-            store(run -> run.withStatus(Objects.requireNonNull(report.verdict())));
+            store(run -> run.withStatus(Objects.requireNonNull(report.verdict()))
+                    .withResult(measurement.result(report)));
             return report;
         }
     }

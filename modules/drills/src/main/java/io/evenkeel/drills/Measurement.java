@@ -9,11 +9,13 @@ import io.evenkeel.drills.load.Round;
 import io.evenkeel.drills.report.ClientFigures;
 import io.evenkeel.drills.report.Course;
 import io.evenkeel.drills.report.Report;
+import io.evenkeel.drills.report.ReportPage;
 import io.evenkeel.drills.stage.StageRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,6 +121,16 @@ final class Measurement {
         return new Report(run.id(), title, description, fault().at(), sinceFault().truncatedTo(ChronoUnit.MILLIS),
                 status == DrillRun.Status.PASSED && !reasons.isEmpty() ? DrillRun.Status.FAILED : status, reasons,
                 objectives, figures, course.with(served().stream().toList(), steps));
+    }
+
+    /** What the dashboard shows later. */
+    DrillRun.Result result(Report report) {
+        var outage = clients.stream()
+                .filter(client -> hasFault() && client.plan().judged())
+                .map(client -> figures(client).outage())
+                .max(Comparator.naturalOrder());
+        return new DrillRun.Result(Duration.between(run.startedAt(), Instant.now()).truncatedTo(ChronoUnit.MILLIS),
+                outage.orElse(null), new ReportPage(report).html());
     }
 
     private Course readCourse() {

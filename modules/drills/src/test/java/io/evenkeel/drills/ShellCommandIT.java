@@ -20,7 +20,7 @@ class ShellCommandIT {
     private static final DrillRun RUN =
             new DrillRun("3f9a", "stop-node", Author.verified("ann"), new ServiceId("search"),
                     new DrillRun.Target(DrillRun.Scope.NODE, new ClusterId("primary"), "d1", "i-1", "10.0.0.1"),
-                    DrillRun.Status.RUNNING, null, Instant.EPOCH);
+                    DrillRun.Status.RUNNING, null, Instant.EPOCH, null);
 
     @Test
     void aFailureHasTheLastLineOfTheOutput() {

@@ -33,7 +33,7 @@ class SituationTest {
     private Optional<String> realFailure(String node) {
         var run = new DrillRun("3f9a", "stop-node", Author.verified("ann"), SEARCH.id(),
                 new DrillRun.Target(DrillRun.Scope.NODE, PRIMARY, node, "i-1", "10.0.0.1"), DrillRun.Status.RUNNING,
-                null, NOW);
+                null, NOW, null);
         return Situation.read(log.view("primary", "standby"), SEARCH).realFailure(run);
     }
 

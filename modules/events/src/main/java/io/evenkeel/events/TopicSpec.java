@@ -26,8 +26,12 @@ public record TopicSpec<V>(String name, Class<V> type, int partitions, Map<Strin
     }
 
     TopicSpec<V> withRecordsUpTo(int bytes) {
+        return with(Topics.MAX_RECORD_BYTES, Integer.toString(bytes));
+    }
+
+    TopicSpec<V> with(String setting, String value) {
         var more = new HashMap<>(configs);
-        more.put(Topics.MAX_RECORD_BYTES, Integer.toString(bytes));
+        more.put(setting, value);
         return new TopicSpec<>(name, type, partitions, more);
     }
 

@@ -121,6 +121,11 @@ public record Topics(String prefix) {
         return compacted("cluster-states", ClusterStatus.class, SPREAD, 0);
     }
 
+    /** Each value of {@link #clusterStates}, and again after {@link ClusterStatus#REPEATED_EVERY}. */
+    public TopicSpec<ClusterStatus> clusterHistory() {
+        return kept("cluster-history", ClusterStatus.class, 1, 31);
+    }
+
     /** Key: {@code cluster/vantage}; partitioned by cluster. */
     public TopicSpec<VantageTransition> vantageTransitions() {
         return kept("vantage-transitions", VantageTransition.class, SPREAD, 90);
@@ -187,9 +192,10 @@ public record Topics(String prefix) {
         return kept("one-time-orders", OneTimeOrder.class, 1, 30);
     }
 
-    /** The runs of drills. Key: the id of the run. */
+    /** The runs of drills. Key: the id of the run. A yearly drill stays known. */
     public TopicSpec<DrillRun> drills() {
-        return compacted("drills", DrillRun.class, 1, 0);
+        return compacted("drills", DrillRun.class, 1, 0).with("cleanup.policy", "compact,delete")
+                .with("retention.ms", millis(400));
     }
 
     /** Records that could not be processed, as they were received. Headers say where they came from. */
@@ -232,10 +238,10 @@ public record Topics(String prefix) {
     /** Without the topics that only queued indices need. */
     public List<TopicSpec<?>> all() {
         return List.of(probeResults(), targets(), clusterFacts(), dataComparisons(), policies(), nodeTransitions(),
-                clusterTransitions(), nodeStates(), clusterStates(), vantageTransitions(), healthProgress(),
-                failoverTransitions(), serviceStates(), decisionInputs(), decisions(), actionRequests(),
-                actionOutcomes(), problems(), alerts(), notifications(), alertDeliveries(), standingOrders(),
-                oneTimeOrders(), drills(), deadLetters());
+                clusterTransitions(), nodeStates(), clusterStates(), clusterHistory(), vantageTransitions(),
+                healthProgress(), failoverTransitions(), serviceStates(), decisionInputs(), decisions(),
+                actionRequests(), actionOutcomes(), problems(), alerts(), notifications(), alertDeliveries(),
+                standingOrders(), oneTimeOrders(), drills(), deadLetters());
     }
 
     /**

@@ -10,7 +10,7 @@ class TopicsTest {
     @Test
     void namesHavePrefixAndVersion() {
         assertThat(new Topics().probeResults().name()).isEqualTo("evenkeel.probe-results.v1");
-        assertThat(new Topics("").all()).hasSize(25)
+        assertThat(new Topics("").all()).hasSize(26)
                 .extracting(TopicSpec::name)
                 .contains("standing-orders.v1")
                 .doesNotHaveDuplicates();
@@ -29,7 +29,7 @@ class TopicsTest {
                 .containsExactlyInAnyOrder(topics.policies(), topics.failoverTransitions(), topics.serviceStates(),
                         topics.decisionInputs(), topics.decisions(), topics.problems(), topics.dataComparisons(),
                         topics.alerts(), topics.notifications(), topics.alertDeliveries(), topics.standingOrders(),
-                        topics.oneTimeOrders(), topics.drills());
+                        topics.oneTimeOrders(), topics.drills(), topics.clusterHistory());
         assertThat(topics.all()).filteredOn(topic -> topic.partitions() != 1)
                 .allSatisfy(topic -> assertThat(topic.partitions()).isEqualTo(12));
     }

@@ -13,6 +13,7 @@ import io.evenkeel.core.facts.ClusterFacts.LastCopies;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.NodePreflight;
 import io.evenkeel.core.facts.ScalingGroup;
+import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.core.probe.Proof;
@@ -97,7 +98,7 @@ class ElasticsearchPreflightTest {
         assertThat(seen.trouble()).isNull();
         assertThat(seen.facts().ages()).containsOnlyKeys(FactGroup.values());
         assertThat(seen.facts().membership().members()).containsExactly("d2", "m1");
-        assertThat(seen.facts().allocation()).isEqualTo(new Allocation(0, 0, 4, 3));
+        assertThat(seen.facts().allocation()).isEqualTo(new Allocation(0, 0, 4, 3, ClusterView.Colour.UNKNOWN));
         assertThat(seen.facts().scalingGroups()).containsOnlyKeys("data-group");
         assertThat(seen.node()).get()
                 .asInstanceOf(InstanceOfAssertFactories.type(Outcome.Failure.class))

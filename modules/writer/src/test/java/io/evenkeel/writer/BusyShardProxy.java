@@ -41,12 +41,13 @@ final class BusyShardProxy implements AutoCloseable {
             String path = exchange.getRequestURI().toString();
             String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             boolean rejects = path.contains("_bulk") && !hasRejected.getAndSet(true);
-            var answer = Json.tree(
-                    Indices.call(node, exchange.getRequestMethod(), path, rejects ? body.split("\n", 3)[2] : body));
+            var response =
+                    Indices.send(node, exchange.getRequestMethod(), path, rejects ? body.split("\n", 3)[2] : body);
+            var answer = Json.tree(response.body());
             if (rejects) {
                 answer.withArrayProperty("items").insert(0, Json.tree(REJECTED));
             }
-            exchange.sendResponseHeaders(200, 0);
+            exchange.sendResponseHeaders(response.statusCode(), 0);
             exchange.getResponseBody().write(Json.bytes(answer));
         }
     }

@@ -35,7 +35,7 @@ public final class InMemoryPreflight implements PreflightProbe {
     private Membership membership =
             new Membership(new TreeSet<>(List.of("master-1", "data-2")), new TreeSet<>(List.of("master-1")));
     private Copies copies = new Copies(new TreeMap<>());
-    private Allocation allocation = new Allocation(0, 0, 0, 0);
+    private Allocation allocation = new Allocation(0, 0, 0, 0, ClusterView.Colour.YELLOW);
     private Map<String, Shutdown> shutdowns = Map.of();
     private Map<String, NodeDisk> disks = Map.of("data-2", new NodeDisk(1, 1L << 40));
     private ScalingGroup group = ScalingGroup.complete(List.of(), List.of(), null);

@@ -14,14 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param acknowledgedBy null if no person has acknowledged it
  * @param suppressed why it is not sent; null if it is sent
  * @param command to type next
+ * @param runbook see {@link Alert#runbook}
  */
 public record AlertRow(String incident, Alert.Severity severity, String title, @Nullable String cluster, Instant since,
-        @Nullable String acknowledgedBy, @Nullable String suppressed, String command) {
+        @Nullable String acknowledgedBy, @Nullable String suppressed, String command, String runbook) {
     static AlertRow of(FiringAlert firing, Map<String, String> acknowledgements) {
         var alert = firing.alert();
 
         return new AlertRow(alert.key(), alert.severity(), alert.title(), alert.labels().get(Labels.CLUSTER),
-                alert.since(), acknowledgements.get(alert.key()), firing.suppressed(), alert.nextCommand());
+                alert.since(), acknowledgements.get(alert.key()), firing.suppressed(), alert.nextCommand(),
+                alert.runbook());
     }
 
     /** An acknowledged incident still does: a person is working on it. */

@@ -15,10 +15,11 @@ public record ClusterDetail(ClusterRow status, List<Vote> votes) {
 
     /** Empty if there is no such cluster. */
     public static Optional<ClusterDetail> read(FleetView fleet, String name) {
-        return ClusterRow.list(fleet)
+        var decision = fleet.decision();
+        return ClusterRow.list(fleet, decision)
                 .stream()
                 .filter(row -> row.name().equals(name))
                 .findFirst()
-                .map(row -> new ClusterDetail(row, fleet.decision().state().cluster(new ClusterId(name)).votes()));
+                .map(row -> new ClusterDetail(row, decision.state().cluster(new ClusterId(name)).votes()));
     }
 }

@@ -4,16 +4,27 @@ import io.evenkeel.admin.FleetView;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.operation.Operation;
+import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.ClusterFacts.Allocation;
+import io.evenkeel.core.facts.FactGroup;
+import io.evenkeel.core.facts.KnownFacts;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.health.event.SearchQuality;
 import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.probe.ClusterView;
+import io.evenkeel.core.text.Plural;
+import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -25,9 +36,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param since null if HEALTH has not judged it yet
  * @param searches null if they are not measured
+ * @param shards null unless an agent has read them recently
  */
 public record ClusterRow(String name, ClusterState state, @Nullable Instant since, String reason, Voters voters,
-        @Nullable SearchQuality searches, List<Node> nodes) {
+        @Nullable SearchQuality searches, List<Node> nodes, ClusterFacts.@Nullable Allocation shards) {
     private static final Set<NodeState> FAILING =
             Set.of(NodeState.SUSPECT, NodeState.DOWN, NodeState.UNREACHABLE, NodeState.FLAPPING);
     private static final String NOT_JUDGED = "no agent has reported on it";
@@ -35,6 +47,14 @@ public record ClusterRow(String name, ClusterState state, @Nullable Instant sinc
     /** @param since null if HEALTH has not judged it yet */
     public record Node(String name, NodeState state, @Nullable Instant since, String zone, List<String> roles,
             String reason) {
+        private static Node missing(Operation.Replacement replacement, List<NodeTarget> targets) {
+            var id = replacement.command().node();
+            var old = targets.stream().filter(target -> target.node().equals(id)).findFirst();
+            return new Node(id.name(), NodeState.DOWN, replacement.progress().startedAt(),
+                    old.map(NodeTarget::zone).orElse(NodeTarget.UNKNOWN_ZONE),
+                    old.map(NodeTarget::roles).orElse(List.of()), "is being replaced: " + replacement.step().text());
+        }
+
         private static Node of(NodeTarget target, @Nullable NodeStatus status) {
             String name = target.node().name();
             return status == null
@@ -46,6 +66,42 @@ public record ClusterRow(String name, ClusterState state, @Nullable Instant sinc
     /** Lists what should exist, so that a cluster or a node without a state is UNKNOWN and not missing. */
     public static List<ClusterRow> list(FleetView fleet) {
         return list(fleet.config().clusters(), fleet.clusters(), fleet.nodeTargets(), fleet.nodes());
+    }
+
+    /** The same with the shards, and with each node that a replacement has removed and not brought back yet. */
+    static List<ClusterRow> list(FleetView fleet, DecisionSnapshot decision) {
+        var missing = decision.state()
+                .operations(Operation.Replacement.class)
+                .stream()
+                .filter(each -> each.step() == OperationStep.TERMINATING || each.step() == OperationStep.LAUNCHING)
+                .toList();
+        var targets = fleet.nodeTargets();
+        return list(fleet.config().clusters(), fleet.clusters(), targets, fleet.nodes()).stream()
+                .map(row -> row.with(missing, targets, decision))
+                .toList();
+    }
+
+    private ClusterRow with(List<Operation.Replacement> missing, List<NodeTarget> targets, DecisionSnapshot decision) {
+        var id = new ClusterId(name);
+        var gone = missing.stream()
+                .filter(each -> each.cluster().equals(id))
+                .map(each -> Node.missing(each, targets))
+                .filter(old -> nodes.stream().noneMatch(node -> node.name().equals(old.name())));
+        var known = decision.state().facts(id);
+        boolean isFresh = !state.acceptsNoWrites() && known.age(FactGroup.ALLOCATION, decision.asOf())
+                .filter(age -> age.compareTo(KnownFacts.MAX_AGE) <= 0)
+                .isPresent();
+        return new ClusterRow(name, state, since, reason, voters, searches,
+                Stream.concat(nodes.stream(), gone).toList(), isFresh ? known.facts().allocation() : null);
+    }
+
+    /** Such as {@code yellow, with 3 unassigned shards}. Empty if it is green, or unknown. */
+    public Optional<String> describeMissingShards() {
+        return Optional.ofNullable(shards)
+                .filter(known -> known.colour() == ClusterView.Colour.YELLOW
+                        || known.colour() == ClusterView.Colour.RED)
+                .map(known -> known.colour().name().toLowerCase(Locale.ROOT) + ", with "
+                        + Plural.of(known.unassigned(), "unassigned shard"));
     }
 
     static List<ClusterRow> list(List<ClusterId> configured, List<ClusterStatus> clusters, List<NodeTarget> targets,
@@ -72,9 +128,9 @@ public record ClusterRow(String name, ClusterState state, @Nullable Instant sinc
         // The voters in a cluster's status are those of its last transition.
         var voters = Voters.count(targets.stream().filter(NodeTarget::isVoter).map(row).map(Node::state));
         return status == null
-                ? new ClusterRow(id.value(), ClusterState.UNKNOWN, null, NOT_JUDGED, voters, null, nodes)
+                ? new ClusterRow(id.value(), ClusterState.UNKNOWN, null, NOT_JUDGED, voters, null, nodes, null)
                 : new ClusterRow(id.value(), status.state(), status.since(), status.reason(), voters, status.searches(),
-                        nodes);
+                        nodes, null);
     }
 
     public List<Node> nodesNotUp() {

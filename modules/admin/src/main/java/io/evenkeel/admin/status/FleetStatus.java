@@ -38,10 +38,12 @@ public record FleetStatus(DataAge age, String policy, @JsonIgnore List<String> s
         var age = fleet.age().including(decision.asOf()).at(askedAt);
         var policy = decision.policies().decision();
         var drills = fleet.drills();
-        var services = policy.services().stream().map(service -> ServiceRow.of(decision, service, drills)).toList();
+        var ranked = fleet.rankedAlerts();
+        var services =
+                policy.services().stream().map(service -> ServiceRow.of(decision, service, drills, ranked)).toList();
         var acknowledgements = fleet.acknowledgements();
-        var alerts = fleet.rankedAlerts().stream().map(firing -> AlertRow.of(firing, acknowledgements)).toList();
-        var clusters = ClusterRow.list(fleet);
+        var alerts = ranked.stream().map(firing -> AlertRow.of(firing, acknowledgements)).toList();
+        var clusters = ClusterRow.list(fleet, decision);
         return new FleetStatus(age, policy.revision(), fleet.stalls().stream().map(ProblemReported::title).toList(),
                 alerts, services, QueueRow.list(decision), ActionRow.inProgress(decision.state()),
                 fleet.orders().all().stream().map(OrderRow::of).toList(), clusters,

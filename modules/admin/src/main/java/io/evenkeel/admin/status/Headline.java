@@ -39,7 +39,17 @@ public record Headline(Verdict verdict, String text) {
     private static String unprotected(FleetStatus status) {
         String gaps = name(status, service -> !service.canFailOver()).map(" But %s would not fail over now."::formatted)
                 .orElse("")
-                + name(status, ServiceRow::isUnchecked).map(" The data of %s is not checked."::formatted).orElse("");
+                + name(status, ServiceRow::isUnchecked).map(" The data of %s is not checked."::formatted).orElse("")
+                + name(status, service -> service.failover().readiness() == ServiceRow.Readiness.AT_RISK)
+                        .map(" The failover of %s is at risk."::formatted)
+                        .orElse("")
+                + status.clusters()
+                        .stream()
+                        .flatMap(cluster -> cluster.describeMissingShards()
+                                .map(shards -> " " + cluster.name() + " is " + shards + ".")
+                                .stream())
+                        .findFirst()
+                        .orElse("");
         return gaps.isEmpty() ? "" : "." + gaps;
     }
 

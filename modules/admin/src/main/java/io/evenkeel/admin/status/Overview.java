@@ -5,8 +5,14 @@ import io.evenkeel.admin.FleetView;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.OwnStops;
 import io.evenkeel.core.decision.event.Verdict;
+import io.evenkeel.core.decision.gate.GateContext;
+import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.state.Fault;
+import io.evenkeel.core.decision.state.WriteBlock;
+import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.ClusterFacts.Allocation;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.SearchQuality;
@@ -24,10 +30,12 @@ import org.jspecify.annotations.Nullable;
  * The status for the dashboard. It names only the nodes that are not up, so it stays small in a large fleet.
  *
  * @param blocked actions that a gate stops now
+ * @param stops why Evenkeel has stopped by itself, by the subject to resume
  * @param changes of the last hour, newest first
  */
 public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedAction> blocked, List<Service> services,
-        List<ActionRow> inProgress, List<OrderRow> orders, List<Cluster> clusters, List<Change> changes) {
+        List<ActionRow> inProgress, List<OrderRow> orders, SortedMap<String, List<String>> stops,
+        List<Cluster> clusters, List<Change> changes) {
 
     /** @param asOf up to when the pipeline has processed its input; null if unknown */
     public record Summary(Headline headline, @Nullable Instant asOf, String policy) {}
@@ -46,18 +54,27 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
 
     /**
      * @param armed false while failovers are a dry run
-     * @param lag of the cluster that clients do not get, in one line
+     * @param writesBlocked whether a switch has left a write block on the inactive cluster
+     * @param copied null without {@code catchUp}
      * @param queues its queued indices, in both clusters
      */
-    public record Service(ServiceRow status, boolean armed, String lag, List<QueueRow> queues) {
+    public record Service(ServiceRow status, boolean armed, boolean writesBlocked, @Nullable Copied copied,
+            List<QueueRow> queues) {
 
         private static Service of(ServiceRow row, DecisionSnapshot decision, List<QueueRow> queues) {
             var service = decision.policies().decision().service(row.name()).orElseThrow();
-            var data = decision.state().comparisons().judge(service, new ClusterId(row.other()), decision.asOf());
+            var active = new ClusterId(row.active());
+            boolean writesBlocked =
+                    decision.state().writeBlocks().contains(WriteBlock.key(service.id(), service.other(active)));
+            var data = Gates.data(new GateContext.OrderedSwitch(decision.state(), decision.policies().decision(),
+                    service.with(List.of()), active, decision.asOf()));
+            var catchUp = service.catchUp();
             return new Service(row,
                     isArmed(decision, Action.FAIL_OVER, List.of(row.name(), row.active()),
                             List.of(row.name(), row.active(), row.other())),
-                    data.detail(), queues.stream().filter(queue -> queue.service().equals(row.name())).toList());
+                    writesBlocked,
+                    catchUp == null ? null : new Copied(catchUp.indices(), data.allowsMove(), data.detail()),
+                    queues.stream().filter(queue -> queue.service().equals(row.name())).toList());
         }
     }
 
@@ -65,8 +82,8 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
      * @param searches null if they are not measured
      * @param armed false while replacements are a dry run
      */
-    public record Cluster(String name, ClusterState state, @Nullable SearchQuality searches, boolean armed,
-            List<Zone> zones) {
+    public record Cluster(String name, ClusterState state, @Nullable SearchQuality searches,
+            ClusterFacts.@Nullable Allocation shards, boolean armed, List<Zone> zones) {
 
         private static Cluster of(ClusterRow row, DecisionSnapshot decision) {
             var zones = new ArrayList<Zone>();
@@ -75,10 +92,13 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
                     .collect(Collectors.groupingBy(ClusterRow.Node::zone, TreeMap::new, Collectors.toList()))
                     .forEach((name, nodes) -> zones.add(Zone.of(name, nodes)));
             var names = List.of(row.name());
-            return new Cluster(row.name(), row.state(), row.searches(),
+            return new Cluster(row.name(), row.state(), row.searches(), row.shards(),
                     isArmed(decision, Action.REPLACE_INSTANCE, names, names), zones);
         }
     }
+
+    /** The indices of {@code catchUp} in the inactive cluster, as the gate catch-up judges them. */
+    public record Copied(List<String> indices, boolean caughtUp, String detail) {}
 
     /** @param notUp states by the name of the node */
     public record Zone(String name, int up, SortedMap<String, NodeState> notUp) {
@@ -108,6 +128,7 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
         return new Overview(new Summary(status.headline(), status.age().asOf(), status.policy()), status.alerts(),
                 blocked, status.services().stream().map(row -> Service.of(row, decision, status.queues())).toList(),
                 status.inProgress(), status.orders(),
+                new OwnStops(decision.state(), decision.policies().decision(), decision.asOf()).all(),
                 status.clusters().stream().map(row -> Cluster.of(row, decision)).toList(), changes);
     }
 

@@ -1,11 +1,14 @@
 package io.evenkeel.admin.status;
 
+import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.SearchFallback;
+import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Instant;
 import java.util.List;
@@ -23,28 +26,45 @@ public record ServiceRow(String name, String active, String other, boolean onPri
 
     public enum Readiness {
         READY,
+        /** All gates pass now, but an alert says that the other cluster may not be able to take over. */
+        AT_RISK,
         /** It would fail over, but nothing checks that the other cluster has the data. */
         UNCHECKED,
         /** All other gates pass, but the service is not armed. */
         DRY_RUN,
+        /** Only time must pass, such as the delay before a failover. */
+        WAITING,
         BLOCKED
     }
 
     /** @param notBefore when time alone may end the block; null if it does not */
-    public record Failover(Readiness readiness, String reason, @Nullable Instant notBefore) {}
+    public record Failover(Readiness readiness, String reason, @Nullable Instant notBefore) {
+
+        private boolean isPossible() {
+            return readiness == Readiness.READY || readiness == Readiness.AT_RISK || readiness == Readiness.UNCHECKED;
+        }
+    }
 
     public record LastDrill(String name, DrillRun.Status status, Instant startedAt) {}
 
     /** @param drills of all services, oldest first */
-    static ServiceRow of(DecisionSnapshot decision, Service service, List<DrillRun> drills) {
+    static ServiceRow of(DecisionSnapshot decision, Service service, List<DrillRun> drills, List<FiringAlert> alerts) {
         var lastDrill = drills.reversed()
                 .stream()
                 .filter(run -> run.service().equals(service.id()) && run.status() != DrillRun.Status.REFUSED)
                 .map(run -> new LastDrill(run.drill(), run.status(), run.startedAt()))
                 .findFirst();
         var active = decision.state().activeOrPrimary(service);
+        var doubt = alerts.stream()
+                .map(FiringAlert::alert)
+                .filter(alert -> AlertName.doubtsFailover(alert, service.id(), service.other(active)))
+                .findFirst();
+        var failover = check(decision, service);
+        if (failover.isPossible() && doubt.isPresent()) {
+            failover = new Failover(Readiness.AT_RISK, doubt.get().title(), null);
+        }
         return new ServiceRow(service.id().value(), active.value(), service.other(active).value(),
-                active.equals(service.primary()), decision.state().cluster(active).state(), check(decision, service),
+                active.equals(service.primary()), decision.state().cluster(active).state(), failover,
                 FallbackRow.of(decision.fallback(service)), lastDrill.orElse(null));
     }
 
@@ -62,7 +82,7 @@ public record ServiceRow(String name, String active, String other, boolean onPri
         if (decision.verdict() != Verdict.ACT && decision.verdict() != Verdict.DRY_RUN) {
 
             return obstacles.isEmpty()
-                    ? new Failover(Readiness.BLOCKED, decision.reason(), decision.nextCheckAt())
+                    ? stopped(check)
                     : new Failover(Readiness.BLOCKED, obstacles.getFirst() + ". Also: " + decision.reason(), null);
         }
         if (!check.problems().isEmpty()) {
@@ -73,6 +93,22 @@ public record ServiceRow(String name, String active, String other, boolean onPri
                 ? new Failover(unchecked.isEmpty() ? Readiness.READY : Readiness.UNCHECKED, decision.reason(), null)
                 : new Failover(Readiness.DRY_RUN, decision.reason() + unchecked.map(". Also: "::concat).orElse(""),
                         null);
+    }
+
+    /** A block is the reason, even if an earlier gate waits. */
+    private static Failover stopped(FailoverCheck check) {
+        var decision = check.decision();
+        return decision.gates()
+                .stream()
+                .filter(GateAnswer::blocks)
+                .findFirst()
+                .map(gate -> new Failover(gate.gate().isDryRun() ? Readiness.DRY_RUN : Readiness.BLOCKED,
+                        gate.gate() + ": " + gate.detail(), gate.nextCheckAt()))
+                .or(() -> check.problems()
+                        .stream()
+                        .findFirst()
+                        .map(problem -> new Failover(Readiness.BLOCKED, problem, null)))
+                .orElseGet(() -> new Failover(Readiness.WAITING, decision.reason(), decision.nextCheckAt()));
     }
 
     boolean uses(String cluster) {
@@ -88,7 +124,7 @@ public record ServiceRow(String name, String active, String other, boolean onPri
     }
 
     public boolean canFailOver() {
-        return failover.readiness() == Readiness.READY || isUnchecked();
+        return failover.isPossible();
     }
 
     boolean isUnchecked() {

@@ -4,16 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.channels.Channel.Receipt;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
-import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.json.Json;
-import io.evenkeel.server.config.ChannelConfig;
 import io.evenkeel.server.run.ChannelAdapters;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,17 +42,7 @@ final class SendTestCommand implements Callable<Integer> {
                     "there is no channel '" + channel + "' in the configuration. There are: "
                             + (channels.isEmpty() ? "none" : String.join(", ", channels.keySet())));
         }
-        try (var adapter = ChannelAdapters.open(found.config())) {
-            return report(adapter.send(test(found.config())));
-        }
-    }
-
-    private Notification test(ChannelConfig to) {
-        var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-        var kind = to.takesHeartbeatsOnly() ? Notification.Kind.HEARTBEAT : Notification.Kind.TEST;
-        return new Notification("test@" + now.toEpochMilli(), 1, kind, Alert.Severity.INFO, List.of(channel),
-                new TreeMap<>(), "Test of channel " + channel + ": nothing is wrong", List.of(), 0, 0, null, List.of(),
-                now, now);
+        return report(ChannelAdapters.sendTest(channel, found.config()));
     }
 
     private int report(Receipt receipt) throws JsonProcessingException {

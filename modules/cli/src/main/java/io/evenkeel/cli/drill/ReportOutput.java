@@ -64,7 +64,7 @@ final class ReportOutput {
         print(report.title() + ": " + verdict);
         report.reasons().forEach(reason -> print("  " + reason));
         if (verdict != DrillRun.Status.REFUSED) {
-            Files.writeString(file(name), new ReportPage(report, spec.root().version()[0]).html());
+            Files.writeString(file(name), new ReportPage(report).html());
             print("Report: " + file(name));
         }
     }

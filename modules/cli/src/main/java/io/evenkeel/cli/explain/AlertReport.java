@@ -1,6 +1,7 @@
 package io.evenkeel.cli.explain;
 
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.ReportTimes;
@@ -21,9 +22,19 @@ record AlertReport(PrintWriter out, Remedy asked, Instant now) {
                 + ReportTimes.relative(alert.since(), now));
         alert.lines().forEach(line -> out.println("  " + line));
         Stream.of(alert.nextCommand(), CommandLine.of(alert.explanation()))
-                .filter(command -> !command.equals(CommandLine.of(asked)))
+                .filter(this::leadsOn)
                 .findFirst()
                 .ifPresent(command -> out.println("  now: " + command));
+        if (!alert.label(Labels.NAME).isEmpty()) {
+            out.println("  runbook: " + alert.runbook());
+        }
         out.println();
+    }
+
+    /** The explanation of a subject points at its incident, so that one must not point back. */
+    private boolean leadsOn(String command) {
+        return asked instanceof Remedy.ExplainIncident
+                ? !command.startsWith("evenkeel why ")
+                : !command.equals(CommandLine.of(asked));
     }
 }

@@ -28,7 +28,7 @@ record ClusterReport(PrintWriter out, Instant now) {
                         searches.describe() + "; at most " + why.policy().searches().maxBadPercent()
                                 + " % may fail or take over " + Durations.text(why.policy().searches().slowAfter())));
         line("masters", why.voters().toString());
-        line("votes needed", why.quorum() + " of " + why.views().size() + " vantages"
+        line("votes needed", why.majority() + " of " + why.views().size() + " vantages"
                 + (why.zonesNeeded() > 1 ? " from " + why.zonesNeeded() + " zones" : ""));
         line("thresholds",
                 "failed after " + why.policy().failureThreshold() + " failures in a row, healthy after "

@@ -18,11 +18,8 @@ public record GateTable(List<GateAnswer> gates) {
     public void print(PrintWriter out, Instant now) {
         var table = new TextTable("GATE", "ANSWER", "MAY CHANGE", "BECAUSE");
         for (var gate : gates) {
-            table.row(gate.gate().label(), switch (gate.answer()) {
-                case YES, SKIPPED -> "passes";
-                case WAIT -> "waits";
-                case NO -> "blocks";
-            }, gate.nextCheckAt() == null ? "" : ReportTimes.relative(gate.nextCheckAt(), now), gate.detail());
+            table.row(gate.gate().label(), gate.effect(),
+                    gate.nextCheckAt() == null ? "" : ReportTimes.relative(gate.nextCheckAt(), now), gate.detail());
         }
         out.println();
         table.print(out);

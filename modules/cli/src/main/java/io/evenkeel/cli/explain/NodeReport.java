@@ -36,7 +36,7 @@ record NodeReport(PrintWriter out, Instant now) {
             line("not watched", member.problem());
         }
         line("node", "id " + (member.id() == null ? "unknown" : member.id()) + ", node.name " + member.name());
-        line("votes needed", why.quorum() + " of " + why.views().size() + " vantages"
+        line("votes needed", why.majority() + " of " + why.views().size() + " vantages"
                 + (why.zonesNeeded() > 1 ? " from " + why.zonesNeeded() + " zones" : ""));
         line("recovery", "after " + why.policy().recoveryThreshold() + " successes in a row, and "
                 + Durations.text(why.policy().minimumHealthy()) + " without a failure");

@@ -7,8 +7,10 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
+import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.text.Plural;
 import io.evenkeel.core.text.Printable;
 import io.evenkeel.server.config.EvenkeelConfig;
 import java.io.PrintWriter;
@@ -27,7 +29,8 @@ record ServiceReport(PrintWriter out, Instant now) {
                 .anyMatch(cluster -> cluster.value().equals(alert.label(Labels.CLUSTER)));
     }
 
-    void print(ServiceId service, Optional<ServiceStatus> status, Optional<FallbackRow> fallback, List<Alert> alerts) {
+    void print(ServiceId service, Optional<ServiceStatus> status, Optional<FallbackRow> fallback,
+            List<FiringAlert> alerts) {
         out.println(status.map(known -> known.describe() + " since " + known.since())
                 .orElse(service + " is not known to any run process yet"));
         status.map(ServiceStatus::steering)
@@ -40,8 +43,11 @@ record ServiceReport(PrintWriter out, Instant now) {
         if (alerts.isEmpty()) {
             out.println("No alert about it or its clusters fires.");
         }
-        alerts.stream()
-                .sorted(Alert.MOST_URGENT_FIRST)
-                .forEach(new AlertReport(out, new Remedy.Explain(Subject.of(service)), now)::print);
+        var sent = alerts.stream().filter(firing -> firing.suppressed() == null).map(FiringAlert::alert).toList();
+        sent.forEach(new AlertReport(out, new Remedy.Explain(Subject.of(service)), now)::print);
+        if (sent.size() < alerts.size()) {
+            out.println("Not shown: " + Plural.of(alerts.size() - sent.size(), "suppressed alert") + ". To list all: "
+                    + CommandLine.of(new Remedy.ListAlerts()));
+        }
     }
 }

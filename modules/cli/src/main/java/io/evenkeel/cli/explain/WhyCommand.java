@@ -23,6 +23,7 @@ import io.evenkeel.core.health.NodeExplanation;
 import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeStatus;
+import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.drills.report.IncidentReports;
@@ -155,7 +156,7 @@ public final class WhyCommand implements Callable<Integer> {
     private void report(EvenkeelConfig read, AdminSession session, String incident) {
         var report = IncidentReports.read(session, read.policies().decision().services(), incident)
                 .orElseThrow(() -> new ParameterException(spec.commandLine(), History.unknown(incident)));
-        output.printDocument(new ReportPage(report, spec.root().version()[0]).html());
+        output.printDocument(new ReportPage(report).html());
     }
 
     private void firingAlerts(AdminSession session, String name) throws JsonProcessingException {
@@ -174,14 +175,14 @@ public final class WhyCommand implements Callable<Integer> {
     private void service(EvenkeelConfig read, AdminSession session, ServiceId service) throws JsonProcessingException {
         var status = session.fleet().service(service);
         var alerts = session.fleet()
-                .alerts()
+                .rankedAlerts()
                 .stream()
-                .filter(alert -> ServiceReport.concerns(alert, service, read.services()))
+                .filter(firing -> ServiceReport.concerns(firing.alert(), service, read.services()))
                 .toList();
         var fallback = fallback(session, service);
         if (output.isJson()) {
             output.printJson(Map.of("service", service.value(), "state", status.stream().toList(), "fallback",
-                    fallback.stream().toList(), "alerts", alerts));
+                    fallback.stream().toList(), "alerts", alerts.stream().map(FiringAlert::alert).toList()));
         } else {
             new ServiceReport(spec.commandLine().getOut(), session.fleet().now()).print(service, status, fallback,
                     alerts);

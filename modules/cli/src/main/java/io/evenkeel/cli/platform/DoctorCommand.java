@@ -18,7 +18,8 @@ import picocli.CommandLine.Spec;
 
 @Command(name = "doctor", header = "Check the whole installation, and print how to repair it", description = """
         Checks run at the same time. Nothing is changed.""", exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {" 0:nothing failed", " 1:a check failed", " 2:wrong command line or configuration"},
+        exitCodeList = {" 0:nothing failed", " 1:a check failed, or could not be made because something did not answer",
+                " 2:wrong command line or configuration"},
         footer = """
                 evenkeel doctor
                 evenkeel doctor --before   before the first start""")
@@ -47,7 +48,7 @@ public final class DoctorCommand implements Callable<Integer> {
         } else {
             print(results, seconds);
         }
-        return count(results, Level.FAILED) > 0 ? 1 : 0;
+        return count(results, Level.FAILED) + count(results, Level.UNKNOWN) > 0 ? 1 : 0;
     }
 
     private void print(Map<String, List<Finding>> results, double seconds) {
@@ -65,9 +66,9 @@ public final class DoctorCommand implements Callable<Integer> {
                 }
             }
         });
-        out.printf("%n%d failed, %d warnings, %d skipped, %d passed in %.1f s. Nothing was changed.%n",
-                count(results, Level.FAILED), count(results, Level.WARNING), count(results, Level.SKIPPED),
-                count(results, Level.OK), seconds);
+        out.printf("%n%d failed, %d unknown, %d warnings, %d skipped, %d passed in %.1f s. Nothing was changed.%n",
+                count(results, Level.FAILED), count(results, Level.UNKNOWN), count(results, Level.WARNING),
+                count(results, Level.SKIPPED), count(results, Level.OK), seconds);
     }
 
     private static String details(List<Finding> findings) {
@@ -82,6 +83,7 @@ public final class DoctorCommand implements Callable<Integer> {
             case OK -> "ok";
             case SKIPPED -> "skip";
             case WARNING -> "warn";
+            case UNKNOWN -> "?";
             case FAILED -> "FAIL";
         };
     }

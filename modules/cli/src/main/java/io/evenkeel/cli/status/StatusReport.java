@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -144,9 +145,12 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
             case READY -> "yes";
             case UNCHECKED -> "yes, data not checked";
             case DRY_RUN -> "no, dry run";
-            case BLOCKED ->
-                (notBefore == null || !notBefore.isAfter(status.age().now()) ? "blocked" : relative(notBefore)) + ": "
-                        + failover.reason();
+            case AT_RISK -> "yes, but: " + failover.reason();
+            case WAITING,
+                    BLOCKED ->
+                (notBefore == null || !notBefore.isAfter(status.age().now())
+                        ? failover.readiness().name().toLowerCase(Locale.ROOT)
+                        : relative(notBefore)) + ": " + failover.reason();
         };
     }
 

@@ -7,14 +7,9 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.text.Printable;
 import io.evenkeel.server.watch.Findings;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 
 /** Prints {@link Findings} for people. */
 final class FindingsReport {
-
-    private static final int NAMES_SHOWN = 6;
 
     private FindingsReport() {}
 
@@ -28,7 +23,11 @@ final class FindingsReport {
         if (!findings.nodes().isEmpty()) {
             printNodes(findings, out);
         }
-        section(out, "Not checked", findings.notChecked());
+        findings.sections().forEach((heading, lines) -> {
+            out.println();
+            out.println(heading + ":");
+            lines.forEach(line -> out.println("  " + Printable.line(line)));
+        });
     }
 
     private static void printNodes(Findings findings, PrintWriter out) {
@@ -39,34 +38,6 @@ final class FindingsReport {
                         node.zone().equals(NodeTarget.UNKNOWN_ZONE) ? "-" : node.zone(), String.join(",", node.roles()),
                         node.obstacles().isEmpty() ? "yes" : "no"));
         table.print(out);
-        var losses = findings.couldNotLose()
-                .stream()
-                .map(loss -> loss.subject() + ": " + String.join("; ", loss.damage()))
-                .toList();
-        section(out, "The cluster could not lose", losses.isEmpty() ? List.of("nothing was found") : losses);
-        section(out, "Evenkeel could not replace", obstacles(findings));
-    }
 
-    /** Names each obstacle once, with the nodes that have it. */
-    private static List<String> obstacles(Findings findings) {
-        var names = new LinkedHashMap<String, List<String>>();
-        findings.nodes()
-                .forEach(node -> node.obstacles()
-                        .forEach(why -> names.computeIfAbsent(why, _ -> new ArrayList<>()).add(node.name())));
-        return names.entrySet().stream().map(each -> shortened(each.getValue()) + ": " + each.getKey()).toList();
-    }
-
-    private static String shortened(List<String> names) {
-        return names.size() <= NAMES_SHOWN
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, NAMES_SHOWN)) + " and " + (names.size() - NAMES_SHOWN) + " more";
-    }
-
-    private static void section(PrintWriter out, String heading, List<String> lines) {
-        if (!lines.isEmpty()) {
-            out.println();
-            out.println(heading + ":");
-            lines.forEach(line -> out.println("  " + Printable.line(line)));
-        }
     }
 }

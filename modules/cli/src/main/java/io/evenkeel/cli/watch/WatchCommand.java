@@ -10,13 +10,14 @@ import io.evenkeel.server.watch.ConfigText;
 import io.evenkeel.server.watch.Findings;
 import io.evenkeel.server.watch.LocalEvenkeel;
 import io.evenkeel.server.watch.NamedCluster;
+import io.evenkeel.server.watch.NotifyUrl;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +32,14 @@ import picocli.CommandLine.Spec;
         dashboard on loopback until you press Ctrl-C. It only reads from the cluster, never acts, and needs neither \
         Kafka nor AWS.""", footer = """
         evenkeel watch http://localhost:9200
-        evenkeel watch https://es:9200 --user elastic --ca-certificate ca.pem
-        evenkeel watch https://es:9200 --api-key-file key --canary-index shop --once
+        evenkeel watch https://es:9200 --api-key-file read-only.key --once
+        evenkeel watch http://es:9200 --canary-index shop --notify slack-url.txt
         evenkeel watch http://es-a:9200 --standby http://es-b:9200 --print-config""")
 public final class WatchCommand implements Callable<Integer> {
 
     private static final Duration FINDINGS_WITHIN = Duration.ofMinutes(2);
+    /** Reading where the shards are costs a large cluster some work. */
+    private static final Duration EXAMINED_EVERY = Duration.ofMinutes(5);
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration FOLLOW_INTERVAL = Duration.ofSeconds(2);
 
@@ -47,6 +50,9 @@ public final class WatchCommand implements Callable<Integer> {
     @Option(names = "--port", paramLabel = "PORT", defaultValue = "9467",
             description = "port of the dashboard, 0 for a free one; default: ${DEFAULT-VALUE}")
     private int port;
+    @Option(names = "--notify", paramLabel = "URL|FILE",
+            description = "send alerts to this URL of Slack, PagerDuty or a webhook. Better: name a file that contains it")
+    private @Nullable String notify;
     @Option(names = "--once", description = "print the findings and exit")
     private boolean once;
     @Option(names = "--print-config", description = "print an evenkeel.yaml for a real installation and exit")
@@ -56,24 +62,42 @@ public final class WatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        var notified = notified();
         var watched = clusters.connect();
+        notified.ifPresent(url -> url.test(watched.getFirst()));
         progress("Connected. Starting an embedded Kafka, the pipeline and an agent in this process");
         try (var signal = new ShutdownSignal(); var local = new LocalEvenkeel(signal)) {
             // From now on, Ctrl-C waits until the temporary folder is removed.
             if (signal.await(Duration.ZERO)) {
                 return 0;
             }
-            local.start(watched, clusters::variable);
+            local.start(watched, notified, clusters::variable);
             String page = once || printConfig ? null : local.serve(port);
             var findings = awaitFindings(local, watched, signal);
             if (!findings.isEmpty()) {
                 print(watched, findings, page);
             }
             if (page != null) {
-                follow(local, signal);
+                follow(local, watched, signal);
             }
             return local.exitCode();
         }
+    }
+
+    private Optional<NotifyUrl> notified() {
+        if (notify == null) {
+            return Optional.empty();
+        }
+        if (once || printConfig) {
+            throw NamedCluster
+                    .refused("--notify needs a watch that keeps running: leave out --once and --print-config.");
+        }
+        var url = NotifyUrl.parse(notify, clusters::variable);
+        if (NotifyUrl.isLiteral(notify)) {
+            progress(
+                    "Other accounts can see the URL of --notify in the list of processes. To hide it, name a file that contains it");
+        }
+        return Optional.of(url);
     }
 
     /** Empty after Ctrl-C. */
@@ -81,16 +105,12 @@ public final class WatchCommand implements Callable<Integer> {
             throws InterruptedException {
         progress("Probing the nodes");
         var deadline = Instant.now().plus(FINDINGS_WITHIN);
+        var layouts = watched.stream().map(cluster -> cluster.readLayout(clusters::variable)).toList();
         while (!signal.await(POLL)) {
-            boolean late = Instant.now().isAfter(deadline);
-            var rows = local.clusters();
-            if (late || IntStream.range(0, watched.size())
-                    .allMatch(i -> Findings.isJudged(watched.get(i), rows.get(i)))) {
-                var findings = new ArrayList<Findings>();
-                for (int i = 0; i < watched.size(); i++) {
-                    findings.add(Findings.of(watched.get(i), rows.get(i), local.fleet().nodeTargets(),
-                            watched.get(i).readLayout(clusters::variable)));
-                }
+            var findings = IntStream.range(0, watched.size())
+                    .mapToObj(i -> local.examine(watched.get(i), layouts.get(i)))
+                    .toList();
+            if (findings.stream().allMatch(Findings::judged) || Instant.now().isAfter(deadline)) {
                 return findings;
             }
         }
@@ -114,9 +134,11 @@ public final class WatchCommand implements Callable<Integer> {
         out.flush();
     }
 
-    /** Prints each change of a state until Ctrl-C. */
-    private void follow(LocalEvenkeel local, ShutdownSignal signal) throws InterruptedException {
+    /** Prints each change of a state, and keeps the findings on the page up to date, until Ctrl-C. */
+    private void follow(LocalEvenkeel local, List<NamedCluster> watched, ShutdownSignal signal)
+            throws InterruptedException {
         var begin = Instant.now();
+        var examinedAt = begin;
         List<Change> shown = List.of();
         while (!signal.await(FOLLOW_INTERVAL)) {
             try {
@@ -125,6 +147,10 @@ public final class WatchCommand implements Callable<Integer> {
                     if (change.at().isAfter(begin) && !shown.contains(change)) {
                         progress(ReportTimes.clock(change.at()) + "  " + Printable.line(change.text()));
                     }
+                }
+                if (!shown.containsAll(changes) || Instant.now().isAfter(examinedAt.plus(EXAMINED_EVERY))) {
+                    examinedAt = Instant.now();
+                    watched.forEach(cluster -> local.examine(cluster, cluster.readLayout(clusters::variable)));
                 }
                 shown = changes;
             } catch (ReadFailedException busy) {

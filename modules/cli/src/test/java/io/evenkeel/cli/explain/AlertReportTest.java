@@ -25,6 +25,7 @@ final class AlertReportTest {
             a/n1    |                          | evenkeel why a/n1@1
             search  | evenkeel why a/n1        | evenkeel why a/n1
             a/n1@1  |                          | ''
+            a/n1@1  | evenkeel why a/n1        | ''
             """)
     void theNextCommandIsNeverTheOneJustTyped(String asked, @Nullable String command, String printed) {
         var alert = new Alert("a/n1@1", 1, Alert.Status.FIRING, Alert.Severity.WARN, "a/n1", new TreeMap<>(),

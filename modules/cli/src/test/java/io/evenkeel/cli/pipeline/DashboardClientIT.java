@@ -15,6 +15,7 @@ import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.core.probe.Proof;
+import io.evenkeel.core.probe.SearchSample;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
@@ -66,11 +67,10 @@ final class DashboardClientIT {
             awaitDiscovery(bench);
             CLUSTERS.forEach(cluster -> reportHealthy(agent, new ClusterId(cluster)));
 
-            Browser.play("pipeline", "http://127.0.0.1:" + port, folder, Map.of("a node dies",
-                    () -> report(agent, new NodeId(new ClusterId("search-east"), "data-2"),
-                            new ProbeResult.Outcome.Failure(FailureReason.CONNECT_REFUSED, "Connection refused")),
-                    "serve hangs", serve::pause, "serve continues", serve::resume, "Kafka dies", bench::killBroker,
-                    "Kafka returns", bench::startBroker));
+            Browser.play("pipeline", "http://127.0.0.1:" + port, folder,
+                    Map.of("a node dies", () -> kill(agent, "search-east", 2), "many nodes die",
+                            () -> kill(agent, "logs", 1, 2, 3, 4, 5), "serve hangs", serve::pause, "serve continues",
+                            serve::resume, "Kafka dies", bench::killBroker, "Kafka returns", bench::startBroker));
 
             assertThat(bench.aws().journal().calls()).extracting("action").contains("UpdateHealthCheck");
             assertThat(serve.log()).content().doesNotContain("request failed", "failed to read the status");
@@ -126,7 +126,16 @@ final class DashboardClientIT {
             report(agent, node, new ProbeResult.Outcome.Success());
         }
         send(agent, TOPICS.probeResults(), new ProbeResult.ClusterProbed(cluster, source(),
-                new ClusterView(3, 3, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""), TIMING));
+                new ClusterView(3, 3, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, "").with(List
+                        .of(new SearchSample("http://127.0.0.1:1", SearchSample.Result.SERVED, Duration.ofMillis(12)))),
+                TIMING));
+    }
+
+    private void kill(EventPublisher agent, String cluster, int... dataNodes) {
+        for (int number : dataNodes) {
+            report(agent, new NodeId(new ClusterId(cluster), "data-" + number),
+                    new ProbeResult.Outcome.Failure(FailureReason.CONNECT_REFUSED, "Connection refused"));
+        }
     }
 
     private void report(EventPublisher agent, NodeId node, ProbeResult.Outcome outcome) {

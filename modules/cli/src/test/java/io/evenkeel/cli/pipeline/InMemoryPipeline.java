@@ -16,6 +16,7 @@ import io.evenkeel.admin.Connection;
 import io.evenkeel.admin.FleetView;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.admin.past.LastMonth;
 import io.evenkeel.admin.testing.InMemoryLog;
 import io.evenkeel.cli.Evenkeel;
 import io.evenkeel.cli.PrintedCommands;
@@ -156,6 +157,11 @@ final class InMemoryPipeline implements AutoCloseable {
 
     FleetView fleet() {
         return fleet;
+    }
+
+    /** As a new {@code serve} process has it. */
+    LastMonth lastMonth() {
+        return new LastMonth(TOPICS, log);
     }
 
     InMemoryPreflight preflight() {

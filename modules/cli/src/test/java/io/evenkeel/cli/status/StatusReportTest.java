@@ -52,7 +52,8 @@ class StatusReportTest {
 
     private static ClusterRow cluster(String name, ClusterState state, NodeState nodeState) {
         var node = new ClusterRow.Node("n1", nodeState, FAILED_AT, "zone-a", List.of("master"), "");
-        return new ClusterRow(name, state, FAILED_AT, "", Voters.count(Stream.of(nodeState)), null, List.of(node));
+        return new ClusterRow(name, state, FAILED_AT, "", Voters.count(Stream.of(nodeState)), null, List.of(node),
+                null);
     }
 
     private static FallbackRow markOn(String cluster) {
@@ -75,7 +76,7 @@ class StatusReportTest {
                 markOn("search-b"), null));
         clusters.add(cluster("search-a", ClusterState.FAILED, NodeState.DOWN));
         alerts.add(new AlertRow("search-a@1", Alert.Severity.PAGE, "search-a is FAILED", "search-a", FAILED_AT, "ann",
-                suppressed, "evenkeel why search-a@1"));
+                suppressed, "evenkeel why search-a@1", "runbook"));
     }
 
     @Test
@@ -96,10 +97,11 @@ class StatusReportTest {
         services.add(new ServiceRow("shop", "logs-a", "logs-b", true, ClusterState.HEALTHY,
                 new Failover(readiness, "ann holds shop", null), markOn("logs-b"), null));
 
-        assertThat(status().headline().text()).startsWith("OK: ")
-                .endsWith(readiness == Readiness.UNCHECKED
-                        ? "The data of shop is not checked."
-                        : "But shop would not fail over now.");
+        assertThat(status().headline().text()).startsWith("OK: ").endsWith(switch (readiness) {
+            case UNCHECKED -> "The data of shop is not checked.";
+            case AT_RISK -> "The failover of shop is at risk.";
+            default -> "But shop would not fail over now.";
+        });
     }
 
     @Test
@@ -133,8 +135,8 @@ class StatusReportTest {
     @Test
     void onlyWhatIsNotNormalIsListed() {
         failSearch(null);
-        alerts.add(
-                new AlertRow("search-a/n1@1", Alert.Severity.WARN, "", "search-a", FAILED_AT, null, "explained", ""));
+        alerts.add(new AlertRow("search-a/n1@1", Alert.Severity.WARN, "", "search-a", FAILED_AT, null, "explained", "",
+                "runbook"));
         inProgress.add(new ActionRow("", "replace logs-a/n2", List.of("logs-a"), NOW.minusSeconds(14), "requested"));
         orders.add(OrderRow.of(new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("logs-b"),
                 Author.verified("ann"), "upgrade", NOW, new Expiry.At(NOW.plusSeconds(600))), false)));
@@ -210,7 +212,7 @@ class StatusReportTest {
     void failingSearchesAreShownEvenWithoutAnAlert() {
         var searches = new SearchQuality(SearchQuality.Finding.FAILING, 33, 33, 2, 40, true, List.of("n2"));
         clusters.set(0,
-                new ClusterRow("logs-a", ClusterState.DEGRADED, FAILED_AT, "", Voters.NONE, searches, List.of()));
+                new ClusterRow("logs-a", ClusterState.DEGRADED, FAILED_AT, "", Voters.NONE, searches, List.of(), null));
 
         assertThat(text()).startsWith("Searches of logs-a: 33 % failed, 2 % slow, mean 40 ms.")
                 .contains("bad nodes: n2");

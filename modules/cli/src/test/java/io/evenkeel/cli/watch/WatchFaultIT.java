@@ -18,6 +18,7 @@ import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.testkit.process.FreePorts;
 import io.evenkeel.testkit.process.LabProcesses;
+import io.evenkeel.testkit.receiver.LabReceiver;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
@@ -46,6 +48,8 @@ final class WatchFaultIT {
 
     private final int httpPort = FreePorts.find(HOSTS);
     private final int transportPort = FreePorts.find(HOSTS);
+    @AutoClose
+    private final LabReceiver receiver = new LabReceiver();
     private LabProcesses processes;
     private Path temporary;
     private int runs;
@@ -78,7 +82,8 @@ final class WatchFaultIT {
         assertThat(refusal(primary.toString(), "--canary-index", "missing")).contains("Can't search missing",
                 "--canary-index");
 
-        var watch = launch(primary.toString(), "--standby", nodes.getLast().url().toString(), "--port", "0");
+        var watch = launch(primary.toString(), "--standby", nodes.getLast().url().toString(), "--port", "0", "--notify",
+                receiver.chatUrl() + "/services/T1/B2/secret");
         var link = LINK.matcher(awaitOutput(watch, "Press Ctrl-C"));
         assertThat(link.find()).isTrue();
         assertThat(watch.log()).content()
@@ -91,6 +96,11 @@ final class WatchFaultIT {
                 var answer = Json.tree(http.send(status, HttpResponse.BodyHandlers.ofString()).body());
                 assertThat(answer.at("/summary/headline/text").asText()).as("%s", answer).startsWith("OK: 1 service");
             });
+            try (var events = http.send(request(link.group(1) + "/api/v1/events", link.group(2)).build(),
+                    HttpResponse.BodyHandlers.ofLines()).body()) {
+                assertThat(events.filter(line -> line.contains("\"findings\"")).findFirst().orElseThrow())
+                        .contains("the last copy of 6 shards");
+            }
             var hold = request(link.group(1) + "/api/v1/holds", link.group(2))
                     .POST(HttpRequest.BodyPublishers.ofString("{\"reason\": \"test\"}"));
             assertThat(http.send(hold.build(), HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(403);
@@ -99,6 +109,9 @@ final class WatchFaultIT {
 
         nodes.getFirst().kill9();
         awaitOutput(watch, "primary became FAILED");
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(receiver.chat().messages())
+                        .anyMatch(message -> message.contains("search is down")));
         watch.stop(LIMIT);
         assertThat(temporary).isEmptyDirectory();
     }

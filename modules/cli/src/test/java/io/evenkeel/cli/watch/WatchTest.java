@@ -9,6 +9,7 @@ import io.evenkeel.core.cluster.Member;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.facts.ClusterLayout;
@@ -49,7 +50,7 @@ final class WatchTest {
 
     private static Findings findings(List<NodeTarget> targets, Optional<ClusterLayout> layout) {
         return Findings.of(SHOP,
-                new ClusterRow("primary", ClusterState.HEALTHY, null, "", Voters.NONE, null, List.of()), targets,
+                new ClusterRow("primary", ClusterState.HEALTHY, null, "", Voters.NONE, null, List.of(), null), targets,
                 layout);
     }
 
@@ -88,6 +89,18 @@ final class WatchTest {
     }
 
     @Test
+    void aClusterIsJudgedOnlyWhenEachNodeThatItListsIs() {
+        var nodes = TARGETS.stream()
+                .map(target -> new ClusterRow.Node(target.node().name(), NodeState.UP, null, "a", List.of(), ""))
+                .toList();
+        var allUp = new ClusterRow("primary", ClusterState.HEALTHY, null, "", Voters.NONE, null, nodes, null);
+
+        assertThat(Findings.of(SHOP, allUp, TARGETS, Optional.of(LAYOUT)).judged()).isTrue();
+        assertThat(Findings.of(SHOP, allUp, TARGETS.subList(0, 4), Optional.of(LAYOUT)).judged()).isFalse();
+        assertThat(findings(TARGETS, Optional.of(LAYOUT)).judged()).isFalse();
+    }
+
+    @Test
     void withoutTheLayoutNothingIsCalledSafe() {
         var findings = findings(TARGETS, Optional.empty());
         assertThat(findings.nodes()).noneMatch(node -> node.obstacles().isEmpty());
@@ -116,6 +129,9 @@ final class WatchTest {
             https://127.0.0.1:1 --ca-certificate /no/such.pem      | /no/such.pem
             https://127.0.0.1:1 --api-key-file /no/such.key        | /no/such.key
             https://127.0.0.1:1 --user ann --api-key-file some.key | only one of
+            http://127.0.0.1:1 --notify https://ann:secret@chat    | without a login
+            http://127.0.0.1:1 --notify /no/such.url               | a readable file
+            http://127.0.0.1:1 --notify https://chat --once        | leave out --once
             """)
     void aMistakeGetsOneSentence(String line, String advice) {
         assertThat(refusal(line.split(" ", -1))).contains(advice).doesNotContain("ann:secret");

@@ -6,50 +6,59 @@ import java.util.Optional;
 
 /** The gates. docs/understand/gates.md explains each of them under its label. */
 public enum GateName {
-    RULE_ERROR,
-    BRAKE,
-    HOLD,
+    RULE_ERROR("No rule of Evenkeel may have failed for this cluster"),
+    BRAKE("The brake, which stops all replacements after too many failures, must be off"),
+    HOLD("No person may hold this subject"),
+    EVIDENCE("The failure must still last"),
+    FAILURE_CLASS("The kind of failure must prove that the node is dead"),
+    VOTES("A majority of the vantages must see the failure"),
+    WITNESS("A cut link between Regions must not explain the failure"),
+    INPUT_LAG("Evenkeel must have evaluated the newest probe results"),
+    ROLE("The roles of the node must allow a replacement"),
+    GROUP("The node must belong to an Auto Scaling group"),
+    MASTER_QUORUM("Enough master-eligible nodes must be up to elect a master"),
+    ZONE("The zone of the node must not fail as a whole"),
+    STORM("Only a few nodes of the cluster may fail at the same time"),
+    CLUSTER_STATE("The cluster must work"),
+    OTHER_DATA_NODES("All other data nodes must be up"),
+    IN_FLIGHT("No other replacement may be in progress in the cluster"),
+    AT_ONCE("The replacements in progress in all clusters must stay within their limit"),
+    PER_ZONE("The replacements in progress in the zone must stay within their limit"),
+    PER_HOUR("The replacements of the last hour in the cluster must stay within their limit"),
+    FOREIGN_OPERATION("No other tool may work on the cluster or its Auto Scaling group"),
+    MEMBERSHIP("The elected master must no longer list the node"),
+    VOTING_CONFIGURATION("The node must not vote in master elections"),
+    INSTANCE("The instance must be in service, and run no node that is still needed"),
+    CAPACITY("Each Auto Scaling group must have its desired capacity"),
+    LAST_COPY("Each shard must have a copy on another instance"),
+    ALLOCATION("Elasticsearch must have stopped waiting for the node"),
+    DISK_HEADROOM("The other nodes must have room for the data of the node"),
+    SERVICE("Evenkeel must know the service, and where its traffic goes"),
+    ACTIVE_CLUSTER("Traffic must be on the cluster that it shall leave, and be free to move"),
+    STANDBY("The cluster that gets the traffic must have been healthy for a while"),
+    CATCH_UP("The cluster that gets the traffic must have the data"),
+    FOLLOWER("The cluster that gets the traffic must accept writes, except in a failover"),
+    ATTEMPTS("An attempt must be left, and be due"),
+    ACT_AFTER("The node must have failed for longer than a restart takes"),
+    BLOCK_PERIOD("The last replacement in the cluster must be long enough ago"),
+    FAIL_OVER_AFTER("The cluster must have failed for longer than a restart takes"),
+    COOL_DOWN("The last failover must be long enough ago"),
+    APPROVAL("A person must approve the action, if the configuration requires that"),
+    DISARM("No person may have disarmed Evenkeel for this subject"),
+    ARMED("The dry run must have ended for this subject"),
+    DEADLINE("The decision to act must be recent"),
+    UNKNOWN("Only a newer version of Evenkeel knows this gate");
 
-    EVIDENCE,
-    FAILURE_CLASS,
-    VOTES,
-    WITNESS,
-    INPUT_LAG,
-    ROLE,
-    GROUP,
-    MASTER_QUORUM,
-    ZONE,
-    STORM,
-    CLUSTER_STATE,
-    OTHER_DATA_NODES,
-    IN_FLIGHT,
-    AT_ONCE,
-    PER_ZONE,
-    PER_HOUR,
-    FOREIGN_OPERATION,
-    MEMBERSHIP,
-    VOTING_CONFIGURATION,
-    INSTANCE,
-    CAPACITY,
-    LAST_COPY,
-    ALLOCATION,
-    DISK_HEADROOM,
-    SERVICE,
-    LATCH,
-    STANDBY,
-    CATCH_UP,
-    FOLLOWER,
-    ATTEMPTS,
-    ACT_AFTER,
-    BLOCK_PERIOD,
-    FAIL_OVER_AFTER,
-    COOL_DOWN,
-    APPROVAL,
-    DISARM,
-    ARMED,
-    DEADLINE,
-    /** A gate of a newer version of Evenkeel. */
-    UNKNOWN;
+    private final String rule;
+
+    GateName(String rule) {
+        this.rule = rule;
+    }
+
+    /** What must hold for it to pass, in one sentence. */
+    public String rule() {
+        return rule;
+    }
 
     /** Empty if no gate has this label. */
     public static Optional<GateName> parse(String label) {

@@ -72,6 +72,11 @@ public record Alert(String key, int sequence, Status status, Severity severity, 
         return new Remedy.ExplainIncident(key);
     }
 
+    /** Its path in a checkout, in an installation, and on the port of {@code serve}. */
+    public String runbook() {
+        return "docs/operate/alerts.md#" + label(Labels.NAME).toLowerCase(Locale.ROOT);
+    }
+
     public boolean fires() {
         return status == Status.FIRING;
     }

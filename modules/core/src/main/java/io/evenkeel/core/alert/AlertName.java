@@ -1,5 +1,7 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -142,7 +144,7 @@ public enum AlertName {
      * Whether it says that no action would be carried out, whatever the gates answer.
      */
     public static boolean stopsActions(Alert alert) {
-        return Stream.of(BRAKE_FILE, ACTIONS_STALLED).anyMatch(name -> name.label.equals(alert.label(Labels.NAME)));
+        return isOneOf(alert, BRAKE_FILE, ACTIONS_STALLED);
     }
 
     /**
@@ -150,6 +152,18 @@ public enum AlertName {
      */
     public static boolean isUrgent(Alert alert) {
         return alert.severity() == Alert.Severity.PAGE && alert.label(Labels.NODE).isEmpty();
+    }
+
+    /** Whether it says that this cluster could not take over the service, now or soon. */
+    public static boolean doubtsFailover(Alert alert, ServiceId service, ClusterId to) {
+        return (alert.label(Labels.SERVICE).equals(service.value())
+                && isOneOf(alert, WRITES_BLOCKED, STANDBY_BEHIND, FAILOVER_NOT_READY))
+                || (alert.label(Labels.CLUSTER).equals(to.value()) && isOneOf(alert, CLUSTER_FAILED, CLUSTER_OVERLOADED,
+                        CLUSTER_QUORUM_LOST, SEARCHES_FAILING, RESTORE_NEEDED, WRITES_STOPPED, DOCUMENTS_DIFFER));
+    }
+
+    private static boolean isOneOf(Alert alert, AlertName... names) {
+        return Stream.of(names).anyMatch(name -> name.label.equals(alert.label(Labels.NAME)));
     }
 
     /** As in the configuration, such as {@code NodeDown}. */

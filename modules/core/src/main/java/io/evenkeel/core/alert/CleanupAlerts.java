@@ -33,7 +33,8 @@ final class CleanupAlerts {
                             + ". This also stops replication into it",
                     new Remedy.Unblock(new ServiceId(task.subject())),
                     "The block rejects clients that keep old connections. Remove it when all clients have moved",
-                    "Until then, " + task.cluster() + " falls behind and cannot take over", outcome.detail());
+                    "Until then, " + task.cluster() + " falls behind. When its lag exceeds maxLag, it cannot take over",
+                    outcome.detail());
             report(subject, Severity.WARN, Labels.of(AlertName.WRITES_BLOCKED, Labels.SERVICE, task.subject()), text);
         }
     }

@@ -42,7 +42,8 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List
         }
         var lasting = decision.lasting();
         if (lasting.stream()
-                .anyMatch(block -> block.gate() == GateName.LATCH && block.answer() == GateAnswer.Answer.WAIT)) {
+                .anyMatch(
+                        block -> block.gate() == GateName.ACTIVE_CLUSTER && block.answer() == GateAnswer.Answer.WAIT)) {
             return new FailoverTexts(true, "A switch to " + use.other() + " is in progress", lines, List.of());
         }
         if (lasting.isEmpty()) {
@@ -59,7 +60,7 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List
             List<String> lines) {
         var first = lasting.getFirst();
         String sentence = "Traffic is NOT moved: " + phrase(first, use);
-        boolean back = first.gate() == GateName.LATCH && use.otherState() == ClusterState.HEALTHY;
+        boolean back = first.gate() == GateName.ACTIVE_CLUSTER && use.otherState() == ClusterState.HEALTHY;
         if (back) {
             sentence += ". Move it back to " + use.other();
             lines.add(use.other() + " works, but lacks the data that came after the failover");
@@ -73,7 +74,7 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List
             lines.add("The command ends the " + first.gate() + ". Evenkeel then waits for the failover delay,"
                     + " and moves traffic to " + use.other());
         }
-        if (first.gate() != GateName.LATCH) {
+        if (first.gate() != GateName.ACTIVE_CLUSTER) {
             lasting.stream()
                     .skip(1)
                     .forEach(block -> lines.add("Also blocked by: " + phrase(block, use)
@@ -91,7 +92,7 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List
     private static String phrase(GateAnswer block, ServiceUse use) {
         return switch (block.gate()) {
             case RULE_ERROR -> "Evenkeel has an internal error";
-            case LATCH -> "Evenkeel has moved it once already";
+            case ACTIVE_CLUSTER -> "Evenkeel has moved it once already";
             case STANDBY -> use.other() + " is "
                     + (use.otherState() == ClusterState.HEALTHY
                             ? "not healthy for long enough"

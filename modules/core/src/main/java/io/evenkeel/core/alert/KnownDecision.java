@@ -24,9 +24,6 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
     /** Their time is up to a person. */
     private static final Set<GateName> ORDERS = Set.of(GateName.BRAKE, GateName.HOLD);
 
-    /** They usually pass within a minute. If HEALTH stays behind, that has a page of its own. */
-    private static final Set<GateName> BRIEF = Set.of(GateName.INPUT_LAG, GateName.ALLOCATION);
-
     public KnownDecision {
         blocks = List.copyOf(blocks);
     }
@@ -52,11 +49,7 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
 
     /** Blocks that time alone does not end, or not soon. */
     List<GateAnswer> lasting() {
-        return blocks.stream().filter(block -> !isTimed(block) && !isBrief(block)).toList();
-    }
-
-    private static boolean isBrief(GateAnswer block) {
-        return BRIEF.contains(block.gate()) && !block.lacksData();
+        return blocks.stream().filter(GateAnswer::blocks).toList();
     }
 
     /** When the action follows, if no block lasts: such as {@code at 20:37 UTC}. */
@@ -75,15 +68,10 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
         return ORDERS.contains(block.gate());
     }
 
-    private static boolean isTimed(GateAnswer block) {
-        return block.answer() == GateAnswer.Answer.WAIT && block.nextCheckAt() != null && !isOrder(block)
-                && block.gate() != GateName.COOL_DOWN;
-    }
-
     /** When time alone has ended all blocks that it can end; empty if there are none. */
     private Optional<Instant> notBefore() {
         return blocks.stream()
-                .filter(KnownDecision::isTimed)
+                .filter(block -> !block.blocks())
                 .flatMap(block -> Stream.ofNullable(block.nextCheckAt()))
                 .max(Comparator.naturalOrder());
     }

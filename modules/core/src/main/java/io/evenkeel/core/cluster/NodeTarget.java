@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param zone Availability Zone, or {@link #UNKNOWN_ZONE}
  * @param roles Elasticsearch's role names ({@code data}, {@code ingest}, {@code master}, ...), sorted, each once
  * @param autoScalingGroup null if there is none
- * @param vantages the vantages that probe it; a quorum is a majority of these
+ * @param vantages the vantages that probe it; a majority of these decides
  */
 public record NodeTarget(NodeId node, Member member, String incarnation, @Nullable String url, String zone,
         List<String> roles, @Nullable String autoScalingGroup, List<Vantage> vantages, Phase phase) implements Target {

@@ -78,7 +78,7 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
                 ? List.of("Route 53 was not checked yet. Check the processes of evenkeel run")
                 : traffic.problems(now));
         if (service.placement().spansRegions()) {
-            RegionLoss.ofActive(service, active, cluster.expectedVantages()).missingQuorum().ifPresent(problems::add);
+            RegionLoss.ofActive(service, active, cluster.expectedVantages()).missingMajority().ifPresent(problems::add);
         }
         var other = service.other(active);
         return new FailoverCheck(service, active, cluster.state(), other, state.cluster(other).state(),

@@ -134,8 +134,8 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
 
     private static OperationPlan ofUnblock(GateContext.OrderedSwitch move, Instruction.Start start,
             ServiceStatus status) {
-        var gate = new GateAnswer(GateName.LATCH, status.isSwitching() ? GateAnswer.Answer.WAIT : GateAnswer.Answer.YES,
-                status.describe());
+        var gate = new GateAnswer(GateName.ACTIVE_CLUSTER,
+                status.isSwitching() ? GateAnswer.Answer.WAIT : GateAnswer.Answer.YES, status.describe());
         return new OperationPlan(move, start, List.of(gate), List.of(OperationStep.UNBLOCKING),
                 List.of("Clients with old connections can write to " + move.to() + " again."));
     }

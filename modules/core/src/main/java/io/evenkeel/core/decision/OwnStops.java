@@ -4,13 +4,27 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.order.OneTimeOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What Evenkeel has stopped by itself, and so what {@code resume} ends. */
 public record OwnStops(DecisionState state, DecisionPolicy policy, Instant now) {
+
+    /** Those of all subjects that have any, sorted by subject. */
+    public SortedMap<String, List<String>> all() {
+        var all = new TreeMap<String, List<String>>();
+        Stream.concat(state.clusters().values().stream().map(cluster -> Subject.of(cluster.cluster())),
+                state.freezes().values().stream().map(Freeze::orderSubject))
+                .forEach(subject -> all.put(subject.toString(), of(subject)));
+        all.values().removeIf(List::isEmpty);
+        return all;
+    }
 
     /** @return names for people, such as {@code a storm}; empty if there is nothing to resume */
     public List<String> of(Subject subject) {

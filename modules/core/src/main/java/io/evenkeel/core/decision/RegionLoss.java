@@ -73,7 +73,7 @@ public record RegionLoss(Service service, ClusterId active, List<Vantage> vantag
         if (losesPipeline()) {
             return Optional.of("Kafka and run are in " + region);
         }
-        return lostSwitch().or(this::missingQuorum).or(this::missingWitness);
+        return lostSwitch().or(this::missingMajority).or(this::missingWitness);
     }
 
     private Optional<String> lostSwitch() {
@@ -87,14 +87,14 @@ public record RegionLoss(Service service, ClusterId active, List<Vantage> vantag
         return Optional.empty();
     }
 
-    /** Without a quorum, both clusters are UNKNOWN. */
-    public Optional<String> missingQuorum() {
+    /** Without a majority, both clusters are UNKNOWN. */
+    public Optional<String> missingMajority() {
         long remaining = remainingRegions().count();
-        int quorum = HealthPolicy.quorum(vantages.size());
-        return remaining >= quorum || vantages.isEmpty()
+        int majority = HealthPolicy.majority(vantages.size());
+        return remaining >= majority || vantages.isEmpty()
                 ? Optional.empty()
                 : Optional.of("only " + remaining + " of " + vantages.size() + " vantages are outside of " + region
-                        + ", and " + quorum + " are needed to see its loss");
+                        + ", and " + majority + " are needed to see its loss");
     }
 
     private Optional<String> missingWitness() {

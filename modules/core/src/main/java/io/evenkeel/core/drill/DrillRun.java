@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param undo the fault whose undo command must still run; null if there is none. The command itself stays in the
  *     configuration file, so that a record cannot make a machine run anything else
  * @param startedAt by the clock of the drill's machine
+ * @param result null while it runs, and if its process has died
  */
 public record DrillRun(String id, String drill, Author by, ServiceId service, Target target, Status status,
-        @Nullable String undo, Instant startedAt) {
+        @Nullable String undo, Instant startedAt, @Nullable Result result) {
 
     public static final Duration REPEATED_EVERY = Duration.ofSeconds(5);
     /** After this silence, its process counts as dead. */
@@ -39,6 +40,23 @@ public record DrillRun(String id, String drill, Author by, ServiceId service, Ta
 
         public String label() {
             return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * @param outage of the client with the longest one; null if there was no fault
+     * @param report one HTML page
+     */
+    public record Result(Duration length, @Nullable Duration outage, String report) {
+
+        /**
+         * The record that ends a run must fit into Kafka. A report has about 15,000 characters, and ends in its
+         * timeline.
+         */
+        private static final int LONGEST_REPORT = 200_000;
+
+        public Result {
+            report = report.substring(0, Math.min(report.length(), LONGEST_REPORT));
         }
     }
 
@@ -94,10 +112,14 @@ public record DrillRun(String id, String drill, Author by, ServiceId service, Ta
     }
 
     public DrillRun withStatus(Status next) {
-        return new DrillRun(id, drill, by, service, target, next, undo, startedAt);
+        return new DrillRun(id, drill, by, service, target, next, undo, startedAt, result);
     }
 
     public DrillRun withUndo(@Nullable String fault) {
-        return new DrillRun(id, drill, by, service, target, status, fault, startedAt);
+        return new DrillRun(id, drill, by, service, target, status, fault, startedAt, result);
+    }
+
+    public DrillRun withResult(Result next) {
+        return new DrillRun(id, drill, by, service, target, status, undo, startedAt, next);
     }
 }

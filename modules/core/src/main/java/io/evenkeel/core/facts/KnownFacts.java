@@ -82,9 +82,9 @@ public record KnownFacts(ClusterFacts facts, SortedMap<FactGroup, Instant> readA
     }
 
     /** Whether enough vantages report the machine as failed. Always true of facts that are not signed. */
-    public boolean isLossConfirmed(String instanceId, int quorum) {
+    public boolean isLossConfirmed(String instanceId, int majority) {
         return lostMachines.isEmpty()
-                || lostMachines.values().stream().filter(lost -> lost.contains(instanceId)).count() >= quorum;
+                || lostMachines.values().stream().filter(lost -> lost.contains(instanceId)).count() >= majority;
     }
 
     /** What another agent can read is no problem. */

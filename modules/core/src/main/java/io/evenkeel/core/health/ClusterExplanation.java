@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The current state of a cluster, and the numbers that led to it.
  *
  * @param since when it came into this state; null before its first transition
- * @param quorum votes that are needed
+ * @param majority votes that are needed
  * @param zonesNeeded zones that they must come from
  * @param views the results of each expected vantage
  * @param vantages the state of each expected vantage
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision of the policy
  */
 public record ClusterExplanation(ClusterId cluster, ClusterState state, @Nullable Instant since, Voters voters,
-        int quorum, int zonesNeeded, List<View> views, List<Watched> vantages, @Nullable Instant nextCheck,
+        int majority, int zonesNeeded, List<View> views, List<Watched> vantages, @Nullable Instant nextCheck,
         ClusterPolicy policy, String revision) {
 
     public ClusterExplanation {

@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  * UP              {@code recoveryThreshold} successes in a row
  * UNRELIABLE      the agent doubts its own failures, or runs late; does not count
  * SILENT          no result for {@code staleAfter}; does not count
- * </pre> A quorum is a majority of the <em>expected</em> vantages, from at least two zones if they are in two or more.
- * Results from other vantages, duplicates and results older than {@link #MAX_AGE} change nothing.
+ * </pre> A majority is more than half of the <em>expected</em> vantages, from at least two zones if they are in two or
+ * more. Results from other vantages, duplicates and results older than {@link #MAX_AGE} change nothing.
  */
 public final class ClusterHealth {
 
@@ -189,9 +189,9 @@ public final class ClusterHealth {
     }
 
     /**
-     * A refused search is an outage if a quorum votes all data nodes dead, and the cluster confirms their loss to this
-     * vantage. Signs of life are ignored here, because a single vantage can forge them. An unknown cluster does not end
-     * an outage, because it may be empty.
+     * A refused search is an outage if a majority votes all data nodes dead, and the cluster confirms their loss to
+     * this vantage. Signs of life are ignored here, because a single vantage can forge them. An unknown cluster does
+     * not end an outage, because it may be empty.
      */
     ClusterView interpret(ClusterView view) {
         if (view.canary() == Proof.REPLACED && clusterLevel().wasLost()) {

@@ -29,18 +29,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of a cluster as a whole. Each condition needs a quorum of vantages; the first line that holds decides.
+ * The rules of a cluster as a whole. Each condition needs a majority of vantages; the first line that holds decides.
  * {@link Proof} says what a result proves.
  *
  * <pre>
  * RETIRED      no vantage is expected to watch it any more
  * UNKNOWN      a rule threw for it within TRUSTED_AFTER
- * UNKNOWN      fewer than a quorum report and can judge it
- * FAILED       two vantages or more, and a quorum was refused or reset by all nodes three times within seconds
+ * UNKNOWN      fewer than a majority report and can judge it
+ * FAILED       two vantages or more, and a majority was refused or reset by all nodes three times within seconds
  * FAILED       failureThreshold times in a row clients got errors or no answer; or the canary did not work so often,
  *              and all data nodes are DOWN
  * OVERLOADED   the same, but some of these searches were rejected, or timed out while nodes worked on others
- * UNKNOWN      it was FAILED or OVERLOADED, no quorum confirms that now, and one vantage found it usable more than
+ * UNKNOWN      it was FAILED or OVERLOADED, no majority confirms that now, and one vantage found it usable more than
  *              recoveryThreshold times in a row; the same for QUORUM_LOST and a master
  * no change    it was FAILED or OVERLOADED, and not usable recoveryThreshold times in a row; QUORUM_LOST, and a master
  *              not seen so often
@@ -180,7 +180,7 @@ final class ClusterRules {
             return new Verdict(ClusterState.UNKNOWN,
                     "Evenkeel had an internal error less than " + ClusterHealth.TRUSTED_AFTER.toSeconds() + " s ago");
         }
-        if (!ballot.liveQuorum()) {
+        if (!ballot.liveMajority()) {
             return unjudged();
         }
         boolean dataNodesDead = health.dataNodesDeadSince() != null;
@@ -211,7 +211,7 @@ final class ClusterRules {
 
     /** One vantage alone may have lost its network. */
     private boolean isConfirmedDead() {
-        return ballot.quorum() > 1 && agreed(ClusterCounts::gone, HealthDefaults.CONFIRMATIONS);
+        return ballot.majority() > 1 && agreed(ClusterCounts::gone, HealthDefaults.CONFIRMATIONS);
     }
 
     private Verdict usable() {
@@ -240,13 +240,13 @@ final class ClusterRules {
         if (!agreed(ClusterCounts::unserved, better)) {
             return ClusterCause.NONE;
         }
-        if (isSeenByQuorum(LoginProblem.UNAVAILABLE)) {
+        if (isSeenByMajority(LoginProblem.UNAVAILABLE)) {
             return ClusterCause.LOGINS_FAIL;
         }
-        return isSeenByQuorum(LoginProblem.REFUSED) ? ClusterCause.LOGIN_REFUSED : ClusterCause.CANARY_REFUSED;
+        return isSeenByMajority(LoginProblem.REFUSED) ? ClusterCause.LOGIN_REFUSED : ClusterCause.CANARY_REFUSED;
     }
 
-    private boolean isSeenByQuorum(LoginProblem problem) {
+    private boolean isSeenByMajority(LoginProblem problem) {
         return ballot.decides(vote -> Optional.ofNullable(counted(vote.vantage()))
                 .filter(tally -> tally.login() == problem)
                 .isPresent());
@@ -258,7 +258,7 @@ final class ClusterRules {
     }
 
     private Verdict unchanged() {
-        return new Verdict(cluster.state(), cluster.cause(), "no quorum for a change");
+        return new Verdict(cluster.state(), cluster.cause(), "no majority for a change");
     }
 
     private Verdict unjudged() {
@@ -286,7 +286,8 @@ final class ClusterRules {
     }
 
     /**
-     * Whether a quorum has seen the end of the outage {@code recoveryThreshold} times in a row. True if there was none.
+     * Whether a majority has seen the end of the outage {@code recoveryThreshold} times in a row. True if there was
+     * none.
      */
     private boolean isBack() {
         return !isLost(cluster.state()) || agreed(this::over, better);
@@ -297,7 +298,7 @@ final class ClusterRules {
         return cluster.state() == ClusterState.QUORUM_LOST ? counts.withMaster() : counts.usable();
     }
 
-    /** One vantage has seen it usable for longer than a quorum would need. */
+    /** One vantage has seen it usable for longer than a majority would need. */
     private boolean isContested() {
         return cluster.vantages()
                 .stream()
@@ -335,8 +336,8 @@ final class ClusterRules {
     }
 
     /**
-     * Since when a quorum has seen the failure, or the first vantage if there is no quorum. Time in DEGRADED is no part
-     * of an outage, and overload is no part of a failure. If nothing fails any more, it is still the same incident
+     * Since when a majority has seen the failure, or the first vantage if there is no majority. Time in DEGRADED is no
+     * part of an outage, and overload is no part of a failure. If nothing fails any more, it is still the same incident
      * until the cluster is HEALTHY.
      */
     private Instant firstFailure(ClusterState next) {
@@ -351,10 +352,10 @@ final class ClusterRules {
                 .sorted()
                 .toList();
         var dataNodesDead = health.dataNodesDeadSince();
-        if (outage && begun.size() < ballot.quorum() && dataNodesDead != null) {
+        if (outage && begun.size() < ballot.majority() && dataNodesDead != null) {
             return dataNodesDead;
         }
-        return ballot.sinceQuorum(begun).orElse(Objects.requireNonNullElse(cluster.lostSince(), moment.now()));
+        return ballot.sinceMajority(begun).orElse(Objects.requireNonNullElse(cluster.lostSince(), moment.now()));
     }
 
     private String newestSummary() {
@@ -391,7 +392,7 @@ final class ClusterRules {
                         entry.getValue().since(), entry.getValue().lastReportAt(), entry.getValue().lastDoubtReason()))
                 .toList();
         return new ClusterExplanation(cluster.cluster(), cluster.state(), cluster.since(), health.voters(),
-                ballot.quorum(), ballot.zonesNeeded(), views, watched, nextCheck(cluster, policy, moment),
+                ballot.majority(), ballot.zonesNeeded(), views, watched, nextCheck(cluster, policy, moment),
                 policy.cluster(), policy.revision());
     }
 

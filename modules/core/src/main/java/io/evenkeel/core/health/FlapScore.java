@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value the score at the time {@code at}
  * @param at the last flap; null if there was none
- * @param failing whether a quorum saw failures when the node was last judged
+ * @param failing whether a majority saw failures when the node was last judged
  */
 public record FlapScore(double value, @Nullable Instant at, boolean failing) {
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param role decides which part of the policy applies
  * @param cause of the last transition
  * @param flapScore see {@link Flapping}
- * @param quorum votes that are needed
+ * @param majority votes that are needed
  * @param zonesNeeded zones that they must come from
  * @param views the results of each expected vantage
  * @param lifeSigns other evidence; kept only while a probe fails
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision of the policy
  */
 public record NodeExplanation(NodeTarget target, NodeRole role, NodeState state, Instant since, Cause cause,
-        double flapScore, int quorum, int zonesNeeded, List<View> views, List<LifeSign> lifeSigns,
+        double flapScore, int majority, int zonesNeeded, List<View> views, List<LifeSign> lifeSigns,
         List<Evidence> evidence, @Nullable Instant nextCheck, NodePolicy policy, String revision) {
 
     public NodeExplanation {

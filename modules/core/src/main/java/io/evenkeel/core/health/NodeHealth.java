@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Everything that is known of one node; judged by {@link NodeRules}.
  *
  * @param expectedSince when this incarnation was first expected: start of the start-up grace
- * @param downSince since when a quorum votes DOWN; null if none does
+ * @param downSince since when a majority votes DOWN; null if none does
  * @param lifeSigns other evidence, at most one of each kind; empty while no probe fails
  * @param tallies one for each vantage that has reported, sorted by its name
  */
@@ -96,7 +96,7 @@ public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState 
         return new NodeHealth(target, expectedSince, current, down, score, lifeSigns, tallies);
     }
 
-    /** DOWN or UNREACHABLE, and a quorum gets no response at all. */
+    /** DOWN or UNREACHABLE, and a majority gets no response at all. */
     boolean isVotedDead() {
         return current.cause().mayFollow() == Consequence.REPLACE;
     }

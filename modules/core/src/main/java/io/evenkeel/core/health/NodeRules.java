@@ -31,22 +31,22 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * target EXPECTED:
- *   JOINING    -> UP          a quorum votes UP; until the start-up grace ends, failures don't count
- *   UP         -> SUSPECT     a vantage sees failures, or fewer than a quorum report
- *   SUSPECT    -> UP          no vantage sees failures, and a quorum reports
- *   any        -> DOWN        a quorum votes DOWN. JOINING: after the grace. FLAPPING: after overrideFlappingAfter.
+ *   JOINING    -> UP          a majority votes UP; until the start-up grace ends, failures don't count
+ *   UP         -> SUSPECT     a vantage sees failures, or fewer than a majority report
+ *   SUSPECT    -> UP          no vantage sees failures, and a majority reports
+ *   any        -> DOWN        a majority votes DOWN. JOINING: after the grace. FLAPPING: after overrideFlappingAfter.
  *                             If there was a sign of life since the first failure and the failures are not confirmed:
  *                             only after the next sign, or after contradictionAfter
- *   DOWN       -> DOWN        the failures of a quorum allow more or less than before, or are confirmed now; or another
+ *   DOWN       -> DOWN        the failures of a majority allow more or less than before, or are confirmed now; or another
  *                             vantage votes DOWN in place of one that has lost its vote
- *   any        -> UNREACHABLE a quorum votes DOWN, but a sign of life is newer than first failure + contradictionAfter
- *   DOWN, UNREACHABLE -> RECOVERING  no quorum votes DOWN any more, and a vantage gets answers again
- *   RECOVERING -> UP          a quorum has voted UP for minimumHealthy
+ *   any        -> UNREACHABLE a majority votes DOWN, but a sign of life is newer than first failure + contradictionAfter
+ *   DOWN, UNREACHABLE -> RECOVERING  no majority votes DOWN any more, and a vantage gets answers again
+ *   RECOVERING -> UP          a majority has voted UP for minimumHealthy
  *   UP, SUSPECT, RECOVERING -> FLAPPING  the flap score reaches its high mark; also instead of DOWN
- *   FLAPPING   -> UP          the score is below its low mark, and a quorum has voted UP for minimumHealthy
- *   any        -> UNKNOWN     it has no address for probes; no vantage reports; or fewer than a quorum, and it was
+ *   FLAPPING   -> UP          the score is below its low mark, and a majority has voted UP for minimumHealthy
+ *   any        -> UNKNOWN     it has no address for probes; no vantage reports; or fewer than a majority, and it was
  *                             not UP or SUSPECT
- *   UNKNOWN    -> UP          a quorum votes UP
+ *   UNKNOWN    -> UP          a majority votes UP
  * target RETIRING: any -> DRAINING.   target RETIRED: any -> RETIRED.   A new incarnation starts in JOINING.
  * </pre>
  */
@@ -167,7 +167,7 @@ public final class NodeRules {
         return same ? node.current().cause() : new Cause(reasons(), confirmed, allowed);
     }
 
-    /** The re-probes of a quorum were refused. */
+    /** The re-probes of a majority were refused. */
     private boolean confirmed() {
         return ballot.decides(vote -> vote.state() == Vote.State.CONFIRMED_DOWN);
     }
@@ -204,8 +204,8 @@ public final class NodeRules {
     }
 
     private Verdict expected() {
-        if (!ballot.liveQuorum()) {
-            return withoutQuorum();
+        if (!ballot.liveMajority()) {
+            return withoutMajority();
         }
         if (node.downSince() != null) {
             return down(node.downSince());
@@ -218,7 +218,7 @@ public final class NodeRules {
                 ballot.decides(Ballot.UP)
                         ? new Verdict(NodeState.UP, ballot.tally(Ballot.UP, "UP"))
                         : new Verdict(node.state() == NodeState.JOINING ? NodeState.JOINING : NodeState.UNKNOWN,
-                                "no quorum for UP or DOWN");
+                                "no majority for UP or DOWN");
             case UP, SUSPECT -> upOrSuspect();
         };
     }
@@ -254,7 +254,7 @@ public final class NodeRules {
                 : new Verdict(NodeState.DOWN, seen);
     }
 
-    private Verdict withoutQuorum() {
+    private Verdict withoutMajority() {
         if (!node.target().isWatched()) {
             return new Verdict(NodeState.UNKNOWN, "no agent can probe it: " + node.target().member().problem());
         }
@@ -281,7 +281,7 @@ public final class NodeRules {
         if (ballot.count(Ballot.ANSWERING) > 0) {
             return new Verdict(NodeState.RECOVERING, ballot.tally(Ballot.ANSWERING, "get answers again"));
         }
-        return new Verdict(node.state(), "no quorum for UP or DOWN");
+        return new Verdict(node.state(), "no majority for UP or DOWN");
     }
 
     private Verdict flapping() {
@@ -322,7 +322,7 @@ public final class NodeRules {
         return Objects.requireNonNullElse(failingSince(), now);
     }
 
-    /** Since when a quorum sees failures; null if no vantage does. Vantages without a counted vote are ignored. */
+    /** Since when a majority sees failures; null if no vantage does. Vantages without a counted vote are ignored. */
     private @Nullable Instant failingSince() {
         var begun = ballot.votes()
                 .stream()
@@ -331,7 +331,7 @@ public final class NodeRules {
                 .flatMap(tally -> Stream.ofNullable(tally.failures().since()))
                 .sorted()
                 .toList();
-        return ballot.sinceQuorum(begun).orElse(null);
+        return ballot.sinceMajority(begun).orElse(null);
     }
 
     private String newestFailure() {
@@ -373,7 +373,7 @@ public final class NodeRules {
                             tally.inTrouble() ? nodePolicy.of(tally.failures().reason()).threshold().toString() : null);
         }).toList();
         return new NodeExplanation(node.target(), NodeRole.of(node.target()), node.state(), node.current().since(),
-                node.current().cause(), node.flaps().decayed(nodePolicy.flapping(), now), ballot.quorum(),
+                node.current().cause(), node.flaps().decayed(nodePolicy.flapping(), now), ballot.majority(),
                 ballot.zonesNeeded(), views, node.lifeSigns(), evidence(), nextCheck(), nodePolicy, policy.revision());
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evidence other than probes for a node that a quorum votes DOWN.
+ * Evidence other than probes for a node that a majority votes DOWN.
  *
  * @param lifeSigns at most one of each kind
  * @param failingSince first failure; null if there is none
@@ -29,9 +29,9 @@ record OtherEvidence(List<LifeSign> lifeSigns, @Nullable Instant failingSince, N
 
     /**
      * A sign of life that may date from before the failure. The next one will show: two vantages that are cut off see
-     * the same as a quorum that probes a dead node. Empty after {@code contradictionAfter}.
+     * the same as a majority that probes a dead node. Empty after {@code contradictionAfter}.
      *
-     * @param downSince since when a quorum votes DOWN
+     * @param downSince since when a majority votes DOWN
      */
     Optional<LifeSign> unclear(Instant downSince) {
         var now = moment.now();

@@ -15,7 +15,7 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the {@link SearchQuality} of a cluster from the windows of its vantages. Each condition needs a quorum; the
+ * Derives the {@link SearchQuality} of a cluster from the windows of its vantages. Each condition needs a majority; the
  * first line that holds decides.
  *
  * <pre>
@@ -33,17 +33,17 @@ record SearchRules(Map<String, SearchWindow> windows, Ballot ballot, SearchPolic
     private static final int NAMED_NODES = 10;
     private static final int LATENCY_JITTER_MILLIS = 5;
 
-    /** Null unless a quorum has sent searches. */
+    /** Null unless a majority has sent searches. */
     @Nullable
     SearchQuality measure() {
         if (!agreed(window -> window.total().searches() > 0)) {
             return null;
         }
         var nodes = badNodes();
-        int failed = ofQuorum(total -> total.percent(Counts::failed));
-        return new SearchQuality(finding(nodes), failed, ofQuorum(total -> total.percent(Counts::errors)),
-                ofQuorum(total -> total.percent(Counts::bad)) - failed,
-                failed == 100 ? null : ofQuorum(Counts::meanMillis), agreed(window -> window.recent().failed() > 0),
+        int failed = ofMajority(total -> total.percent(Counts::failed));
+        return new SearchQuality(finding(nodes), failed, ofMajority(total -> total.percent(Counts::errors)),
+                ofMajority(total -> total.percent(Counts::bad)) - failed,
+                failed == 100 ? null : ofMajority(Counts::meanMillis), agreed(window -> window.recent().failed() > 0),
                 nodes);
     }
 
@@ -100,8 +100,8 @@ record SearchRules(Map<String, SearchWindow> windows, Ballot ballot, SearchPolic
         return agreed(window -> window.score(node) >= needed);
     }
 
-    /** The highest value that a quorum reaches. */
-    private int ofQuorum(ToIntFunction<Counts> number) {
+    /** The highest value that a majority reaches. */
+    private int ofMajority(ToIntFunction<Counts> number) {
         return windows.values()
                 .stream()
                 .map(SearchWindow::total)

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param sequence counts up per incident from 1
  * @param page counts up from 1 each time the incident gets worse and a person must be called again
  * @param severity the highest of the alerts that fire; if none does, that of the last notification
- * @param channels names of the channels that send it
+ * @param channels names of the channels that send it; may be empty
  * @param title one line of at most 100 characters
  * @param labels that all alerts of the group have in common
  * @param alerts at most {@value #MAX_ALERTS}, firing before resolved, the most urgent first

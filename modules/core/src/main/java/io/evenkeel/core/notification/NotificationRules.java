@@ -309,11 +309,10 @@ public final class NotificationRules {
         var channels = alerts.active().stream().anyMatch(AlertName::isBlindness)
                 ? policy.allChannels()
                 : policy.routeOf(group).channels();
-        if (!channels.isEmpty()) {
-            notifications.add(new Notification(next.name(), last.sequence(), last.worsened() + 1, kind, severity,
-                    channels, next.labels(), alerts.title(), alerts.shown(), alerts.active().size(),
-                    alerts.resolved().size(), next.acknowledgedBy(), links(alerts), alerts.since(now), now));
-        }
+        // Also without a channel, because the dashboard lists past incidents from these records.
+        notifications.add(new Notification(next.name(), last.sequence(), last.worsened() + 1, kind, severity, channels,
+                next.labels(), alerts.title(), alerts.shown(), alerts.active().size(), alerts.resolved().size(),
+                next.acknowledgedBy(), links(alerts), alerts.since(now), now));
         alerts.resolved()
                 .stream()
                 .map(Alert::key)

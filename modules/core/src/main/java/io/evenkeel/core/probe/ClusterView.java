@@ -46,7 +46,15 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colou
     }
 
     public enum Colour {
-        GREEN, YELLOW, RED, UNKNOWN
+        GREEN, YELLOW, RED, UNKNOWN;
+
+        /** @param status as Elasticsearch reports it */
+        public static Colour of(String status) {
+            return Stream.of(values())
+                    .filter(colour -> colour.name().equalsIgnoreCase(status))
+                    .findFirst()
+                    .orElse(UNKNOWN);
+        }
     }
 
     public enum Master {

@@ -58,8 +58,9 @@ public final class CommandLine {
     private static String order(Remedy.Order order) {
         return switch (order) {
             case Remedy.Approve(var incident, var service) -> words("approve", incident) + option("", service) + REASON;
+            // A person who pastes this at night means one action, and not the end of the dry run.
             case Remedy.Arm(var subject, var action) ->
-                words("arm", subject) + (action == null ? "" : " " + action.label()) + REASON;
+                words("arm", subject) + (action == null ? "" : " " + action.label() + " --for 1h") + REASON;
             case Remedy.Disarm(var subject, var action) ->
                 words("disarm", subject) + (action == null ? "" : " " + action.label());
             case Remedy.Hold(var subject) -> words("hold", subject) + REASON;

@@ -32,7 +32,7 @@ class DrillAlertsTest {
 
     private static DrillRun run(DrillRun.Target target) {
         return new DrillRun("3f9a", "stop-node", Author.verified("ann"), new ServiceId("search"), target,
-                DrillRun.Status.RUNNING, "stop-node", T0);
+                DrillRun.Status.RUNNING, "stop-node", T0, null);
     }
 
     private void apply(AlertInput input) {

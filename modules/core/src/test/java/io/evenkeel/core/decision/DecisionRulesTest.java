@@ -360,7 +360,7 @@ class DecisionRulesTest {
         world.cluster(PRIMARY, ClusterState.FAILED).later(60).outcome(world.requests.getFirst(), Status.SUCCEEDED);
         world.cluster(PRIMARY, ClusterState.HEALTHY).later(10_000).cluster(STANDBY, ClusterState.FAILED).later(10_000);
         assertThat(world.requests).hasSize(1);
-        assertThat(world.last().decidedBy()).contains(GateName.LATCH);
+        assertThat(world.last().decidedBy()).contains(GateName.ACTIVE_CLUSTER);
         assertThat(world.last().reason()).contains("already failed over", "only a person moves traffic back");
     }
 

@@ -20,6 +20,7 @@ import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.probe.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -155,8 +156,8 @@ class GatesHistoryTest {
                 new ClusterFacts.Copies(random.nextInt(5) == 0
                         ? new TreeMap<>(Map.of("n2", new ClusterFacts.LastCopies(1, List.of("a[0]"))))
                         : new TreeMap<>()),
-                new ClusterFacts.Allocation(0, 0, 0, random.nextInt(5) == 0 ? 1 : 0), new TreeMap<>(),
-                new TreeMap<>(Map.of("n9", new ClusterFacts.NodeDisk(1, 1L << 40))),
+                new ClusterFacts.Allocation(0, 0, 0, random.nextInt(5) == 0 ? 1 : 0, ClusterView.Colour.YELLOW),
+                new TreeMap<>(), new TreeMap<>(Map.of("n9", new ClusterFacts.NodeDisk(1, 1L << 40))),
                 new TreeMap<>(Map.of("data-group",
                         ScalingGroup.complete(IntStream.range(0, 10)
                                 .mapToObj(number -> DecisionWorld.instance(new NodeId(cluster, "n" + number)))

@@ -75,9 +75,9 @@ class GatesTest {
     void aFailoverAsksAllGatesInTheirOrder() {
         world.cluster(PRIMARY, ClusterState.FAILED);
         assertThat(world.last().gates()).extracting(answer -> answer.gate().label())
-                .containsExactly("rule-error", "hold", "evidence", "votes", "witness", "input-lag", "latch", "standby",
-                        "catch-up", "follower", "attempts", "fail-over-after", "cool-down", "approval", "disarm",
-                        "armed");
+                .containsExactly("rule-error", "hold", "evidence", "votes", "witness", "input-lag", "active-cluster",
+                        "standby", "catch-up", "follower", "attempts", "fail-over-after", "cool-down", "approval",
+                        "disarm", "armed");
     }
 
     @Test

@@ -208,7 +208,7 @@ class OrderedSwitchTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"BRAKE", "DISARM", "ARMED", "LATCH"})
+    @EnumSource(names = {"BRAKE", "DISARM", "ARMED", "ACTIVE_CLUSTER"})
     void someGatesCannotBeForced(GateName gate) {
         assertThatIllegalArgumentException().isThrownBy(() -> switchTo(STANDBY, gate));
     }
@@ -222,7 +222,7 @@ class OrderedSwitchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"search, primary, LATCH", "search, other, SERVICE", "other, standby, SERVICE"})
+    @CsvSource({"search, primary, ACTIVE_CLUSTER", "search, other, SERVICE", "other, standby, SERVICE"})
     void anOrderWithAWrongTargetIsRefused(String service, String target, GateName gate) {
         world.switchTo(service, target);
         assertThat(world.last().decidedBy()).contains(gate);

@@ -33,7 +33,7 @@ class ClusterHealthTest {
     private final HealthWorld world = new HealthWorld();
 
     @Test
-    void aNodeIsUpOnceAQuorumHasTwoSuccesses() {
+    void aNodeIsUpOnceAMajorityHasTwoSuccesses() {
         world.expect(data("d1")).round("d1", true);
         assertThat(world.stateOf("d1")).isEqualTo(NodeState.JOINING);
         world.round("d1", true);
@@ -45,7 +45,7 @@ class ClusterHealthTest {
     }
 
     @Test
-    void threeFailuresFromAQuorumMakeANodeDownAndTwoDoNot() {
+    void threeFailuresFromAMajorityMakeANodeDownAndTwoDoNot() {
         world.expect(data("d1")).rounds(2, "d1", true).rounds(2, "d1", false);
         assertThat(world.stateOf("d1")).isEqualTo(NodeState.SUSPECT);
         var firstFailure = world.now.minusSeconds(30).minusMillis(5);
@@ -141,7 +141,7 @@ class ClusterHealthTest {
     }
 
     @Test
-    void fewerVantagesThanAQuorumNeverMakeANodeDown() {
+    void fewerVantagesThanAMajorityNeverMakeANodeDown() {
         world.expect(data("d1")).rounds(2, "d1", true);
         for (int i = 0; i < 10; i++) {
             world.now = world.now.plusSeconds(30);

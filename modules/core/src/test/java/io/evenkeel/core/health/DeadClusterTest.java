@@ -48,7 +48,7 @@ class DeadClusterTest {
     }
 
     @Test
-    void aQuorumThatIsRefusedByAllNodesFindsItWithinSeconds() {
+    void aMajorityThatIsRefusedByAllNodesFindsItWithinSeconds() {
         var died = world.now.plusSeconds(1);
         confirmed(3, GONE, VANTAGES.subList(0, 2));
         assertThat(state()).isEqualTo(ClusterState.FAILED);

@@ -225,7 +225,7 @@ class DetectionTest {
 
     /** Found by the simulator, seed 9: a replacement 27 s after the first failure, under the id of an earlier one. */
     @Test
-    void failuresOfOneVantageDoNotDateTheFailureOfAQuorum() {
+    void failuresOfOneVantageDoNotDateTheFailureOfAMajority() {
         up();
         for (int i = 0; i < 5; i++) {
             round(List.of(VANTAGES.getFirst()), Purpose.SCHEDULED, TIMED_OUT, Duration.ofSeconds(30), null,

@@ -49,12 +49,12 @@ class HealthHistoryTest {
         }
         for (var transition : world.nodes.subList(before, world.nodes.size())) {
             if (transition.to() == NodeState.DOWN) {
-                downNeedsAQuorumOfStreaks(transition, streaks);
+                downNeedsAMajorityOfStreaks(transition, streaks);
             }
         }
     }
 
-    private static void downNeedsAQuorumOfStreaks(NodeTransition down, Map<String, Integer> streaks) {
+    private static void downNeedsAMajorityOfStreaks(NodeTransition down, Map<String, Integer> streaks) {
         assertThat(HealthWorld.VANTAGES)
                 .filteredOn(vantage -> streaks.getOrDefault(vantage.name() + down.node().name(), 0) >= 3)
                 .as("vantages with 3 failures in a row at %s", down.at())

@@ -165,8 +165,8 @@ final class NaiveNode {
     private List<Change> judged(EvaluationTime moment) {
         var now = moment.now();
         var stands = stands(moment);
-        boolean down = quorum(stands, Vote.State.DOWN, Vote.State.CONFIRMED_DOWN);
-        boolean failing = quorum(stands, Vote.State.DOWN, Vote.State.CONFIRMED_DOWN, Vote.State.FAILING);
+        boolean down = majority(stands, Vote.State.DOWN, Vote.State.CONFIRMED_DOWN);
+        boolean failing = majority(stands, Vote.State.DOWN, Vote.State.CONFIRMED_DOWN, Vote.State.FAILING);
         downSince = !down ? Instant.MAX : downSince.equals(Instant.MAX) ? now : downSince;
         if (failing && !bad && state != NodeState.JOINING) {
             flaps.add(now);
@@ -177,13 +177,13 @@ final class NaiveNode {
         boolean sure = false;
         if (next == NodeState.DOWN) {
             allowed = down ? allowed(stands) : mayFollow;
-            sure = down ? quorum(stands, Vote.State.CONFIRMED_DOWN) : confirmed;
+            sure = down ? majority(stands, Vote.State.CONFIRMED_DOWN) : confirmed;
         }
         var stillThere = stands.stream()
                 .filter(vote -> voters.contains(vote.vantage()) && vote.isCounted())
                 .map(vote -> new Vote(vote.vantage(), vote.zone(), Vote.State.DOWN, 0))
                 .toList();
-        boolean replaced = state == NodeState.DOWN && down && !quorum(stillThere, Vote.State.DOWN);
+        boolean replaced = state == NodeState.DOWN && down && !majority(stillThere, Vote.State.DOWN);
         if (next == state && allowed == mayFollow && sure == confirmed && !replaced) {
             return List.of();
         }
@@ -205,7 +205,7 @@ final class NaiveNode {
 
     private NodeState next(List<Vote> stands, EvaluationTime moment) {
         var now = moment.now();
-        boolean up = quorum(stands, Vote.State.UP);
+        boolean up = majority(stands, Vote.State.UP);
         if (state == NodeState.JOINING) {
             if (up) {
                 return NodeState.UP;
@@ -236,7 +236,7 @@ final class NaiveNode {
             case FLAPPING ->
                 score(now) < numbers.flapping().low() && up && healthyForLong ? NodeState.UP : NodeState.FLAPPING;
             case DOWN, RECOVERING -> {
-                if (flapping && quorum(stands, Vote.State.UP, Vote.State.RECOVERING)) {
+                if (flapping && majority(stands, Vote.State.UP, Vote.State.RECOVERING)) {
                     yield NodeState.FLAPPING;
                 }
                 if (up) {
@@ -267,7 +267,7 @@ final class NaiveNode {
     }
 
     /** Three vantages in three zones: two, and so two zones. */
-    private static boolean quorum(List<Vote> stands, Vote.State... wanted) {
+    private static boolean majority(List<Vote> stands, Vote.State... wanted) {
         var zones = new HashSet<String>();
         stands.stream().filter(vote -> List.of(wanted).contains(vote.state())).forEach(vote -> zones.add(vote.zone()));
         return zones.size() >= 2;

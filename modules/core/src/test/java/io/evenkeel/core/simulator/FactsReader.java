@@ -11,6 +11,7 @@ import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.facts.ScalingInstance.Machine;
+import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.simulator.world.Cluster;
 import io.evenkeel.core.simulator.world.Node;
 import io.evenkeel.core.simulator.world.World;
@@ -144,7 +145,7 @@ final class FactsReader {
                 ages.containsKey(FactGroup.MEMBERSHIP) ? new Membership(members, voters()) : none.membership(),
                 ages.containsKey(FactGroup.COPIES) ? new Copies(shards.lastOn()) : none.copies(),
                 ages.containsKey(FactGroup.ALLOCATION)
-                        ? new Allocation(0, 0, shards.unassigned(), shards.delayed())
+                        ? new Allocation(0, 0, shards.unassigned(), shards.delayed(), ClusterView.Colour.YELLOW)
                         : none.allocation(),
                 ages.containsKey(FactGroup.SHUTDOWNS) ? shutdowns() : none.shutdowns(),
                 ages.containsKey(FactGroup.DISKS) ? disks() : none.disks(),

@@ -248,7 +248,7 @@ public final class SampleAlerts {
                                 new DrillRun("3f9a0c1e", "stop-node", Author.verified("ann"), new ServiceId("search"),
                                         new DrillRun.Target(DrillRun.Scope.NODE, PRIMARY, "data-2", "i-0abc",
                                                 "10.0.1.2"),
-                                        DrillRun.Status.RUNNING, "stop-node", T0)))
+                                        DrillRun.Status.RUNNING, "stop-node", T0, null)))
                         .pass(Duration.ofMinutes(1));
             case ORDERS_LOST -> sample.report(RunProblems.ordersLost("the topics are new"));
             case RECORDS_LOST -> sample.report(RunProblems.recordsLost("evenkeel.standing-orders.v1"));

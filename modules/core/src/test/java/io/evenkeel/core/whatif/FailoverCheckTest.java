@@ -66,7 +66,7 @@ class FailoverCheckTest {
         fleet.is(STANDBY, ClusterState.DEGRADED).later(5).is(STANDBY, ClusterState.HEALTHY).later(20);
         assertThat(check().decision()).satisfies(decision -> {
             assertThat(decision.verdict()).isEqualTo(Verdict.WAIT);
-            assertThat(decision.reason()).startsWith("standby: standby is HEALTHY for 20 s, 60 s needed");
+            assertThat(decision.reason()).startsWith("standby: standby has been HEALTHY for 20 s, and 60 s are needed");
             assertThat(decision.nextCheckAt()).isEqualTo(fleet.now().plusSeconds(40));
         });
     }
@@ -87,7 +87,7 @@ class FailoverCheckTest {
     @Test
     void aFailoverInProgressIsReported() {
         fleet.is(PRIMARY, ClusterState.FAILED).later(90);
-        assertThat(check().decision().reason()).startsWith("latch: a switch is in progress");
+        assertThat(check().decision().reason()).startsWith("active-cluster: a switch is in progress");
     }
 
     @Test

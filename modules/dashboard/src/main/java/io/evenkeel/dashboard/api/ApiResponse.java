@@ -19,6 +19,10 @@ record ApiResponse(int status, Object body, Map<String, String> headers, Duratio
         return new ApiResponse(status, body, Map.of(), Duration.ZERO);
     }
 
+    static ApiResponse html(String page) {
+        return of(200, new Text("text/html; charset=utf-8", page));
+    }
+
     static ApiResponse error(int status, String error) {
         return of(status, Map.of("error", error));
     }

@@ -43,7 +43,8 @@ public final class ApiServer implements AutoCloseable {
 
     static ApiServer start(ApiSettings settings, Tokens tokens, ApiPorts ports, Duration refusalDelay) {
         var tls = settings.tls().map(ApiServer::tlsContext).orElse(null);
-        var feed = LiveFeed.start(() -> FleetEndpoints.split(Overview.read(ports.fleet())), ports.fleet()::now);
+        var feed = LiveFeed.start(() -> FleetEndpoints.split(Overview.read(ports.fleet()), ports.findings().get()),
+                ports.fleet()::now);
         InstantSource clock = ports.fleet()::now;
         var logins = new Logins(tokens, new Sessions(tokens, clock),
                 settings.proxy().map(proxy -> new TrustedProxy(proxy, clock)));

@@ -69,7 +69,9 @@ final class Endpoints {
         add("GET", "silences", new Endpoint(Permission.READ, false, this::silences));
         add("POST", "silences", new Endpoint(Permission.OPERATE, true, this::silence));
         add("DELETE", "silences", new Endpoint(Permission.OPERATE, false, this::endSilence));
-        Stream.of(new FleetEndpoints(ports, feed).routes(), new OrderEndpoints(ports.orders()).routes())
+        Stream.of(new FleetEndpoints(ports, feed).routes(),
+                new HistoryEndpoints(ports, ports.history().lastMonth()).routes(),
+                new OrderEndpoints(ports.orders()).routes())
                 .flatMap(List::stream)
                 .forEach(route -> add(route.method(), route.path(), route.endpoint()));
     }

@@ -39,10 +39,10 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
     }
 
     /** Splits an overview into the parts that the event stream sends separately. */
-    static Map<String, Object> split(Overview overview) {
+    static Map<String, Object> split(Overview overview, Object findings) {
         var parts = new HashMap<String, Object>(Map.of("summary", overview.summary(), "alerts", overview.alerts(),
                 "blocked", overview.blocked(), "inProgress", overview.inProgress(), "orders", overview.orders(),
-                "changes", overview.changes()));
+                "changes", overview.changes(), "stops", overview.stops(), "findings", findings));
         overview.services().forEach(service -> parts.put("service/" + service.status().name(), service));
         overview.clusters().forEach(cluster -> parts.put("cluster/" + cluster.name(), cluster));
         return parts;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Orders that stop or start actions. An approval and a switch must name the version of their preview. */
+/** Orders that stop or start actions. An approval, a switch and an unblock must name the version of their preview. */
 record OrderEndpoints(Orders orders) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrderEndpoints.class);
@@ -35,7 +35,12 @@ record OrderEndpoints(Orders orders) {
                 Route.get("switches/preview", Keys.of("service", "to").withOptional("force"),
                         (call, given) -> ApiResponse.of(200, Preview.ofSwitch(draft(call, given)))),
                 act("POST", "switches", Keys.of("service", "to", "version", "reason").withOptional("force", "within"),
-                        this::startSwitch));
+                        (call, given) -> start(draft(call, given), given)),
+                Route.get("unblocks/preview", Keys.of("service"),
+                        (call, given) -> ApiResponse.of(200, Preview.ofSwitch(draftUnblock(call, given)))),
+                act("POST", "unblocks", Keys.of("service", "version", "reason"),
+                        (call, given) -> start(draftUnblock(call, given), given)),
+                act("POST", "resumptions", Keys.of("subject", "reason"), this::resume));
     }
 
     private static Route act(String method, String path, Keys keys, Route.Action action) {
@@ -67,6 +72,11 @@ record OrderEndpoints(Orders orders) {
         return ApiResponse.of(200, released.ended().stream().map(OrderRow::of).toList());
     }
 
+    private ApiResponse resume(ApiRequest call, Given given) throws InterruptedException {
+        var holds = orders.resume(Subject.parse(given.text("subject")), attribution(call, given));
+        return ApiResponse.of(202, holds.stream().map(OrderRow::of).toList());
+    }
+
     private ActionVerdict decision(Given given) {
         return orders.newestVerdict(given.text("incident"), given.text("subject"));
     }
@@ -89,12 +99,14 @@ record OrderEndpoints(Orders orders) {
                 .sorted()
                 .toList();
         return orders.draftSwitch(given.text("service"), given.text("to"), forced,
-                duration("within", given.text("within", "2m")),
-                new Attribution(call.caller().author(), given.text("reason", "preview")));
+                duration("within", given.text("within", "2m")), attribution(call, given));
     }
 
-    private ApiResponse startSwitch(ApiRequest call, Given given) throws InterruptedException {
-        var draft = draft(call, given);
+    private OrderDraft draftUnblock(ApiRequest call, Given given) {
+        return orders.draftUnblock(given.text("service"), attribution(call, given));
+    }
+
+    private ApiResponse start(OrderDraft draft, Given given) throws InterruptedException {
         var conflict = findConflict(Preview.ofSwitch(draft), given);
         if (conflict.isPresent()) {
             return conflict.get();
@@ -122,6 +134,6 @@ record OrderEndpoints(Orders orders) {
     }
 
     private static Attribution attribution(ApiRequest call, Given given) {
-        return new Attribution(call.caller().author(), given.text("reason"));
+        return new Attribution(call.caller().author(), given.text("reason", "preview"));
     }
 }

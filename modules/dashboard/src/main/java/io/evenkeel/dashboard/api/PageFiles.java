@@ -40,7 +40,7 @@ final class PageFiles {
                 .map(text -> ApiResponse.of(200, new ApiResponse.Text(type, text)));
     }
 
-    private static Optional<String> read(String resource) {
+    static Optional<String> read(String resource) {
         try (var in = PageFiles.class.getResourceAsStream(resource)) {
             return in == null ? Optional.empty() : Optional.of(new String(in.readAllBytes(), UTF_8));
         } catch (IOException unreadable) {

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks login, path, method, permission and body of a request, in this order, and passes it to its endpoint. Only
- * {@code /ready} and the {@link PageFiles} need no login.
+ * {@code /ready}, the {@link PageFiles} and the {@link DocPages} need no login.
  */
 final class RequestHandler {
 
@@ -26,6 +26,7 @@ final class RequestHandler {
     private final Logins logins;
     private final RefusedLogins refusals;
     private final Endpoints endpoints;
+    private final DocPages docs = new DocPages();
 
     RequestHandler(Logins logins, RefusedLogins refusals, Endpoints endpoints) {
         this.logins = logins;
@@ -89,7 +90,7 @@ final class RequestHandler {
     }
 
     private Optional<ApiResponse> pageFile(Request request) throws LoginRefusedException {
-        var file = PageFiles.find(request.path());
+        var file = PageFiles.find(request.path()).or(() -> docs.find(request.path()));
         var refusal = file.flatMap(_ -> BrowserRules.checkHost(request));
         return refusal.isEmpty()
                 || logins.caller(request).filter(caller -> caller.login() == Caller.Login.PROXY).isPresent()

@@ -68,3 +68,16 @@ export const switchOver = ({ name, active, other, onPrimary }) => button('act', 
   path: 'switches', parameters: { service: name, to: other }, command: command('switch', name, '--to', other),
   done: 'The switch is ordered.',
 });
+
+export const unblock = ({ name, other }) => button('act', {
+  verb: 'Unblock', title: `Remove the write block from ${other}`, style: 'primary', starts: true, confirm: name,
+  text: `${other} accepts writes and replication again. Do this when all clients have left it.`,
+  path: 'unblocks', parameters: { service: name }, command: command('switch', name, '--unblock'),
+  done: 'Evenkeel removes the write block.',
+});
+
+export const resume = (subject, name) => button('act', {
+  verb: 'Resume', title: `Resume ${name}`, starts: true,
+  text: `Evenkeel may replace the failing nodes of ${name}, one after the other. Holds stay in force.`,
+  path: 'resumptions', parameters: { subject }, command: command('resume', subject), done: `Evenkeel resumes ${name}.`,
+});

@@ -1,3 +1,5 @@
+import { state } from './state.js';
+
 const TIMEOUT_MS = 30_000;
 const POLL_MS = 1_500;
 
@@ -21,15 +23,16 @@ export async function call(method, path, parameters = {}, headers = {}) {
 }
 
 /** Passes {value} or {error} to the listener again and again, until the returned function is called. */
-export function poll(path, parameters, listener) {
+export function poll(path, parameters, listener, interval = POLL_MS) {
   let stopped = false;
   (async () => {
     while (!stopped) {
-      if (!document.hidden) {
-        const result = await call('GET', path, parameters).then((value) => ({ value }), (error) => ({ error }));
+      let result = {};
+      if (state.user && !document.hidden) {
+        result = await call('GET', path, parameters).then((value) => ({ value }), (error) => ({ error }));
         if (!stopped) listener(result);
       }
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+      await new Promise((resolve) => setTimeout(resolve, result.value ? interval : POLL_MS));
     }
   })();
   return () => (stopped = true);

@@ -5,11 +5,13 @@ import { isStale, needsAttention, state, update } from './state.js';
 import { connect } from './stream.js';
 import { changes } from './views/changes.js';
 import { cluster } from './views/cluster.js';
+import { findings } from './views/findings.js';
 import { fleet } from './views/fleet.js';
 import { headline, topBar } from './views/header.js';
+import { history, recentHistory } from './views/history.js';
 import { incident } from './views/incident.js';
 import { incidents } from './views/incidents.js';
-import { orders } from './views/orders.js';
+import { orders, stops } from './views/orders.js';
 import { progress } from './views/progress.js';
 import { service } from './views/service.js';
 import { services } from './views/services.js';
@@ -21,25 +23,36 @@ const DETAILS = {
   service: { view: service, path: 'can-failover', key: 'service' },
 };
 
-let view, stopPolling;
+const HISTORY_MS = 15_000;
+
+let view;
+const polls = [];
+
+/** Keeps an answer of the API in the state, until the address changes. */
+const follow = (key, path, parameters, interval) =>
+  polls.push(poll(path, parameters, (result) => update({ [key]: { value: state[key].value, ...result } }), interval));
+
+const trail = (place) => html`<nav><a href="#/">Overview</a> / ${place}</nav>`;
 
 const overview = () => state.parts.summary && html`
   <div class="columns">
-    <div>${incidents()}${services()}${fleet()}</div>
+    <div>${incidents()}${stops()}${services()}${fleet()}${findings()}${recentHistory()}</div>
     <div>${progress()}${orders()}${changes()}</div>
   </div>`;
 
 function navigate() {
-  stopPolling?.();
-  view = overview;
+  polls.splice(0).forEach((stop) => stop());
+  view = location.hash === '#/history' ? () => html`${trail('history')}${history()}` : overview;
   const [, kind, encoded] = location.hash.match(/^#\/(incident|cluster|service)\/((?:[^%]|%\w\w)+)$/) ?? [];
   if (kind) {
     const { view: detail, path, key } = DETAILS[kind];
     const name = decodeURIComponent(encoded);
-    view = () => html`<nav><a href="#/">Overview</a> / ${kind} ${name}</nav>${detail(name)}`;
-    stopPolling = poll(path, { [key]: name }, (result) => update({ detail: { value: state.detail.value, ...result } }));
+    view = () => html`${trail(`${kind} ${name}`)}${detail(name)}`;
+    follow('detail', path, { [key]: name });
+    if (kind === 'cluster') follow('searches', 'searches', { cluster: name }, HISTORY_MS);
   }
-  update({ detail: {}, prediction: null, pinnedIncidents: null });
+  if (kind !== 'incident') follow('history', 'history', {}, HISTORY_MS);
+  update({ detail: {}, searches: {}, prediction: null, pinnedIncidents: null });
   document.querySelector('main')?.focus();
   scrollTo(0, 0);
 }

@@ -1,2 +1,2 @@
-export { html, nothing, render } from './lit-html/lit-html.js';
+export { html, nothing, render, svg } from './lit-html/lit-html.js';
 export { repeat } from './lit-html/directives/repeat.js';

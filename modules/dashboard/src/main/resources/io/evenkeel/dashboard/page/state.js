@@ -7,6 +7,8 @@ export const state = {
   problem: '', // why they are not updated
   clockOffset: 0,
   detail: {}, // {value} or {error} of the open incident, cluster or service
+  history: {}, // the same for the last 30 days
+  searches: {}, // and for the chart of the open cluster
   prediction: null,
   pinnedIncidents: null, // those that were listed when the pointer came
   search: '',

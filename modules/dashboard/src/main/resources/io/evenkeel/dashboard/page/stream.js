@@ -30,7 +30,7 @@ export function connect() {
 export function forgetSession() {
   signOuts++;
   disconnect();
-  update({ user: null, parts: {}, detail: {}, problem: '' });
+  update({ user: null, parts: {}, detail: {}, history: {}, searches: {}, problem: '' });
 }
 
 function on(name, listener) {

@@ -11,6 +11,7 @@ import io.evenkeel.http.Port;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -26,7 +27,7 @@ class ReadsTest {
         var world = new World().ports();
         var past = new InMemoryLog(() -> World.NOW);
         var ports = new ApiPorts(world.fleet(), new History(new Topics(), past, () -> World.NOW), world.orders(),
-                world.probeInterval(), world.problems());
+                world.probeInterval(), world.problems(), _ -> Optional.empty(), Map::of);
         var tokens = new Tokens(List.of(new Token("ann", "a test", Permission.ACT, () -> Client.TOKEN),
                 new Token("eve", "a test", Permission.READ, () -> EVE)));
         try (var server = ApiServer.start(new ApiSettings("127.0.0.1", 0, Optional.empty()), tokens, ports);
@@ -64,7 +65,7 @@ class ReadsTest {
                     synchronized (past) {
                         return List.of();
                     }
-                });
+                }, _ -> Optional.empty(), Map::of);
         var tokens = new Tokens(List.of(new Token("ann", "a test", Permission.ACT, () -> Client.TOKEN),
                 new Token("eve", "a test", Permission.OPERATE, () -> EVE)));
         try (var server = ApiServer.start(new ApiSettings("127.0.0.1", 0, Optional.empty()), tokens, ports);

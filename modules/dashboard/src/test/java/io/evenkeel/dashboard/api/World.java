@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The real view and orders, on topics in memory. */
@@ -38,7 +39,7 @@ final class World {
         var fleet = log.view("primary", "standby");
         var history = new History(TOPICS, log, () -> NOW);
         return new ApiPorts(fleet, history, new Orders(fleet, history, log, () -> NOW), _ -> Duration.ofSeconds(2),
-                () -> problems);
+                () -> problems, _ -> Optional.empty(), Map::of);
     }
 
     static Alert alert(String name, String subject, Severity severity) {

@@ -57,12 +57,22 @@ public record ClientFigures(String name, WriteKind kind, Duration outage, Durati
         }
     }
 
-    /** @param at seconds since the fault; negative before it */
-    public record Second(long at, int rounds, int served, int stale) {}
+    /**
+     * @param at seconds since the fault; negative before it
+     * @param answered rounds whose search has worked
+     * @param served those of them whose write has worked too
+     */
+    public record Second(long at, int rounds, int answered, int served, int stale) {}
 
     /** @param recoveredAt null if the drill ended earlier */
-    public static ClientFigures of(DrillClient.Plan plan, List<Round> rounds, Ledger.Counts writes, int moves,
+    public static ClientFigures of(DrillClient.Plan plan, List<Round> all, Ledger.Counts writes, int moves,
             Instant faultAt, @Nullable Instant recoveredAt) {
+        // A new client may fail while it connects. The fault begins only after that warm-up.
+        var rounds = all.reversed()
+                .stream()
+                .takeWhile(round -> round.isServed() || round.endedAt().isAfter(faultAt))
+                .toList()
+                .reversed();
         var lost = writes.lost();
         var outages = Round.outages(rounds.stream().filter(round -> round.endedAt().isAfter(faultAt)).toList());
         Predicate<Round.Outage> onWayBack = outage -> recoveredAt != null && !outage.from().isBefore(recoveredAt);
@@ -78,13 +88,19 @@ public record ClientFigures(String name, WriteKind kind, Duration outage, Durati
 
     private static List<Second> seconds(List<Round> rounds, Instant faultAt) {
         return rounds.stream()
-                .collect(Collectors.groupingBy(round -> Duration.between(faultAt, round.startedAt()).toSeconds(),
-                        TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(round -> secondOf(round, faultAt), TreeMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
                 .map(second -> new Second(second.getKey(), second.getValue().size(),
+                        count(second.getValue(), round -> round.answer().isPresent()),
                         count(second.getValue(), Round::isServed), count(second.getValue(), Round::isStale)))
                 .toList();
+    }
+
+    /** A round that the fault has interrupted did not fail before it. */
+    private static long secondOf(Round round, Instant faultAt) {
+        long second = Duration.between(faultAt, round.startedAt()).toSeconds();
+        return round.isServed() ? second : Math.max(0, second);
     }
 
     private static int count(List<Round> rounds, Predicate<Round> wanted) {

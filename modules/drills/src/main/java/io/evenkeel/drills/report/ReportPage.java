@@ -3,6 +3,7 @@ package io.evenkeel.drills.report;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.text.Product;
 import io.evenkeel.core.text.ReportTimes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,12 +16,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * A report as one HTML file. It has no script and no reference to another file.
- *
- * @param program name and version of the program that writes it
- */
-public record ReportPage(Report report, String program) {
+/** A report as one HTML file. It has no script and no reference to another file. */
+public record ReportPage(Report report) {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -56,7 +53,7 @@ public record ReportPage(Report report, String program) {
     private String facts() {
         return "Began at %s, and took %s. Pages: %d. Actions on AWS: %d. Id: %s. Written by %s.".formatted(
                 TIME.format(report.startedAt()), ReportTimes.length(report.length()), report.course().pages(),
-                report.course().actions(), report.id(), program);
+                report.course().actions(), report.id(), Product.NAME_AND_VERSION);
     }
 
     private String objectives() {
@@ -104,7 +101,7 @@ public record ReportPage(Report report, String program) {
                         client.writes().late()));
         return section("Success rate of the clients", join(report.clients(),
                 client -> "<h3>" + escape(client.name()) + "</h3>" + new SuccessChart(client.seconds()).svg())
-                + "<p class=\"legend\"><i class=\"served\"></i>served <i class=\"stale\"></i>served, with a stale answer <i class=\"failed\"></i>failed</p>")
+                + "<p class=\"legend\"><i class=\"served\"></i>served <i class=\"stale\"></i>served, with a stale answer <i class=\"unwritten\"></i>only the write failed <i class=\"failed\"></i>the search failed</p>")
                 + section("What the clients saw", outages + writes
                         + """
                                 <p class="muted">Each client sends five searches and five numbered writes a second. An outage lasts from a failed call until the next one that works. \

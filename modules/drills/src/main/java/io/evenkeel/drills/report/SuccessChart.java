@@ -17,7 +17,8 @@ record SuccessChart(List<ClientFigures.Second> seconds) {
             return "";
         }
         return "<svg viewBox=\"0 0 800 104\" role=\"img\" aria-label=\"Share of the calls that were served in each second\">"
-                + area("failed", ClientFigures.Second::rounds) + area("stale", ClientFigures.Second::served)
+                + area("failed", ClientFigures.Second::rounds) + area("unwritten", ClientFigures.Second::answered)
+                + area("stale", ClientFigures.Second::served)
                 + area("served", second -> Math.max(0, second.served() - second.stale())) + axes() + "</svg>\n";
     }
 

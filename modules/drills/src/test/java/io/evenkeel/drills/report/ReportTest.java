@@ -8,6 +8,7 @@ import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.text.Product;
 import io.evenkeel.drills.load.DrillClient;
 import io.evenkeel.drills.load.Ledger;
 import io.evenkeel.drills.load.Round;
@@ -97,8 +98,25 @@ class ReportTest {
                 List.of("<script>"), List.of(new Report.Objective("<script>", Duration.ZERO, Duration.ofSeconds(3))),
                 List.of(figures("..xxx...", 60)), course);
 
-        assertThat(new ReportPage(report, "evenkeel 1.2.3").html())
-                .contains("evenkeel 1.2.3", "FAILED", "missed", "&lt;script&gt;alert(1)", "<svg")
+        assertThat(new ReportPage(report).html())
+                .contains(Product.VERSION, "FAILED", "missed", "&lt;script&gt;alert(1)", "<svg")
                 .doesNotContain("<script", "href=", "src=", "url(");
+    }
+
+    @Test
+    void failuresOfTheWarmUpAreNotReported() {
+        var figures = figures("x.......", 60);
+
+        assertThat(figures.reads().failed()).isZero();
+        assertThat(figures.seconds()).allMatch(second -> second.served() == second.rounds());
+    }
+
+    @Test
+    void aWriteThatTheFaultInterruptsFailsAtTheFaultAndIsNoFailedSearch() {
+        var start = FAULT.minusMillis(100);
+        var round = new Round(start, FAULT.plusSeconds(1), Optional.of(new Round.Answer(start, false, false)), false);
+
+        assertThat(ClientFigures.of(PLAN, List.of(round), new Ledger.Counts(0, 1, 0, 0, 0), 0, FAULT, null).seconds())
+                .containsExactly(new ClientFigures.Second(0, 1, 1, 0, 0));
     }
 }

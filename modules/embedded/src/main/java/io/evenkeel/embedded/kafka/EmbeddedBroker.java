@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kafka.server.KafkaConfig;
@@ -37,7 +38,10 @@ public final class EmbeddedBroker implements AutoCloseable {
             settings = new BrokerSettings(1, clients.getLocalPort(), List.of(controller.getLocalPort()), List.of(),
                     folder);
         }
-        return start(settings.withLogin(user, password));
+        var bounded = new HashMap<>(settings.withLogin(user, password));
+        // It may run for months in a temporary folder. Each partition keeps 8 to 12 MiB.
+        bounded.putAll(Map.of("log.retention.bytes", "8388608", "log.segment.bytes", "4194304"));
+        return start(bounded);
     }
 
     /**

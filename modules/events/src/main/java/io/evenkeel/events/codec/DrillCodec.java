@@ -4,6 +4,7 @@ import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.events.avro.DrillResult;
 
 /** Runs of drills. */
 final class DrillCodec {
@@ -26,6 +27,7 @@ final class DrillCodec {
                 .setStatus(run.status().name())
                 .setUndo(run.undo())
                 .setStartedAtMicros(AvroValues.micros(run.startedAt()))
+                .setResult(run.result() == null ? null : encode(run.result()))
                 .build();
     }
 
@@ -34,6 +36,17 @@ final class DrillCodec {
                 avro.getNode(), avro.getInstance(), avro.getHost());
         return new DrillRun(avro.getId(), avro.getDrill(), new Author(avro.getBy(), avro.getVerified()),
                 new ServiceId(avro.getService()), target, DrillRun.Status.valueOf(avro.getStatus()), avro.getUndo(),
-                AvroValues.instant(avro.getStartedAtMicros()));
+                AvroValues.instant(avro.getStartedAtMicros()),
+                avro.getResult() == null ? null : decode(avro.getResult()));
+    }
+
+    private static DrillResult encode(DrillRun.Result result) {
+        return new DrillResult(AvroValues.micros(result.length()),
+                result.outage() == null ? null : AvroValues.micros(result.outage()), result.report());
+    }
+
+    private static DrillRun.Result decode(DrillResult avro) {
+        return new DrillRun.Result(AvroValues.duration(avro.getLengthMicros()),
+                avro.getOutageMicros() == null ? null : AvroValues.duration(avro.getOutageMicros()), avro.getReport());
     }
 }

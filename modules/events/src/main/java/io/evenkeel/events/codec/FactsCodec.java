@@ -13,6 +13,7 @@ import io.evenkeel.core.facts.ClusterFacts.Shutdown;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.ScalingInstance;
+import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.events.avro.AllocationFacts;
 import io.evenkeel.events.avro.CopyFacts;
 import io.evenkeel.events.avro.DiskFacts;
@@ -56,7 +57,7 @@ final class FactsCodec {
                 case ALLOCATION -> {
                     var shards = facts.allocation();
                     avro.setAllocation(new AllocationFacts(micros, shards.relocating(), shards.initializing(),
-                            shards.unassigned(), shards.delayed()));
+                            shards.unassigned(), shards.delayed(), shards.colour().name()));
                 }
                 case SHUTDOWNS -> avro.setShutdowns(new ShutdownFacts(micros, listed(facts.shutdowns(),
                         (node, shutdown) -> new NodeShutdown(node, shutdown.type(), shutdown.reason()))));
@@ -151,7 +152,8 @@ final class FactsCodec {
         if (avro.getAllocation() != null) {
             ages.put(FactGroup.ALLOCATION, AvroValues.duration(avro.getAllocation().getAgeAtSendMicros()));
             allocation = new Allocation(avro.getAllocation().getRelocating(), avro.getAllocation().getInitializing(),
-                    avro.getAllocation().getUnassigned(), avro.getAllocation().getDelayed());
+                    avro.getAllocation().getUnassigned(), avro.getAllocation().getDelayed(),
+                    ClusterView.Colour.of(avro.getAllocation().getColour()));
         }
         if (avro.getShutdowns() != null) {
             ages.put(FactGroup.SHUTDOWNS, AvroValues.duration(avro.getShutdowns().getAgeAtSendMicros()));

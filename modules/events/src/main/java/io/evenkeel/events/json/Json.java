@@ -17,6 +17,7 @@ import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.io.IOException;
@@ -33,6 +34,7 @@ public final class Json {
                     .addSerializer(Author.class, ToStringSerializer.instance)
                     .addSerializer(Remedy.class, new AsCommand()))
             .addMixIn(Decision.class, DecisionFields.class)
+            .addMixIn(GateAnswer.class, GateFields.class)
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
             .build();
 
@@ -41,6 +43,14 @@ public final class Json {
     private interface DecisionFields {
         @JsonProperty
         String subject();
+    }
+
+    private interface GateFields {
+        @JsonProperty
+        String effect();
+
+        @JsonProperty
+        String rule();
     }
 
     private Json() {}

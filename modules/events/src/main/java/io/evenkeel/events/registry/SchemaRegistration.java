@@ -164,6 +164,7 @@ public final class SchemaRegistration {
         schemas.put(topics.clusterTransitions(), List.of(ClusterTransition.SCHEMA$));
         schemas.put(topics.nodeStates(), List.of(NodeStatus.SCHEMA$));
         schemas.put(topics.clusterStates(), List.of(ClusterStatus.SCHEMA$));
+        schemas.put(topics.clusterHistory(), List.of(ClusterStatus.SCHEMA$));
         schemas.put(topics.vantageTransitions(), List.of(VantageTransition.SCHEMA$));
         schemas.put(topics.healthProgress(), List.of(HealthProgress.SCHEMA$));
         schemas.put(topics.failoverTransitions(), List.of(FailoverTransition.SCHEMA$));

@@ -66,7 +66,7 @@ public final class Rights {
     private static List<String> readByServe(Topics topics) {
         var events = Stream.of(topics.alerts(), topics.standingOrders(), topics.oneTimeOrders(), topics.notifications(),
                 topics.decisions(), topics.healthProgress(), topics.targets(), topics.nodeStates(),
-                topics.clusterStates(), topics.nodeTransitions(), topics.clusterTransitions(),
+                topics.clusterStates(), topics.clusterHistory(), topics.nodeTransitions(), topics.clusterTransitions(),
                 topics.failoverTransitions(), topics.actionOutcomes(), topics.policies(), topics.decisionInputs(),
                 topics.drills(), topics.problems());
         var changelogs = Stream.of("decision-decision-state-changelog", "alert-notification-state-changelog");

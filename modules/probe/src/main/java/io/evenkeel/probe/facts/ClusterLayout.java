@@ -19,8 +19,10 @@ import java.util.stream.Collectors;
  * @param voters ids of the nodes in the voting configuration
  * @param shards ids of the nodes with a started copy, by {@code index[shard]}
  * @param onKnownInstance ids of the nodes that say which EC2 instance they run on
+ * @param nodes ids of all nodes
  */
-public record ClusterLayout(Set<String> voters, SortedMap<String, Set<String>> shards, Set<String> onKnownInstance) {
+public record ClusterLayout(Set<String> voters, SortedMap<String, Set<String>> shards, Set<String> onKnownInstance,
+        Set<String> nodes) {
 
     /** Needs only the cluster privilege {@code monitor}. */
     public static final String PATH = "/_cluster/state/nodes,metadata,routing_table?local=true&filter_path="
@@ -51,7 +53,8 @@ public record ClusterLayout(Set<String> voters, SortedMap<String, Set<String>> s
                         .propertyStream()
                         .filter(node -> namesInstance(node.getValue()))
                         .map(Map.Entry::getKey)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                state.path("nodes").propertyStream().map(Map.Entry::getKey).collect(Collectors.toSet()));
     }
 
     private static boolean namesInstance(JsonNode node) {

@@ -5,6 +5,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ClusterFacts.Allocation;
 import io.evenkeel.core.facts.FactGroup;
+import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
 import io.evenkeel.probe.http.ClusterIdentity;
@@ -35,7 +36,7 @@ public final class FactReader {
     private static final Logger LOG = LoggerFactory.getLogger(FactReader.class);
 
     private static final String HEALTH = "/_cluster/health?local=true"
-            + "&filter_path=relocating_shards,initializing_shards,unassigned_shards,delayed_unassigned_shards";
+            + "&filter_path=status,relocating_shards,initializing_shards,unassigned_shards,delayed_unassigned_shards";
     private static final int TRIES = 3;
     /** Also while a node is suspect, since AWS limits requests for the whole account. */
     private static final Duration SCALING_EVERY = Duration.ofSeconds(25);
@@ -173,8 +174,9 @@ public final class FactReader {
         return get(url, HEALTH, FactGroup.ALLOCATION).map(health -> {
             times.put(FactGroup.ALLOCATION, startedAt);
             return new Allocation(health.path("relocating_shards").asInt(), health.path("initializing_shards").asInt(),
-                    health.path("unassigned_shards").asInt(), health.path("delayed_unassigned_shards").asInt());
-        }).orElse(new Allocation(0, 0, 0, 0));
+                    health.path("unassigned_shards").asInt(), health.path("delayed_unassigned_shards").asInt(),
+                    ClusterView.Colour.of(health.path("status").asText()));
+        }).orElse(new Allocation(0, 0, 0, 0, ClusterView.Colour.UNKNOWN));
     }
 
     private ClusterFacts withDisks(ClusterFacts facts, String url, Map<FactGroup, Long> times) {

@@ -86,12 +86,7 @@ public final class Elasticsearch {
     public static Colour colour(ProbeResponse response) {
         return switch (response) {
             case ProbeResponse.Failed _ -> Colour.UNKNOWN;
-            case ProbeResponse.Response(_, String body) -> switch (Json.tree(body).path("status").asText()) {
-                case "green" -> Colour.GREEN;
-                case "yellow" -> Colour.YELLOW;
-                case "red" -> Colour.RED;
-                default -> Colour.UNKNOWN;
-            };
+            case ProbeResponse.Response(_, String body) -> Colour.of(Json.tree(body).path("status").asText());
         };
     }
 

@@ -11,6 +11,7 @@ import io.evenkeel.core.facts.ClusterFacts.Shutdown;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.ScalingInstance;
+import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
 import io.evenkeel.probe.discovery.GroupInstance;
 import io.evenkeel.probe.http.ClusterIdentity;
@@ -79,8 +80,9 @@ class FactReaderTest {
     }
 
     private void state(String moreIndices) {
-        node.facts(STATE.formatted(moreIndices), """
-                {"relocating_shards":1,"initializing_shards":2,"unassigned_shards":4,"delayed_unassigned_shards":3}""",
+        node.facts(STATE.formatted(moreIndices),
+                """
+                        {"status":"yellow","relocating_shards":1,"initializing_shards":2,"unassigned_shards":4,"delayed_unassigned_shards":3}""",
                 """
                         {"nodes":{"A":{"name":"d1","roles":["data_hot"],"fs":{"data":[
                             {"total_in_bytes":1000,"available_in_bytes":400,"high_watermark_free_space_in_bytes":100}]}},
@@ -100,7 +102,7 @@ class FactReaderTest {
         assertThat(facts.membership().members()).containsExactly("d1", "d2", "m1");
         assertThat(facts.membership().voters()).containsExactly("m1");
         assertThat(facts.shutdowns()).isEqualTo(Map.of("d2", new Shutdown("RESTART", "upgrade")));
-        assertThat(facts.allocation()).isEqualTo(new Allocation(1, 2, 4, 3));
+        assertThat(facts.allocation()).isEqualTo(new Allocation(1, 2, 4, 3, ClusterView.Colour.YELLOW));
         assertThat(facts.disks()).isEqualTo(Map.of("d1", new NodeDisk(600, 300), "d3", new NodeDisk(950, 0)));
         assertThat(facts.scalingGroups())
                 .isEqualTo(Map.of("group", ScalingGroup.complete(List.of("i-1"), List.of("Terminate"), null)));

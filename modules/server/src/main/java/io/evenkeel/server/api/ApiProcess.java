@@ -1,11 +1,14 @@
 package io.evenkeel.server.api;
 
+import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.FleetView;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.dashboard.api.ApiPorts;
 import io.evenkeel.dashboard.api.ApiServer;
 import io.evenkeel.dashboard.api.Tokens;
+import io.evenkeel.drills.report.IncidentReports;
+import io.evenkeel.drills.report.ReportPage;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.Codecs;
 import io.evenkeel.events.kafka.KafkaSettings;
@@ -22,6 +25,8 @@ import io.evenkeel.server.process.ShutdownSignal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.kafka.common.resource.ResourceType;
 import org.slf4j.LoggerFactory;
 
@@ -53,13 +58,22 @@ public final class ApiProcess {
                 var _ = new AccessWatch(kafka, Rights.of(Role.SERVE, topics), names(topics, ResourceType.TOPIC),
                         names(topics, ResourceType.GROUP), readiness).start();
                 var _ = ApiServer.start(config.api().settings(), tokens,
-                        new ApiPorts(session.fleet(), session.history(), session.orders(),
-                                cluster -> probeInterval(config, cluster), readiness::reasons))) {
+                        ports(config, session, readiness::reasons, Map::of))) {
             while (!signal.await(FOLLOW_INTERVAL)) {
                 follow(session.fleet());
             }
             LoggerFactory.getLogger(ApiProcess.class).info("api stops");
         }
+    }
+
+    /** See {@link ApiPorts}. */
+    public static ApiPorts ports(EvenkeelConfig config, AdminSession session, Supplier<List<String>> problems,
+            Supplier<Map<String, Map<String, List<String>>>> findings) {
+        return new ApiPorts(session.fleet(), session.history(), session.orders(),
+                cluster -> probeInterval(config, cluster), problems,
+                id -> IncidentReports.read(session, config.policies().decision().services(), id)
+                        .map(report -> new ReportPage(report).html()),
+                findings);
     }
 
     /** The rights of this role name each topic and group that it uses. */

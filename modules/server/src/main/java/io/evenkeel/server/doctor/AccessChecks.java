@@ -119,6 +119,9 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
             if (answer instanceof ProbeResponse.Response(var status, var body) && status == 200) {
                 return granted(who, Json.tree(body));
             }
+            if (answer instanceof ProbeResponse.Failed) {
+                return List.of(Finding.unknown(who + " is not checked: " + Elasticsearch.problem(answer)));
+            }
             // OpenSearch does not have this API.
             return List.of(answer instanceof ProbeResponse.Response(var status, var body) && status == 401
                     && AwsRefusal.in(status, Json.tree(body)).isEmpty()

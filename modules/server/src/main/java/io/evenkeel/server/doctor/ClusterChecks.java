@@ -12,6 +12,7 @@ import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.events.login.AwsRefusal;
 import io.evenkeel.events.login.Login;
+import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
 import io.evenkeel.server.config.ChannelConfig;
@@ -77,15 +78,18 @@ record ClusterChecks(EvenkeelConfig config) {
                                 "allow es:ESHttp* on the domain, and set sigv4 with its Region"))
                         .orElseGet(() -> Finding.failed(cluster.id() + " refuses the login with " + status,
                                 "correct apiKey, or user and password"));
+            case ProbeResponse.Response(var status, _) when status == 429 || status >= 500 ->
+                Finding.unknown(cluster.id() + " answers with " + Elasticsearch.problem(answer));
             case ProbeResponse.Response _ -> Finding.OK;
             case ProbeResponse.Failed(var reason, var detail) when reason == FailureReason.TLS ->
                 Finding.failed(cluster.id() + " at " + seed + ": " + detail,
                         "correct caCertificate, clientCertificate, or the certificate of the node");
             case ProbeResponse.Failed(var reason, var detail) when reason == FailureReason.READ_TIMEOUT ->
-                Finding.warning(cluster.id() + " is slow from here: " + detail,
+                new Finding(Finding.Level.UNKNOWN, cluster.id() + " is slow from here: " + detail,
                         "check the load of the cluster, and of this machine");
-            case ProbeResponse.Failed(_, var detail) -> Finding.warning(
-                    cluster.id() + " can't be reached from here: " + detail, "open " + seed + " to this machine");
+            case ProbeResponse.Failed(_, var detail) ->
+                new Finding(Finding.Level.UNKNOWN, cluster.id() + " can't be reached from here: " + detail,
+                        "start it, or open " + seed + " to this machine");
         };
     }
 
@@ -120,7 +124,7 @@ record ClusterChecks(EvenkeelConfig config) {
             return clusters.stream().flatMap(cluster -> groups(cluster, aws.in(cluster.aws()))).toList();
         } catch (RuntimeException refused) {
             // Also without rights or credentials on this machine: then it is unknown, not wrong.
-            return List.of(Finding.skipped(AwsAdapters.text(refused)));
+            return List.of(Finding.unknown(AwsAdapters.text(refused)));
         }
     }
 
@@ -169,7 +173,7 @@ record ClusterChecks(EvenkeelConfig config) {
         try {
             return Rehearsals.once(config).stream().flatMap(ClusterChecks::traffic).toList();
         } catch (IllegalStateException refused) {
-            return List.of(Finding.skipped(String.valueOf(refused.getMessage())));
+            return List.of(Finding.unknown(String.valueOf(refused.getMessage())));
         }
     }
 
@@ -178,7 +182,7 @@ record ClusterChecks(EvenkeelConfig config) {
         var problems = check.problems()
                 .stream()
                 .map(problem -> result.readErrors().contains(problem)
-                        ? Finding.skipped(check.service() + ": " + problem)
+                        ? Finding.unknown(check.service() + ": " + problem)
                         : Finding.failed(check.service() + ": " + problem,
                                 "correct it, then: " + CommandLine.of(new Remedy.Diagnose())));
         var side = check.record() == null ? Finding.OK : Finding.ok(check.service() + " is on " + check.record());

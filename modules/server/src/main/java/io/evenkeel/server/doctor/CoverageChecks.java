@@ -78,7 +78,7 @@ record CoverageChecks(EvenkeelConfig config) {
     }
 
     private static Finding notListed(Cluster cluster, String problem) {
-        return Finding.skipped("the indices of " + cluster.id() + " cannot be listed: " + problem);
+        return Finding.unknown("the indices of " + cluster.id() + " cannot be listed: " + problem);
     }
 
     private Finding finding(Cluster cluster, JsonNode metadata) {

@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -96,9 +97,11 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
             return List.of(group.equals(KAFKA)
                     ? Finding.failed("Kafka at " + config.kafka().bootstrapServers() + ": " + text,
                             "correct kafka.bootstrapServers, or start Kafka. On a busy machine, add: --timeout 1m")
-                    : Finding.skipped(text));
+                    : Finding.unknown(text));
         } catch (ExecutionException failed) {
-            return List.of(Finding.skipped(KafkaFailures.text(failed.getCause() == null ? failed : failed.getCause())));
+            var cause = Objects.requireNonNullElse(failed.getCause(), failed);
+            String text = KafkaFailures.text(cause);
+            return List.of(KafkaFailures.isRefusal(cause) ? Finding.skipped(text) : Finding.unknown(text));
         }
     }
 }

@@ -14,7 +14,13 @@ import org.jspecify.annotations.Nullable;
 public record Finding(Level level, @Nullable String text, @Nullable String fix) {
 
     public enum Level {
-        OK, SKIPPED, WARNING, FAILED
+        OK,
+        /** It does not apply, or this account may not make it. */
+        SKIPPED,
+        WARNING,
+        /** It could not be made, because something did not answer. */
+        UNKNOWN,
+        FAILED
     }
 
     static final Finding OK = new Finding(Level.OK, null, null);
@@ -33,6 +39,10 @@ public record Finding(Level level, @Nullable String text, @Nullable String fix) 
 
     static Finding skipped(String text) {
         return new Finding(Level.SKIPPED, text, null);
+    }
+
+    static Finding unknown(String text) {
+        return new Finding(Level.UNKNOWN, text, null);
     }
 
     static List<Finding> of(SecretCheck check) {

@@ -2,6 +2,7 @@ package io.evenkeel.server.doctor;
 
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.text.Plural;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaFailures;
@@ -33,8 +34,10 @@ record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
         try (var admin = Admin.create(kafka.admin("evenkeel-doctor"))) {
             int brokers = admin.describeCluster().nodes().get().size();
             findings.add(Finding.OK);
-            findings.add(Finding.warning("there are " + brokers + " brokers: the failure of one can stop Evenkeel",
-                    "run at least three brokers in three zones").when(brokers < 3));
+            findings.add(Finding
+                    .warning("Kafka has " + Plural.of(brokers, "broker") + ": the failure of one can stop Evenkeel",
+                            "run at least three brokers in three zones")
+                    .when(brokers < 3));
             findings.addAll(topics(admin));
             findings.add(rights(admin));
         } catch (KafkaException | ExecutionException failed) {

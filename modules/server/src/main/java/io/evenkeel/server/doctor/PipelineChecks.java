@@ -1,6 +1,7 @@
 package io.evenkeel.server.doctor;
 
 import io.evenkeel.admin.FleetView;
+import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
@@ -10,6 +11,7 @@ import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.text.Plural;
 import io.evenkeel.core.text.ReportTimes;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
@@ -56,8 +58,13 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
                     .when(!ahead.isZero()));
             var now = clock.instant().minus(ahead);
             findings.add(progress(session.fleet().progress(), now));
-            session.fleet()
-                    .obstacles()
+            var pages = session.fleet()
+                    .rankedAlerts()
+                    .stream()
+                    .filter(firing -> firing.suppressed() == null && firing.alert().severity() == Alert.Severity.PAGE)
+                    .map(firing -> firing.alert().title());
+            Stream.concat(session.fleet().obstacles().stream(), pages)
+                    .distinct()
                     .forEach(obstacle -> findings
                             .add(Finding.failed(obstacle, CommandLine.of(new Remedy.ListAlerts()))));
         }
@@ -197,8 +204,10 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
             }
         }
         long zones = config.vantages().stream().map(Vantage::zone).distinct().count();
-        findings.add(Finding.warning("the vantages are in " + zones + " zones: one broken zone can mislead them",
-                "use three vantages in three zones").when(zones < 3));
+        findings.add(Finding
+                .warning("the vantages are in " + Plural.of(zones, "zone") + ": one broken zone can mislead them",
+                        "use three vantages in three zones")
+                .when(zones < 3));
         return findings;
     }
 

@@ -28,7 +28,7 @@ record RegionChecks(EvenkeelConfig config) {
         if (!placement.spansRegions()) {
             return Finding.warning(text, "to survive that, put the standby in another Region");
         }
-        if (verdict.outcome() == RegionLoss.Outcome.OUTAGE || loss.missingQuorum().isPresent()) {
+        if (verdict.outcome() == RegionLoss.Outcome.OUTAGE || loss.missingMajority().isPresent()) {
             return Finding.failed(text, LAYOUT);
         }
         return loss.canLatch() ? Finding.ok(text) : Finding.warning(text, LAYOUT);

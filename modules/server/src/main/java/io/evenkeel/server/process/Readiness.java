@@ -21,6 +21,7 @@ public final class Readiness {
     /** The process has all of its parts. */
     public void started() {
         started = true;
+        LOG.info("process has started");
     }
 
     /** Sets the reason of a part, and logs it if it is new. */

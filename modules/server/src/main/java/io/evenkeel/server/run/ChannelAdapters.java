@@ -8,12 +8,18 @@ import io.evenkeel.channels.http.HttpPoster;
 import io.evenkeel.channels.pagerduty.PagerDutyChannel;
 import io.evenkeel.channels.slack.SlackChannel;
 import io.evenkeel.channels.webhook.WebhookChannel;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.notification.Notification;
 import io.evenkeel.server.config.Alerts;
 import io.evenkeel.server.config.ChannelConfig;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +54,17 @@ public final class ChannelAdapters {
             case ChannelConfig.DeadManSwitch(var url) ->
                 new HeartbeatChannel(url, HeartbeatChannel.Method.POST, poster());
         };
+    }
+
+    /** Sends one test message, without Kafka and without retries. */
+    public static Channel.Receipt sendTest(String name, ChannelConfig config) {
+        var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+        var kind = config.takesHeartbeatsOnly() ? Notification.Kind.HEARTBEAT : Notification.Kind.TEST;
+        try (var channel = open(config)) {
+            return channel.send(new Notification("test@" + now.toEpochMilli(), 1, kind, Alert.Severity.INFO,
+                    List.of(name), new TreeMap<>(), "Test of channel " + name + ": nothing is wrong", List.of(), 0, 0,
+                    null, List.of(), now, now));
+        }
     }
 
     private static HttpPoster poster() {

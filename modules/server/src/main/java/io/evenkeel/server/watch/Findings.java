@@ -6,7 +6,9 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.probe.facts.ClusterLayout;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,9 +22,13 @@ import org.jspecify.annotations.Nullable;
  * @param reason for its state
  * @param couldNotLose empty if it survives the loss of any one node or zone
  * @param notChecked one sentence each
+ * @param judged whether the pipeline has judged the cluster, and each node that the cluster lists
  */
 public record Findings(String id, String clusterName, ClusterState state, String reason, List<Node> nodes,
-        List<Loss> couldNotLose, List<String> notChecked) {
+        List<Loss> couldNotLose, List<String> notChecked, boolean judged) {
+
+    private static final int NAMES_SHOWN = 6;
+    private static final Set<NodeState> UNDECIDED = Set.of(NodeState.UNKNOWN, NodeState.JOINING, NodeState.SUSPECT);
 
     /** @param obstacles why Evenkeel could not replace it; empty if it could */
     public record Node(String name, @Nullable String url, NodeState state, String zone, List<String> roles,
@@ -30,12 +36,6 @@ public record Findings(String id, String clusterName, ClusterState state, String
 
     /** @param subject {@code node NAME} or {@code zone NAME} */
     public record Loss(String subject, List<String> damage) {}
-
-    /** Whether the pipeline has seen results for the cluster and all of its nodes. */
-    public static boolean isJudged(NamedCluster cluster, ClusterRow row) {
-        return row.state() != ClusterState.UNKNOWN && (cluster.endpointOnly() || !row.nodes().isEmpty())
-                && row.nodes().stream().allMatch(node -> node.since() != null && node.state() != NodeState.JOINING);
-    }
 
     /** @param allTargets may include those of other clusters */
     public static Findings of(NamedCluster cluster, ClusterRow row, List<NodeTarget> allTargets,
@@ -48,8 +48,45 @@ public record Findings(String id, String clusterName, ClusterState state, String
                 .map(target -> new Node(target.node().name(), target.url(), state(row, target), target.zone(),
                         target.roles(), target.masterEligible(), obstacles(target, layout)))
                 .toList();
+        // Discovery publishes one node after the other, so the targets may be incomplete.
+        boolean allFound = cluster.endpointOnly()
+                || (!nodes.isEmpty() && layout.map(known -> ids(targets).containsAll(known.nodes())).orElse(true));
+        boolean judged = row.state() != ClusterState.UNKNOWN && allFound
+                && nodes.stream().noneMatch(node -> node.url() != null && UNDECIDED.contains(node.state()));
+        var notChecked = notChecked(cluster, targets, layout);
+        if (!judged) {
+            notChecked.addFirst(
+                    "The state of each node. Not all are judged yet: check that this machine can reach them.");
+        }
         return new Findings(cluster.id(), cluster.learnedName(), row.state(), row.reason(), nodes,
-                layout.map(known -> losses(targets, known)).orElse(List.of()), notChecked(cluster, targets, layout));
+                layout.map(known -> losses(targets, known)).orElse(List.of()), notChecked, judged);
+    }
+
+    /** Lines for people, by their headings. The terminal and the page show the same. */
+    public Map<String, List<String>> sections() {
+        var sections = new LinkedHashMap<String, List<String>>();
+        var losses =
+                couldNotLose.stream().map(loss -> loss.subject() + ": " + String.join("; ", loss.damage())).toList();
+        sections.put("The cluster could not lose",
+                losses.isEmpty() && !nodes.isEmpty() ? List.of("nothing was found") : losses);
+        sections.put("Evenkeel could not replace", describeObstacles());
+        sections.put("Not checked", notChecked);
+        sections.values().removeIf(List::isEmpty);
+        return sections;
+    }
+
+    /** Names each obstacle once, with the nodes that have it. */
+    private List<String> describeObstacles() {
+        var names = new LinkedHashMap<String, List<String>>();
+        nodes.forEach(node -> node.obstacles()
+                .forEach(why -> names.computeIfAbsent(why, _ -> new ArrayList<>()).add(node.name())));
+        return names.entrySet().stream().map(each -> shortened(each.getValue()) + ": " + each.getKey()).toList();
+    }
+
+    private static String shortened(List<String> names) {
+        return names.size() <= NAMES_SHOWN
+                ? String.join(", ", names)
+                : String.join(", ", names.subList(0, NAMES_SHOWN)) + " and " + (names.size() - NAMES_SHOWN) + " more";
     }
 
     private static NodeState state(ClusterRow row, NodeTarget target) {

@@ -3,7 +3,6 @@ package io.evenkeel.server.watch;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.FleetView;
 import io.evenkeel.admin.status.ClusterRow;
-import io.evenkeel.dashboard.api.ApiPorts;
 import io.evenkeel.dashboard.api.ApiServer;
 import io.evenkeel.dashboard.api.ApiSettings;
 import io.evenkeel.dashboard.api.Permission;
@@ -16,6 +15,8 @@ import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.probe.ProbeAgent;
+import io.evenkeel.probe.facts.ClusterLayout;
+import io.evenkeel.server.api.ApiProcess;
 import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AdminSessions;
@@ -31,9 +32,12 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -48,6 +52,7 @@ public final class LocalEvenkeel implements AutoCloseable {
 
     private final ShutdownSignal signal;
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
+    private final Map<String, Map<String, List<String>>> shown = new ConcurrentHashMap<>();
     private @Nullable Running running;
 
     record Running(EvenkeelConfig config, Pipeline pipeline, AdminSession session) {}
@@ -57,8 +62,8 @@ public final class LocalEvenkeel implements AutoCloseable {
         this.signal = signal;
     }
 
-    public void start(List<NamedCluster> clusters, Function<String, Optional<String>> environment)
-            throws IOException, InterruptedException {
+    public void start(List<NamedCluster> clusters, Optional<NotifyUrl> notify,
+            Function<String, Optional<String>> environment) throws IOException, InterruptedException {
         var folder = Files.createTempDirectory("evenkeel-watch-");
         started.push(() -> delete(folder));
         String password = UUID.randomUUID().toString();
@@ -66,10 +71,13 @@ public final class LocalEvenkeel implements AutoCloseable {
         var registry =
                 started(new SchemaRegistry(folder.resolve("schemas.json"), null, ConfigText.USER + ":" + password));
         registry.start();
-        String text = ConfigText.forWatch(clusters, broker.bootstrapServers(), registry.url(), folder);
+        String text = ConfigText.forWatch(clusters, broker.bootstrapServers(), registry.url(), folder)
+                + notify.map(NotifyUrl::section).orElse("");
         var file = Files.writeString(folder.resolve("evenkeel.yaml"), text);
         var config = ConfigFile.parse(file.toString(), text,
-                name -> name.equals(ConfigText.PASSWORD_VARIABLE) ? Optional.of(password) : environment.apply(name));
+                name -> name.equals(ConfigText.PASSWORD_VARIABLE)
+                        ? Optional.of(password)
+                        : notify.flatMap(url -> url.variable(name)).or(() -> environment.apply(name)));
         var pipeline = started(new Pipeline(config, file, signal));
         pipeline.startWithoutActions();
         var kafka = new KafkaSettings(config.kafka().clientSettings());
@@ -95,13 +103,12 @@ public final class LocalEvenkeel implements AutoCloseable {
 
     /** Starts the dashboard, and returns a link that signs in as a reader. */
     public String serve(int port) {
-        var session = running().session();
-        var interval = running().config().clusters().getFirst().pace().interval();
+
         String token = UUID.randomUUID().toString();
         try {
             var server = started(ApiServer.start(new ApiSettings("127.0.0.1", port, Optional.empty()),
                     new Tokens(List.of(new Token("watch", "this process", Permission.READ, () -> token))),
-                    new ApiPorts(session.fleet(), session.history(), session.orders(), _ -> interval, List::of)));
+                    ApiProcess.ports(running().config(), running().session(), List::of, () -> new TreeMap<>(shown))));
             return "http://127.0.0.1:" + server.port() + "/ui/#token=" + token;
         } catch (UncheckedIOException | IllegalArgumentException taken) {
             throw NamedCluster.refused("The dashboard cannot listen on port " + port + ": choose another with --port.");
@@ -112,9 +119,16 @@ public final class LocalEvenkeel implements AutoCloseable {
         return running().session().fleet();
     }
 
-    /** The primary first. */
-    public List<ClusterRow> clusters() {
-        return ClusterRow.list(fleet());
+    /** What is known about this cluster now. The page shows it until the next call. */
+    public Findings examine(NamedCluster cluster, Optional<ClusterLayout> layout) {
+        var row = ClusterRow.list(fleet())
+                .stream()
+                .filter(each -> each.name().equals(cluster.id()))
+                .findFirst()
+                .orElseThrow();
+        var findings = Findings.of(cluster, row, fleet().nodeTargets(), layout);
+        shown.put(cluster.id(), findings.sections());
+        return findings;
     }
 
     /** 1 if the pipeline has failed, otherwise 0. */

@@ -197,7 +197,7 @@ class ClusterChecksTest {
     void theIndicesAreThoseOfTheActiveClusterAndUnknownIfItDoesNotAnswer() {
         assertThat(new CoverageChecks(config(FILE)).check(EvenkeelConfig.Service::standby)).singleElement()
                 .satisfies(finding -> {
-                    assertThat(finding.level()).isEqualTo(Finding.Level.SKIPPED);
+                    assertThat(finding.level()).isEqualTo(Finding.Level.UNKNOWN);
                     assertThat(finding.text()).startsWith("the indices of b cannot be listed");
                 });
     }

@@ -68,7 +68,7 @@ class ExhaustionTest {
                 var history = new History(new Topics(), log, Instant::now);
                 var api = ApiServer.start(new ApiSettings("127.0.0.1", 0, Optional.empty()), new Tokens(List.of()),
                         new ApiPorts(log.view(), history, new Orders(log.view(), history, log, Instant::now),
-                                _ -> Duration.ofSeconds(2), List::of));
+                                _ -> Duration.ofSeconds(2), List::of, _ -> Optional.empty(), Map::of));
                 yield new Served(api, api.port(), "/ready", "\"ready\"");
             }
             case HEALTH -> {

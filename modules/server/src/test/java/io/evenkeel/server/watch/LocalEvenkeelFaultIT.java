@@ -47,7 +47,7 @@ final class LocalEvenkeelFaultIT {
                 new NamedCluster.Login.Password("elastic", "PASSWORD"), Optional.empty(), null, "shop", false);
         var others = SocketOwners.listeningPorts(ProcessHandle.current().pid());
         try (var signal = new ShutdownSignal(); var local = new LocalEvenkeel(signal)) {
-            local.start(List.of(watched), _ -> Optional.of(PASSWORD));
+            local.start(List.of(watched), Optional.empty(), _ -> Optional.of(PASSWORD));
             local.serve(0);
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> local.fleet().clusterTarget("primary").isPresent() && !logins.isEmpty());

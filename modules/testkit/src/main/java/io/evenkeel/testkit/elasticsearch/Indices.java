@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,6 +90,16 @@ public final class Indices {
 
     /** Returns the body of the response. */
     public static String call(URI node, String method, String path, String body) {
+        var response = send(node, method, path, body);
+        if (response.statusCode() / 100 != 2) {
+            throw new LabException(
+                    method + " " + path + " on " + node + ": " + response.statusCode() + " " + response.body());
+        }
+        return response.body();
+    }
+
+    /** As {@link #call}, but an error is an answer too. */
+    public static HttpResponse<String> send(URI node, String method, String path, String body) {
         try (var http = NodeLogin.http().build()) {
             var request = HttpRequest.newBuilder(node.resolve(path))
                     .timeout(ANSWER_WITHIN)
@@ -96,12 +107,7 @@ public final class Indices {
                     .header("Content-Type", "application/json")
                     .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
                     .build();
-            var response = http.send(request, BodyHandlers.ofString());
-            if (response.statusCode() / 100 != 2) {
-                throw new LabException(
-                        method + " " + path + " on " + node + ": " + response.statusCode() + " " + response.body());
-            }
-            return response.body();
+            return http.send(request, BodyHandlers.ofString());
         } catch (IOException failed) {
             throw new LabException(method + " " + path + " on " + node + ": " + failed, failed);
         } catch (InterruptedException interrupted) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -135,6 +136,15 @@ public final class KafkaBroker {
         if (child != null) {
             child.kill9();
         }
+    }
+
+    /** Freezes it with SIGSTOP. */
+    public synchronized void pause() {
+        Objects.requireNonNull(child).pause();
+    }
+
+    public synchronized void resume() {
+        Objects.requireNonNull(child).resume();
     }
 
     /** Shuts the broker down. Kills it after 15 s. */

@@ -3,6 +3,7 @@ package io.evenkeel.topology.health;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.health.HealthOutput;
 import io.evenkeel.core.health.PartitionHealth;
+import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeStatus;
@@ -47,6 +48,7 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
     private KeyValueStore<String, byte[]> store;
     private PartitionHealth partition;
     private @Nullable Instant progressAt;
+    private @Nullable Instant repeatedAt;
 
     private HealthProcessor(PolicySource policies, HealthMeters meters, PromptCommits commits) {
         this.policies = new PolicyInForce(policies);
@@ -75,6 +77,7 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
         store = context.getStateStore(STORE);
         partition = new PartitionHealth(cluster -> policies.now().of(cluster));
         progressAt = null;
+        repeatedAt = null;
         policies.load(store);
         restore();
         partition.checkAll();
@@ -112,6 +115,7 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
         }
         if (record.value() instanceof Tick && partition.isUpToDate()) {
             progress();
+            repeatStates();
         }
         if (changes.stream().anyMatch(change -> !change.outputs().isEmpty())) {
             commits.afterOutput(context());
@@ -129,6 +133,17 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
         }
     }
 
+    private void repeatStates() {
+        if (repeatedAt == null
+                || Duration.between(repeatedAt, partition.now()).abs().compareTo(ClusterStatus.REPEATED_EVERY) >= 0) {
+            repeatedAt = partition.now();
+            published.values()
+                    .stream()
+                    .filter(status -> status.state() != ClusterState.RETIRED)
+                    .forEach(status -> forward(status, HealthTopology.CLUSTER_HISTORY));
+        }
+    }
+
     private void follow(PartitionHealth.Change change) {
         StoredTables.save(change.cluster().tables(),
                 (key, value) -> store.put(HealthStoreKeys.prefix(change.cluster().id()) + key, value));
@@ -139,6 +154,7 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
                 .filter(status -> !status.equals(published.get(status.cluster())))
                 .ifPresent(status -> {
                     forward(status, HealthTopology.CLUSTER_STATES);
+                    forward(status, HealthTopology.CLUSTER_HISTORY);
                     remember(status);
                 });
     }

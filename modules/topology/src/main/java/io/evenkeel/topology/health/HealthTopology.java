@@ -17,8 +17,8 @@ import org.apache.kafka.streams.Topology;
 
 /**
  * probe-results, targets -> admit -> decode -> judge (store cluster-health) -> node-, cluster- and vantage-transitions
- * and -states, health-progress. All records of a cluster are in one partition. Results in the wrong partition are
- * rerouted once.
+ * and -states, cluster-history, health-progress. All records of a cluster are in one partition. Results in the wrong
+ * partition are rerouted once.
  *
  * @param partitioning of probe-results and targets
  */
@@ -29,6 +29,7 @@ public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource pol
     static final String NODE_STATES = "write-node-states";
     static final String CLUSTER_TRANSITIONS = "write-cluster-transitions";
     static final String CLUSTER_STATES = "write-cluster-states";
+    static final String CLUSTER_HISTORY = "write-cluster-history";
     static final String VANTAGE_TRANSITIONS = "write-vantage-transitions";
     static final String PROGRESS = "write-health-progress";
     private static final String READ = "read-results-and-targets";
@@ -63,6 +64,7 @@ public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource pol
         Sinks.events(topology, NODE_STATES, topics.nodeStates(), serdes, JUDGE);
         Sinks.events(topology, CLUSTER_TRANSITIONS, topics.clusterTransitions(), serdes, JUDGE);
         Sinks.events(topology, CLUSTER_STATES, topics.clusterStates(), serdes, JUDGE);
+        Sinks.events(topology, CLUSTER_HISTORY, topics.clusterHistory(), serdes, JUDGE);
         Sinks.events(topology, VANTAGE_TRANSITIONS, topics.vantageTransitions(), serdes, JUDGE);
         Sinks.events(topology, PROGRESS, topics.healthProgress(), serdes, JUDGE);
         Sinks.bytes(topology, REROUTE, topics.probeResults(), DECODE);

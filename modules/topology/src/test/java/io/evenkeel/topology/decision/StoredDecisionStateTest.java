@@ -55,6 +55,7 @@ import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.time.Gaps;
@@ -100,7 +101,7 @@ class StoredDecisionStateTest {
                 new ClusterFacts.Membership(new TreeSet<>(List.of("d1")), new TreeSet<>(List.of("m1"))),
                 new ClusterFacts.Copies(new TreeMap<>(Map.of("d1", new ClusterFacts.LastCopies(1, List.of("a[0]")))),
                         new ClusterFacts.LastCopies(1, List.of("b[0]")), new TreeSet<>()),
-                new ClusterFacts.Allocation(1, 2, 3, 4),
+                new ClusterFacts.Allocation(1, 2, 3, 4, ClusterView.Colour.YELLOW),
                 new TreeMap<>(Map.of("d2", new ClusterFacts.Shutdown("RESTART", "upgrade"))),
                 new TreeMap<>(Map.of("d1", new ClusterFacts.NodeDisk(7, 8))),
                 new TreeMap<>(Map.of("group", ScalingGroup.complete(List.of("i-1"), List.of("Launch"), "InProgress"))));

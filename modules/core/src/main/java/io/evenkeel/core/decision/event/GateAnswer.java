@@ -96,4 +96,27 @@ public record GateAnswer(GateName gate, Answer answer, String detail, @Nullable 
         }
         return answer == Answer.WAIT ? Verdict.WAIT : Verdict.REFUSE;
     }
+
+    /** Whether it does not pass, and time alone will not change that soon. */
+    public boolean blocks() {
+        return !isYes() && switch (gate) {
+            // They usually pass within a minute. If HEALTH stays behind, that has a page of its own.
+            case INPUT_LAG, ALLOCATION -> lacksData;
+            case BRAKE, HOLD, COOL_DOWN -> true;
+            default -> answer == Answer.NO || nextCheckAt == null;
+        };
+    }
+
+    /** The one word that people see: {@code passes}, {@code waits} or {@code blocks}. */
+    public String effect() {
+        if (isYes()) {
+            return "passes";
+        }
+        return blocks() ? "blocks" : "waits";
+    }
+
+    /** See {@link GateName#rule}. */
+    public String rule() {
+        return gate.rule();
+    }
 }

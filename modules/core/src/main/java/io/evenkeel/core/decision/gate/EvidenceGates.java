@@ -128,7 +128,7 @@ final class EvidenceGates {
         var muted = votes.stream().map(Vote::vantage).filter(vantage -> isMuted(vantage, vantages)).toList();
         var down = countsAsDown(vantages);
         String numbers = votes.stream().filter(down).count() + " of " + votes.size() + " vantages see it DOWN, "
-                + ballot.quorum() + " needed; from " + votes.stream().filter(down).map(Vote::zone).distinct().count()
+                + ballot.majority() + " needed; from " + votes.stream().filter(down).map(Vote::zone).distinct().count()
                 + " zones, " + ballot.zonesNeeded() + " needed"
                 + (muted.isEmpty() ? "" : "; not counted, silent or unreliable: " + String.join(", ", muted));
         return ballot.decides(down) ? yes(GateName.VOTES, numbers) : notYet(GateName.VOTES, numbers);

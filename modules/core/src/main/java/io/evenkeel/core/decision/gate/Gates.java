@@ -42,13 +42,13 @@ public final class Gates {
 
     private static final List<Gate<GateContext.Failover>> FAILOVER =
             List.of(OrderGates::hold, EvidenceGates::clusterHasFailed, EvidenceGates::clusterVotes,
-                    EvidenceGates::witness, EvidenceGates::inputLag, ServiceGates::latch, ServiceGates::standby,
+                    EvidenceGates::witness, EvidenceGates::inputLag, ServiceGates::activeCluster, ServiceGates::standby,
                     DataGates::catchUp, DataGates::follower, PaceGates::attempts, PaceGates::failOverAfter,
                     PaceGates::coolDown, ModeGates::approval, OrderGates::disarm, ModeGates::armed);
 
     private static final List<Gate<GateContext.OrderedSwitch>> SWITCH = List.of(EvidenceGates::ruleError,
-            OrderGates::hold, EvidenceGates::inputLag, ServiceGates::latch, ServiceGates::standby, DataGates::catchUp,
-            DataGates::follower, OrderGates::disarm, ModeGates::armedForOrder);
+            OrderGates::hold, EvidenceGates::inputLag, ServiceGates::activeCluster, ServiceGates::standby,
+            DataGates::catchUp, DataGates::follower, OrderGates::disarm, ModeGates::armedForOrder);
 
     private static final List<Gate<GateContext.OrderedReplacement>> ORDERED_REPLACEMENT = List.of(
             EvidenceGates::ruleError, BlastRadiusGates::brake, OrderGates::hold, EvidenceGates::inputLag,

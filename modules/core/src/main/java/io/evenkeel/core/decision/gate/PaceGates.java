@@ -57,7 +57,7 @@ final class PaceGates {
         var needed = context.policy().actAfter();
         boolean isLost = machine.hasFailed() && context.state()
                 .facts(context.clusterId())
-                .isLossConfirmed(instance, HealthPolicy.quorum(context.node().votes().size()));
+                .isLossConfirmed(instance, HealthPolicy.majority(context.node().votes().size()));
         if (isLost && needed.compareTo(MACHINE_LOST) > 0) {
             needed = MACHINE_LOST;
         }

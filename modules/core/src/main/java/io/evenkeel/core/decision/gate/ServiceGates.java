@@ -16,26 +16,26 @@ final class ServiceGates {
 
     private ServiceGates() {}
 
-    static GateAnswer latch(GateContext.Move context) {
+    static GateAnswer activeCluster(GateContext.Move context) {
         var situation = context.state().services().get(context.service().id().value());
         if (situation == null) {
-            return notYet(GateName.LATCH, Gates.whySideIsUnknown(context.state(), context.service().id()));
+            return notYet(GateName.ACTIVE_CLUSTER, Gates.whySideIsUnknown(context.state(), context.service().id()));
         }
         var status = situation.status();
         if (!status.active().equals(context.from())) {
-            return no(GateName.LATCH, "traffic already goes to " + status.active());
+            return no(GateName.ACTIVE_CLUSTER, "traffic already goes to " + status.active());
         }
         if (status.isSwitching()) {
-            return notYet(GateName.LATCH, "a switch is in progress");
+            return notYet(GateName.ACTIVE_CLUSTER, "a switch is in progress");
         }
         if (status.active().equals(context.service().primary())) {
-            return yes(GateName.LATCH, "active on its primary");
+            return yes(GateName.ACTIVE_CLUSTER, "active on its primary");
         }
         // The primary has missed writes. Only the gate catch-up can show that it has them by now.
         if (context instanceof GateContext.Ordered || context.service().checksData()) {
-            return yes(GateName.LATCH, "active on its standby");
+            return yes(GateName.ACTIVE_CLUSTER, "active on its standby");
         }
-        return no(GateName.LATCH,
+        return no(GateName.ACTIVE_CLUSTER,
                 "already failed over at " + status.since() + "; without catchUp, only a person moves traffic back")
                 .endedBy(new Remedy.Switch(context.service().id(), context.to()));
     }
@@ -56,8 +56,8 @@ final class ServiceGates {
             return notYet(GateName.STANDBY, "searches of " + standby.cluster() + " fail or are slow too");
         }
         String numbers = standby.cluster()
-                + (standby.state() == ClusterState.HEALTHY ? " is HEALTHY for " : " serves searches for ")
-                + gaps.between(since, context.now()).toSeconds() + " s, " + proof.toSeconds() + " s needed";
+                + (standby.state() == ClusterState.HEALTHY ? " has been HEALTHY for " : " has served searches for ")
+                + gaps.between(since, context.now()).toSeconds() + " s, and " + proof.toSeconds() + " s are needed";
         var provedAt = gaps.after(since, proof);
         return context.now().isBefore(provedAt)
                 ? waitUntil(provedAt, GateName.STANDBY, numbers)

@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
  * The votes of all expected vantages on one target.
  *
  * @param votes one for each expected vantage; SILENT if it has not reported
- * @param quorum votes that are needed for a decision
+ * @param majority votes that are needed for a decision
  * @param zonesNeeded zones that these must come from: two if the vantages are in two or more
  */
-public record Ballot(List<Vote> votes, int quorum, int zonesNeeded) {
+public record Ballot(List<Vote> votes, int majority, int zonesNeeded) {
 
     public static final Set<State> DOWN = EnumSet.of(State.DOWN, State.CONFIRMED_DOWN);
     public static final Set<State> FAILING = EnumSet.of(State.FAILING, State.DOWN, State.CONFIRMED_DOWN);
@@ -32,8 +32,8 @@ public record Ballot(List<Vote> votes, int quorum, int zonesNeeded) {
     /** @param votes one per expected vantage */
     public static Ballot of(List<Vote> votes) {
         long zones = votes.stream().map(Vote::zone).distinct().count();
-        int quorum = HealthPolicy.quorum(votes.size());
-        return new Ballot(List.copyOf(votes), quorum, quorum > 1 && zones > 1 ? 2 : 1);
+        int majority = HealthPolicy.majority(votes.size());
+        return new Ballot(List.copyOf(votes), majority, majority > 1 && zones > 1 ? 2 : 1);
     }
 
     public int count(Set<State> wanted) {
@@ -45,24 +45,24 @@ public record Ballot(List<Vote> votes, int quorum, int zonesNeeded) {
         return votes.size() - count(MUTE);
     }
 
-    public boolean liveQuorum() {
-        return !votes.isEmpty() && live() >= quorum;
+    public boolean liveMajority() {
+        return !votes.isEmpty() && live() >= majority;
     }
 
     /**
-     * Since when a quorum sees the failure, or the first vantage if there is no quorum. So one vantage that has been
-     * cut off for hours does not date a failure that all see now.
+     * Since when a majority sees the failure, or the first vantage if there is no majority. So one vantage that has
+     * been cut off for hours does not date a failure that all see now.
      *
      * @param begun start of the failure for each vantage that sees it, sorted
      */
-    public Optional<Instant> sinceQuorum(List<Instant> begun) {
+    public Optional<Instant> sinceMajority(List<Instant> begun) {
         if (begun.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(begun.size() < quorum ? begun.getFirst() : begun.get(quorum - 1));
+        return Optional.of(begun.size() < majority ? begun.getFirst() : begun.get(majority - 1));
     }
 
-    /** Whether a quorum has one of these votes. */
+    /** Whether a majority has one of these votes. */
     public boolean decides(Set<State> wanted) {
         return decides(vote -> wanted.contains(vote.state()));
     }
@@ -77,7 +77,7 @@ public record Ballot(List<Vote> votes, int quorum, int zonesNeeded) {
                 zones.add(vote.zone());
             }
         }
-        return count >= quorum && zones.size() >= zonesNeeded;
+        return count >= majority && zones.size() >= zonesNeeded;
     }
 
     /** The Regions that these votes come from. {@link Regions#OUTSIDE_OF_AWS} counts as one. */
@@ -90,12 +90,12 @@ public record Ballot(List<Vote> votes, int quorum, int zonesNeeded) {
         return votes.stream().filter(vote -> DOWN.contains(vote.state())).map(Vote::vantage).toList();
     }
 
-    /** Whether a quorum votes DOWN, but too few of these vantages still have a vote to make one. */
+    /** Whether a majority votes DOWN, but too few of these vantages still have a vote to make one. */
     public boolean replacesOneOf(List<String> earlier) {
         return decides(DOWN) && !decides(vote -> vote.isCounted() && earlier.contains(vote.vantage()));
     }
 
-    /** Whether a quorum votes DOWN, and from other Regions than these vantages are in. */
+    /** Whether a majority votes DOWN, and from other Regions than these vantages are in. */
     public boolean differsInRegionsFrom(List<String> earlier) {
         return decides(DOWN) && !regionsOf(downVoters(votes)).equals(regionsOf(earlier));
     }
@@ -113,7 +113,7 @@ public record Ballot(List<Vote> votes, int quorum, int zonesNeeded) {
     public String reporting() {
         int doubted = count(EnumSet.of(State.UNRELIABLE));
         int blind = count(EnumSet.of(State.CANNOT_JUDGE));
-        return live() + " of " + votes.size() + " vantages report, " + quorum + " needed"
+        return live() + " of " + votes.size() + " vantages report, " + majority + " needed"
                 + (doubted == 0 ? "" : "; " + doubted + " unreliable")
                 + (blind == 0 ? "" : "; " + blind + " cannot judge it");
     }

@@ -9,7 +9,7 @@ public enum ClusterState {
      * enough since it failed.
      */
     DEGRADED,
-    /** For a quorum of vantages no node answers, or the canary fails on every node tried. Clients cannot use it. */
+    /** For a majority of vantages no node answers, or the canary fails on every node tried. Clients cannot use it. */
     FAILED,
     /** Test searches time out or are rejected, because it has too many searches. Its standby would be next. */
     OVERLOADED,

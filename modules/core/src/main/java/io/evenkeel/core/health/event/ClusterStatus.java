@@ -1,6 +1,7 @@
 package io.evenkeel.core.health.event;
 
 import io.evenkeel.core.cluster.ClusterId;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClusterStatus(ClusterId cluster, ClusterState state, Instant since, long version, String reason,
         Voters voters, @Nullable SearchQuality searches) {
+
+    /** On {@code cluster-history}, so that a reader can tell a calm cluster from a pipeline that was down. */
+    public static final Duration REPEATED_EVERY = Duration.ofMinutes(5);
 
     public static ClusterStatus of(ClusterTransition transition, Instant since) {
         return new ClusterStatus(transition.cluster(), transition.to(), since, transition.version(),

@@ -12,8 +12,8 @@ import java.util.List;
  * @param at append time of the record that caused it
  * @param version of the node: max(previous + 1, append time in µs), so it grows even if the state is lost
  * @param previousVersion 0 for the first transition; a reader that knows another version has missed a transition
- * @param firstFailureAt first failure of the vantage that completed the quorum, or of the first vantage if there is no
- *     quorum; equals {@code at} if nothing failed
+ * @param firstFailureAt first failure of the vantage that completed the majority, or of the first vantage if there is
+ *     no majority; equals {@code at} if nothing failed
  * @param cause a change of the cause is a transition from DOWN to DOWN
  * @param reason one line
  * @param votes of each expected vantage

@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the clients of a cluster get, by the test searches of its last 20 probes. A quorum of the vantages has measured
- * each number, or a worse one.
+ * What the clients of a cluster get, by the test searches of its last 20 probes. A majority of the vantages has
+ * measured each number, or a worse one.
  *
  * @param failedPercent 0 to 100
  * @param errorPercent the same without timeouts and rejections, which load can cause

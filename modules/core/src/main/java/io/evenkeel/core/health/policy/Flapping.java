@@ -3,7 +3,7 @@ package io.evenkeel.core.health.policy;
 import java.time.Duration;
 
 /**
- * When a node is FLAPPING. Its score goes up by 1 each time a quorum of vantages starts to see failures, and halves
+ * When a node is FLAPPING. Its score goes up by 1 each time a majority of vantages starts to see failures, and halves
  * every {@code halfLife}.
  *
  * @param high from this score on the node is FLAPPING, more than {@code low}, at most 1,000

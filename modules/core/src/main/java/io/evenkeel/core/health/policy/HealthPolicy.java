@@ -27,7 +27,7 @@ public record HealthPolicy(String revision, NodePolicy node, ClusterPolicy clust
     }
 
     /** A majority of the expected vantages: 2 of 3, 2 of 2, 1 of 1. */
-    public static int quorum(int expectedVantages) {
+    public static int majority(int expectedVantages) {
         return expectedVantages / 2 + 1;
     }
 }

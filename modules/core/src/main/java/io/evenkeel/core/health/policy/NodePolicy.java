@@ -14,7 +14,7 @@ import java.time.Duration;
  *     turns this off
  * @param contradictionAfter a sign of life this long after the first failure makes a node UNREACHABLE instead of DOWN.
  *     Must be longer than Elasticsearch takes to remove a node that hangs (33 s), and shorter than {@code actAfter}
- * @param overrideFlappingAfter a FLAPPING node is DOWN once a quorum has voted DOWN for this long
+ * @param overrideFlappingAfter a FLAPPING node is DOWN once a majority has voted DOWN for this long
  * @param staleAfter older results don't count; at least 1 s, and longer than the probe interval
  */
 public record NodePolicy(int failureThreshold, int recoveryThreshold, Duration minimumHealthy, Duration startupGrace,

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Rule 1: no action without the votes of a quorum, and none before it is armed. */
+/** Rule 1: no action without the votes of a majority, and none before it is armed. */
 final class EvidenceRule extends Rule {
 
     private final RuleContext context;
@@ -31,7 +31,7 @@ final class EvidenceRule extends Rule {
     private final Set<String> requested = new HashSet<>();
 
     EvidenceRule(RuleContext context) {
-        super(1, "no action without a quorum, dry-run until armed");
+        super(1, "no action without a majority, dry-run until armed");
         this.context = context;
     }
 
@@ -72,13 +72,13 @@ final class EvidenceRule extends Rule {
                 var known = nodes.get(replace.node());
                 require(known != null && known.to() == NodeState.DOWN
                         && known.cause().mayFollow() == Consequence.REPLACE
-                        && known.target().incarnation().equals(replace.instanceId()) && isQuorum(known.votes()),
+                        && known.target().incarnation().equals(replace.instanceId()) && isMajority(known.votes()),
                         request.id() + " was requested on " + known);
             }
             case Command.ClusterTask _ -> violated(request.id() + " is no action on AWS");
             case Command.FailOver over -> {
                 var known = clusters.get(over.from());
-                require(known != null && known.to() == ClusterState.FAILED && isQuorum(known.votes()),
+                require(known != null && known.to() == ClusterState.FAILED && isMajority(known.votes()),
                         request.id() + " was requested on " + known);
             }
         }
@@ -94,11 +94,11 @@ final class EvidenceRule extends Rule {
                         && OrderCoverage.name(order).equals(OrderCoverage.name(disarm)));
     }
 
-    private static boolean isQuorum(List<Vote> votes) {
+    private static boolean isMajority(List<Vote> votes) {
         long count = agreeing(votes).count();
         long zones = agreeing(votes).map(Vote::zone).distinct().count();
         long possible = votes.stream().map(Vote::zone).distinct().count();
-        return count >= HealthPolicy.quorum(votes.size()) && zones >= Math.min(2, possible);
+        return count >= HealthPolicy.majority(votes.size()) && zones >= Math.min(2, possible);
     }
 
     private static Stream<Vote> agreeing(List<Vote> votes) {

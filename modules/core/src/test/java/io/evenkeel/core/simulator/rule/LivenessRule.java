@@ -14,7 +14,7 @@ import java.util.Map;
 
 /**
  * Rule 14: if clients have failed for {@code failOverAfter} plus 30 s, then traffic has moved, or a page says why not.
- * The time starts again while Evenkeel stands still or lacks a quorum of agents. Other alerts report that.
+ * The time starts again while Evenkeel stands still or lacks a majority of agents. Other alerts report that.
  */
 final class LivenessRule extends Rule {
 

@@ -39,7 +39,7 @@ final class StandbyRule extends Rule {
     private final Map<ServiceId, List<ClusterId>> records = new HashMap<>();
 
     StandbyRule(RuleContext context) {
-        super(5, "a proven standby, a latch, a cool-down");
+        super(5, "a proven standby, no unproven failback, a cool-down");
         this.context = context;
     }
 

@@ -2,7 +2,9 @@ import { hold, silence } from '../actions.js';
 import { call } from '../api.js';
 import { html, nothing } from '../lit.js';
 import { state, update } from '../state.js';
-import { ago, badge, card, empty, folded, loaded, searchQuality, warning } from './widgets.js';
+import { searchChart } from './chart.js';
+import { history } from './history.js';
+import { ago, badge, card, empty, folded, loaded, searchQuality, shardStatus, warning } from './widgets.js';
 
 const OUTLOOKS_SHOWN = 4;
 
@@ -58,12 +60,15 @@ export const cluster = (name) => loaded(({ status, votes }) => {
         <dt>Last change</dt><dd>${status.since && html`${ago(status.since)}:`} ${status.reason}</dd>
         <dt>Votes then</dt><dd>${votes.length ? votes.map((vote) => html`${vote.vantage} ${badge(vote.state)} `) : 'none'}</dd>
         <dt>Searches</dt><dd>${searchQuality(status.searches)}</dd>
+        <dt>Shards</dt><dd>${shardStatus(status.shards)}</dd>
         <dt>Masters</dt><dd>${masters(status.voters)}</dd>
       </dl>`)}
+    ${searchChart(name)}
     <div class="by-zone">
       ${zones.map((zone) => card(zone || 'No zone',
         html`<ul class="list">${status.nodes.filter((node) => node.zone === zone).map(nodeView)}</ul>`))}
     </div>
+    ${history(name)}
     ${whatIf([name, ...zones.filter(Boolean).map((zone) => `zone:${zone}`),
       ...status.nodes.map((node) => `${name}/${node.name}`)])}`;
 });

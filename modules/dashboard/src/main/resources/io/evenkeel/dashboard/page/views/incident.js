@@ -2,7 +2,7 @@ import { html, nothing } from '../lit.js';
 import { state } from '../state.js';
 import { gates, passes } from './gates.js';
 import { acknowledgement, alertButtons, approvals } from './incidents.js';
-import { ago, badge, card, clock, count, empty, folded, link, loaded, tone } from './widgets.js';
+import { ago, badge, card, clock, count, empty, folded, link, loaded, report, tone } from './widgets.js';
 
 function summary(alert) {
   const firing = state.parts.alerts?.find((each) => each.incident === alert.key);
@@ -32,7 +32,7 @@ function step(decision) {
     </li>`;
 }
 
-export function incident() {
+export function incident(id) {
   if (state.detail.error?.status === 404) {
     return card('Timeline', empty('There is no record of this incident. A new order appears when Evenkeel answers it.'));
   }
@@ -40,5 +40,5 @@ export function incident() {
     ${alerts.length ? card('Incident', html`<ul class="list">${alerts.map(summary)}</ul>`) : nothing}
     ${card('Timeline', decisions.length
       ? html`<ol class="timeline">${decisions.map(step)}</ol>`
-      : empty('Evenkeel has considered no action for this alert.'))}`);
+      : empty('Evenkeel has considered no action for this alert.'), report(id, 'button'))}`);
 }

@@ -1,5 +1,5 @@
-import { release } from '../actions.js';
-import { html, repeat } from '../lit.js';
+import { release, resume } from '../actions.js';
+import { html, nothing, repeat } from '../lit.js';
 import { state } from '../state.js';
 import { ahead, badge, card, count, empty, folded } from './widgets.js';
 
@@ -21,4 +21,14 @@ export function orders() {
   return card('Standing orders', html`
     ${others.length ? list(others) : empty('No hold or silence.')}
     ${folded(`${count(arming.length, 'order')} to arm`, arming, list)}`);
+}
+
+function stop([subject, causes]) {
+  const name = subject === '*' ? 'all clusters' : subject;
+  return html`<li class="row"><p>No node of <b>${name}</b> is replaced, because of ${causes.join(' and ')}.</p>${resume(subject, name)}</li>`;
+}
+
+export function stops() {
+  const all = Object.entries(state.parts.stops);
+  return all.length ? card('Stopped by Evenkeel', html`<ul class="list">${repeat(all, ([subject]) => subject, stop)}</ul>`) : nothing;
 }

@@ -1,6 +1,7 @@
 import { html } from '../lit.js';
 import { state } from '../state.js';
 import { gates } from './gates.js';
+import { history } from './history.js';
 import { picture } from './services.js';
 import { badge, card, empty, loaded, warning } from './widgets.js';
 
@@ -12,5 +13,6 @@ export function service(name) {
       ${check.problems.map(warning)}
       ${check.notProtected.map((text) => warning(`Not protected: ${text}`))}
       ${gates(check.gates)}
-      ${check.notChecked.map((text) => empty(`Not checked: ${text}`))}`, badge(check.possible ? 'YES' : 'NO')))}`;
+      ${check.notChecked.map((text) => empty(`Not checked: ${text}`))}`, badge(check.possible ? 'YES' : 'NO')))}
+    ${history(name)}`;
 }

@@ -2,12 +2,13 @@ import { html, nothing } from '../lit.js';
 import { now, state } from '../state.js';
 
 const TONES = {
-  good: ['OK', 'HEALTHY', 'UP', 'READY', 'YES', 'DONE', 'CLOSED', 'ENDED', 'RESOLVED', 'PASSED', 'AVAILABLE'],
-  warn: ['UNCHECKED', 'WARN', 'DEGRADED', 'SUSPECT', 'RECOVERING', 'FLAPPING', 'UNREACHABLE', 'WAIT', 'BLOCKED', 'HOLD', 'FAILING',
-    'UNAVAILABLE'],
+  good: ['OK', 'HEALTHY', 'UP', 'READY', 'YES', 'DONE', 'CLOSED', 'ENDED', 'RESOLVED', 'PASSED', 'AVAILABLE', 'GREEN',
+    'passes'],
+  warn: ['UNCHECKED', 'WARN', 'DEGRADED', 'SUSPECT', 'RECOVERING', 'FLAPPING', 'UNREACHABLE', 'HOLD', 'FAILING',
+    'UNAVAILABLE', 'WAIT', 'AT_RISK', 'YELLOW', 'INCIDENT'],
   bad: ['PAGE', 'FAILED', 'OVERLOADED', 'QUORUM_LOST', 'DOWN', 'CONFIRMED_DOWN', 'NO', 'REFUSE', 'OVERDUE',
-    'GIVEN_UP', 'IMPOSED'],
-  busy: ['ACT', 'IN_PROGRESS', 'JOINING', 'DRAINING', 'RUNNING'],
+    'GIVEN_UP', 'IMPOSED', 'BLOCKED', 'RED', 'blocks'],
+  busy: ['ACT', 'IN_PROGRESS', 'JOINING', 'DRAINING', 'RUNNING', 'WAITING', 'FAILOVER', 'SWITCH', 'waits'],
 };
 
 export const tone = (word) => Object.keys(TONES).find((name) => TONES[name].includes(word)) ?? 'neutral';
@@ -21,12 +22,22 @@ export const warning = (text) => (text ? html`<p class="callout warn" role="aler
 export const card = (title, body, aside) =>
   html`<section class="card" aria-label=${title}><header><h2>${title}</h2>${aside}</header>${body}</section>`;
 
+export const table = (name, headings, rows) => html`
+  <div class="table" tabindex="0" role="group" aria-label=${name}>
+    <table>
+      <thead><tr>${headings.map((heading) => html`<th>${heading}</th>`)}</tr></thead>
+      <tbody>${rows.map((cells) => html`<tr>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`)}</tbody>
+    </table>
+  </div>`;
+
+export const report = (id, style = nothing) =>
+  html`<a class=${style} href="../api/v1/report?${new URLSearchParams({ id })}" target="_blank">Report</a>`;
+
 export const folded = (summary, items, view) =>
   items.length ? html`<details><summary>${summary}</summary>${view(items)}</details>` : nothing;
 
-/** Shows the detail of the open view. After an error, it keeps the last one in grey. */
-export function loaded(view) {
-  const { value, error } = state.detail;
+/** Shows an answer of the API. After an error, it keeps the last one in grey. */
+export function loaded(view, { value, error } = state.detail) {
   if (!value) return error ? warning(error.message) : empty('Loading…');
   return html`${warning(error?.message)}<div class="view ${error ? 'stale' : ''}">${view(value)}</div>`;
 }
@@ -40,6 +51,8 @@ function span(millis) {
 const time = (at, text) => html`<time datetime=${at} title="${at.slice(0, 19).replace('T', ' ')} UTC">${text}</time>`;
 export const ago = (at) => time(at, `${span(now() - Date.parse(at))} ago`);
 export const ahead = (at) => time(at, `in ${span(Date.parse(at) - now())}`);
+export const length = (seconds) => span(1_000 * seconds);
+export const date = (at) => time(at, at.slice(0, 16).replace('T', ' '));
 export const clock = (at) => time(at, `${at.slice(11, 19)} UTC`);
 
 export function searchQuality(searches) {
@@ -47,4 +60,10 @@ export function searchQuality(searches) {
   const { finding, failedPercent, slowPercent, latencyMillis, badNodes } = searches;
   const numbers = `${failedPercent} % failed${latencyMillis === null ? '' : `, ${slowPercent} % slow, mean ${latencyMillis} ms`}`;
   return finding === 'NONE' ? numbers : html`<b>${numbers}</b>${badNodes.length ? `; bad nodes: ${badNodes.join(', ')}` : ''}`;
+}
+
+export function shardStatus(shards) {
+  if (!shards) return 'not known';
+  const numbers = ['unassigned', 'initializing', 'relocating'].filter((key) => shards[key]).map((key) => `${shards[key]} ${key}`);
+  return html`${badge(shards.colour)} ${numbers.join(', ') || 'all assigned'}`;
 }

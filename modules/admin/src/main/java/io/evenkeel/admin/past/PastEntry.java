@@ -1,0 +1,63 @@
+package io.evenkeel.admin.past;
+
+import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.health.IncidentId;
+import io.evenkeel.core.order.OneTimeOrder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An incident, a move of traffic or a drill.
+ *
+ * @param subjects the clusters and services that it concerns
+ * @param endedAt null while it lasts, or if that is unknown. For a move: when Route 53 had the change
+ * @param by who has acknowledged the incident, ordered the switch or started the drill; null if no person has
+ * @param outageSeconds null if it was not measured
+ * @param report the id of its report; null if it has none
+ */
+public record PastEntry(Kind kind, String title, List<String> subjects, Instant startedAt, @Nullable Instant endedAt,
+        @Nullable String by, @Nullable Long outageSeconds, @Nullable String report) {
+
+    public enum Kind {
+        INCIDENT, FAILOVER, SWITCH, DRILL
+    }
+
+    static PastEntry of(DrillRun run) {
+        var result = Optional.ofNullable(run.result());
+        return new PastEntry(Kind.DRILL, run.drill() + " on " + run.service() + ": " + run.status().label(),
+                List.of(run.service().value(), run.target().cluster().value()), run.startedAt(),
+                result.map(known -> run.startedAt().plus(known.length())).orElse(null), run.by().toString(),
+                result.map(DrillRun.Result::outage).map(PastEntry::seconds).orElse(null),
+                result.isPresent() ? run.id() : null);
+    }
+
+    /** @param order null if no person has ordered the move */
+    static PastEntry of(FailoverTransition move, @Nullable OneTimeOrder order, ServiceUptime uptime) {
+        var service = uptime.service();
+        var incident = IncidentId.parse(String.valueOf(move.incident()))
+                .orElseGet(() -> new IncidentId(service.id().value(), move.at()));
+        // The incident of a failover is that of its cluster.
+        boolean isFailover = order == null && !incident.subject().equals(service.id().value());
+        String moved = service.id() + " moved to " + move.active();
+        String title = isFailover
+                ? "Evenkeel moved " + service.id() + " to " + move.active()
+                : moved + (order == null ? ", without Evenkeel" : ": " + order.reason());
+        return new PastEntry(isFailover ? Kind.FAILOVER : Kind.SWITCH, title,
+                List.of(service.id().value(), service.primary().value(), service.standby().value()),
+                incident.openedAt(), move.at(), order == null ? null : order.by().toString(),
+                outage(uptime.between(incident.openedAt(), move.at(), _ -> true)), move.incident());
+    }
+
+    static @Nullable Long outage(Uptime.Total total) {
+        return total.measured().isZero() ? null : seconds(total.outage());
+    }
+
+    /** Rounds up, so that no outage becomes 0. */
+    static long seconds(Duration time) {
+        return Math.ceilDiv(time.toMillis(), 1_000);
+    }
+}

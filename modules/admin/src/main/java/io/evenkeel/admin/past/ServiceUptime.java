@@ -1,0 +1,61 @@
+package io.evenkeel.admin.past;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The uptime of a service: at each time, that of the cluster which had its traffic. */
+final class ServiceUptime {
+
+    private final Service service;
+    private final Function<ClusterId, Uptime> clusters;
+    private final NavigableMap<Instant, ClusterId> active = new TreeMap<>();
+    private final List<FailoverTransition> moves = new ArrayList<>();
+    private final ClusterId first;
+
+    /** @param transitions of all services, oldest first. Kafka may have deleted older ones, or all */
+    ServiceUptime(Service service, ClusterId activeNow, List<FailoverTransition> transitions,
+            Function<ClusterId, Uptime> clusters) {
+        this.service = service;
+        this.clusters = clusters;
+        var own = transitions.stream().filter(each -> each.service().equals(service.id())).toList();
+        first = own.isEmpty() ? activeNow : activeBefore(own.getFirst(), service);
+        var before = first;
+        for (var transition : own) {
+            if (transition.incident() != null && !transition.active().equals(before)) {
+                moves.add(transition);
+            }
+            before = transition.active();
+            active.put(transition.at(), before);
+        }
+    }
+
+    /** A move that Evenkeel has only adopted is a single transition. */
+    private static ClusterId activeBefore(FailoverTransition oldest, Service service) {
+        return oldest.isSwitching() || oldest.incident() == null ? oldest.active() : service.other(oldest.active());
+    }
+
+    Service service() {
+        return service;
+    }
+
+    List<FailoverTransition> moves() {
+        return moves;
+    }
+
+    /** @param counted the clusters whose outages count */
+    Uptime.Total between(Instant from, Instant to, Predicate<ClusterId> counted) {
+        return Uptime.sum(active, first, from, to, (cluster, start, end) -> {
+            var total = clusters.apply(cluster).between(start, end);
+            return counted.test(cluster) ? total : new Uptime.Total(total.measured(), Duration.ZERO);
+        });
+    }
+}

@@ -1,0 +1,82 @@
+package io.evenkeel.admin.past;
+
+import io.evenkeel.core.health.event.ClusterStatus;
+import io.evenkeel.core.health.event.SearchQuality;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** When one cluster has served searches, when it has not, and when Evenkeel does not know. Not thread-safe. */
+final class Uptime {
+
+    /** If no other status follows within this time, Evenkeel was down. */
+    static final Duration VALID_FOR = ClusterStatus.REPEATED_EVERY.plusSeconds(30);
+
+    private static final int MAX_CHANGES = 10_000;
+
+    private enum Level {
+        UP, DOWN, UNKNOWN
+    }
+
+    /** Each level lasts until the next one. The last is always UNKNOWN. */
+    private final NavigableMap<Instant, Level> changes = new TreeMap<>();
+
+    /** @param outage the part of the measured time in which searches have failed */
+    record Total(Duration measured, Duration outage) {
+
+        static final Total NONE = new Total(Duration.ZERO, Duration.ZERO);
+
+        Total plus(Total other) {
+            return new Total(measured.plus(other.measured), outage.plus(other.outage));
+        }
+    }
+
+    /** Forgets what it knew about later times. So records may be read twice, and a clock may jump back. */
+    void add(Instant at, ClusterStatus status) {
+        changes.tailMap(at, true).clear();
+        var level = levelOf(status);
+        if (changes.isEmpty() || changes.lastEntry().getValue() != level) {
+            changes.put(at, level);
+        }
+        changes.put(at.plus(VALID_FOR), Level.UNKNOWN);
+        while (changes.size() > MAX_CHANGES) {
+            changes.pollFirstEntry();
+        }
+    }
+
+    private static Level levelOf(ClusterStatus status) {
+        return switch (status.state()) {
+            case FAILED, OVERLOADED -> Level.DOWN;
+            case HEALTHY, DEGRADED, QUORUM_LOST ->
+                SearchQuality.Finding.of(status.searches()) == SearchQuality.Finding.FAILING ? Level.DOWN : Level.UP;
+            case UNKNOWN, RETIRED -> Level.UNKNOWN;
+        };
+    }
+
+    Total between(Instant from, Instant to) {
+        return sum(changes, Level.UNKNOWN, from, to, (level, start, end) -> {
+            var length = Duration.between(start, end);
+            return level == Level.UNKNOWN
+                    ? Total.NONE
+                    : new Total(length, level == Level.DOWN ? length : Duration.ZERO);
+        });
+    }
+
+    interface Span<T> {
+        Total total(T value, Instant from, Instant to);
+    }
+
+    /** Cuts a period at each change of a value, and adds up the pieces. */
+    static <T> Total sum(NavigableMap<Instant, T> changes, T initial, Instant from, Instant to, Span<T> span) {
+        var total = Total.NONE;
+        for (var start = from; start.isBefore(to);) {
+            var current = changes.floorEntry(start);
+            var next = changes.higherKey(start);
+            var end = next == null || next.isAfter(to) ? to : next;
+            total = total.plus(span.total(current == null ? initial : current.getValue(), start, end));
+            start = end;
+        }
+        return total;
+    }
+}

@@ -1,0 +1,153 @@
+package io.evenkeel.cli.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.evenkeel.admin.past.LastMonth;
+import io.evenkeel.admin.past.PastEntry;
+import io.evenkeel.admin.past.SearchMinute;
+import io.evenkeel.admin.status.FleetStatus;
+import io.evenkeel.admin.status.Overview;
+import io.evenkeel.admin.status.ServiceRow;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.health.event.ClusterStatus;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.testing.SampleAlerts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the dashboard shows of the past and the present, after real histories of the rules. */
+final class DashboardDataTest {
+
+    @TempDir
+    private Path folder;
+    @AutoClose
+    private InMemoryPipeline pipeline;
+    private FakeAgent agent;
+
+    @BeforeEach
+    void healthyClusters() throws IOException {
+        pipeline = new InMemoryPipeline(folder,
+                """
+                        clusters:
+                        %s
+                        services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
+                        decision: {armed: true, actAfter: 0s, standbyProof: 0s, failOverAfter: 20s, facts: {use: off}}
+                        """
+                        .formatted(FakeAgent.clusterItem("primary", 1) + FakeAgent.clusterItem("standby", 1)));
+        agent = pipeline.agent();
+        List.of("primary", "standby").forEach(agent::findCluster);
+        pipeline.checkTraffic("search", "primary");
+        pipeline.pass(Duration.ofSeconds(10));
+    }
+
+    @Test
+    void theOutageOfAServiceEndsWithItsFailoverAndARestartedReaderKnowsTheSame() {
+        var running = pipeline.lastMonth();
+        summarize(running);
+        agent.reportCluster("primary", false);
+        pipeline.pass(Duration.ofSeconds(30));
+        summarize(running);
+        agent.reportCluster("primary", true);
+        pipeline.pass(Duration.ofSeconds(5));
+        var summary = summarize(running);
+
+        assertThat(summary).isEqualTo(summarize(pipeline.lastMonth()));
+        assertThat(summary.availability().get("search")).hasSize(30)
+                .last()
+                .returns(20L, LastMonth.Day::outageSeconds)
+                .returns(45L, LastMonth.Day::measuredSeconds);
+        assertThat(summary.entries()).extracting(PastEntry::title, PastEntry::outageSeconds)
+                .contains(tuple("search is down", 20L), tuple("Evenkeel moved search to standby", 20L));
+        assertThat(running.searches("primary", pipeline.now())).extracting(SearchMinute::failedPercent)
+                .containsExactly(100);
+    }
+
+    @Test
+    void aDeadStandbyIsAnIncidentWithoutAnOutage() {
+        agent.reportCluster("standby", false);
+        pipeline.pass(Duration.ofSeconds(10));
+
+        assertThat(summarize(pipeline.lastMonth()).entries()).extracting(PastEntry::title, PastEntry::outageSeconds)
+                .containsExactly(tuple("standby is down", 0L));
+        assertThat(readiness()).isEqualTo(ServiceRow.Readiness.BLOCKED);
+        assertThat(pipeline.call(1, "switch search --to standby --reason r --dry-run"))
+                .containsPattern("standby +blocks");
+    }
+
+    @Test
+    void aCalmClusterIsMeasuredButNotWhileThePipelineIsDown() {
+        pipeline.pass(ClusterStatus.REPEATED_EVERY);
+        pipeline.pause();
+        pipeline.pass(Duration.ofDays(1));
+
+        var days = summarize(pipeline.lastMonth()).availability().get("search");
+        assertThat(days.get(28).measuredSeconds()).isBetween(600L, 660L);
+        assertThat(days.get(29).measuredSeconds()).isZero();
+    }
+
+    @Test
+    void theDelayBeforeAFailoverIsNoBlock() {
+        agent.reportCluster("primary", false);
+        pipeline.pass(Duration.ofSeconds(5));
+
+        assertThat(readiness()).isEqualTo(ServiceRow.Readiness.WAITING);
+    }
+
+    @Test
+    void aServiceIsNotReadyBesideAnAlertThatSaysTheOpposite() {
+        pipeline.publish(InMemoryPipeline.TOPICS.alerts(), SampleAlerts.of(AlertName.WRITES_BLOCKED));
+
+        assertThat(readiness()).isEqualTo(ServiceRow.Readiness.AT_RISK);
+    }
+
+    @Test
+    void aReplacedNodeIsMissingUntilItsSuccessorJoins() {
+        var dead = Stream.of("master-1", "data-1", "data-2", "data-3")
+                .map(name -> agent.findNode("primary", name, name.split("-", 2)[0], "zone-a"))
+                .toList()
+                .getLast();
+        pipeline.passUntil(() -> {
+            agent.report(dead, false);
+            assertThat(pipeline.replaced()).isNotEmpty();
+        });
+        pipeline.publish(InMemoryPipeline.TOPICS.targets(),
+                new NodeTarget(dead, agent.instance(dead), "http://127.0.0.1:1", "zone-a", List.of("data"), "primary",
+                        List.of(FakeAgent.VANTAGE), NodeTarget.Phase.RETIRED));
+        pipeline.pass(Duration.ofSeconds(2));
+
+        var overview = Overview.read(pipeline.fleet());
+        assertThat(overview.clusters().getFirst().zones().getFirst().notUp()).containsOnlyKeys("data-3");
+        assertThat(overview.stops()).containsOnlyKeys("primary");
+    }
+
+    @Test
+    void theCommandThatAGateSuggestsOnNewTopicsEndsTheDryRun() {
+        pipeline.publish(InMemoryPipeline.TOPICS.standingOrders(),
+                StandingOrder.afterLoss("the topics are new", pipeline.now()));
+
+        pipeline.end(pipeline.call(1, "can-failover search")
+                .lines()
+                .filter(line -> line.contains("to pass disarm"))
+                .findFirst()
+                .orElseThrow());
+
+        pipeline.call(0, "can-failover search");
+    }
+
+    private ServiceRow.Readiness readiness() {
+        return FleetStatus.read(pipeline.fleet()).services().getFirst().failover().readiness();
+    }
+
+    private LastMonth.Summary summarize(LastMonth month) {
+        return month.summarize(pipeline.fleet().decision(), pipeline.fleet().drills(), pipeline.now());
+    }
+}

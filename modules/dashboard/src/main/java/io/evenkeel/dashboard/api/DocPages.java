@@ -1,0 +1,54 @@
+package io.evenkeel.dashboard.api;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.commonmark.Extension;
+import org.commonmark.ext.gfm.tables.TablesExtension;
+import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.html.HtmlRenderer;
+
+/** The documentation of this version as HTML, so that a runbook opens without the internet. */
+final class DocPages {
+
+    /** A name has no dots, so it cannot leave its folder. */
+    private static final Pattern PAGE = Pattern.compile("/docs/[a-z]{1,20}/[a-z0-9-]{1,100}\\.md");
+    /** An anchor, another site, or another such page. */
+    private static final Pattern REACHABLE = Pattern.compile("https://.*|((\\.\\./[a-z]+/)?[a-z0-9-]+\\.md)?(#.*)?");
+    private static final List<Extension> EXTENSIONS =
+            List.of(TablesExtension.create(), HeadingAnchorExtension.create());
+    private static final String FRAME = """
+            <!doctype html>
+            <html lang="en">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <title>Evenkeel documentation</title>
+            <link rel="stylesheet" href="../../ui/page.css">
+            <header class="top"><a class="brand" href="../../ui/">Evenkeel</a></header>
+            <main class="document">%s</main>
+            """;
+
+    /** Pages need no login, so each is rendered only once. */
+    private final Map<String, String> rendered = new ConcurrentHashMap<>();
+
+    Optional<ApiResponse> find(String path) {
+        return Optional.of(path)
+                .filter(PAGE.asMatchPredicate())
+                .map(_ -> rendered.computeIfAbsent(path,
+                        _ -> PageFiles.read("/io/evenkeel/dashboard" + path).map(DocPages::render).orElse(null)))
+                .map(ApiResponse::html);
+    }
+
+    private static String render(String markdown) {
+        var document = Parser.builder().extensions(EXTENSIONS).build().parse(markdown);
+        return FRAME.formatted(
+                HtmlRenderer.builder().extensions(EXTENSIONS).attributeProviderFactory(_ -> (_, _, attributes) -> {
+                    // Images and source files are not served.
+                    attributes.remove("src");
+                    attributes.computeIfPresent("href",
+                            (_, target) -> REACHABLE.matcher(target).matches() ? target : null);
+                }).build().render(document));
+    }
+}

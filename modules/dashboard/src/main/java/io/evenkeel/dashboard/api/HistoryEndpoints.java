@@ -1,0 +1,44 @@
+package io.evenkeel.dashboard.api;
+
+import io.evenkeel.admin.past.LastMonth;
+import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.dashboard.api.RequestInput.Keys;
+import java.util.List;
+
+/** The last 30 days, the searches of the last 24 hours, and reports. */
+record HistoryEndpoints(ApiPorts ports, LastMonth month) {
+
+    /** The report of a drill comes from Kafka. Whatever it contains, it runs no script and gets no cookie. */
+    private static final String SANDBOX =
+            "sandbox; default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
+
+    List<Route> routes() {
+        return List.of(Route.get("history", Keys.of(), (_, _) -> history()),
+                Route.get("searches", Keys.of("cluster"), (_, given) -> searches(given.text("cluster"))),
+                Route.get("report", Keys.of("id"), (_, given) -> report(given.text("id"))));
+    }
+
+    private ApiResponse history() {
+        var fleet = ports.fleet();
+
+        return ApiResponse.of(200, month.summarize(fleet.decision(), fleet.drills(), fleet.now()));
+    }
+
+    private ApiResponse searches(String cluster) {
+        return ApiResponse.of(200, month.searches(cluster, ports.fleet().now()));
+    }
+
+    private ApiResponse report(String id) {
+        return ports.fleet()
+                .drills()
+                .stream()
+                .filter(run -> run.id().equals(id))
+                .findFirst()
+                .map(DrillRun::result)
+                .map(DrillRun.Result::report)
+                .or(() -> ports.incidentReports().apply(id))
+                .map(html -> ApiResponse.html(html).with("Content-Security-Policy", SANDBOX))
+                .orElseGet(() -> ApiResponse.error(404, "there is no report '" + id + "'",
+                        "GET /api/v1/history lists them"));
+    }
+}

@@ -1,0 +1,53 @@
+import { html, svg } from '../lit.js';
+import { now, state } from '../state.js';
+import { entriesOf } from './history.js';
+import { card, empty, loaded } from './widgets.js';
+
+const MINUTE_MS = 60_000;
+/** A new installation would fill only the last pixel of a whole day. */
+const PERIODS_MS = [20, 60, 360, 1_440].map((minutes) => minutes * MINUTE_MS);
+const WIDTH = 1_000;
+const HEIGHT = 100;
+
+const isMove = ({ kind }) => kind === 'FAILOVER' || kind === 'SWITCH';
+const hourAndMinute = (at) => new Date(at).toISOString().slice(11, 16);
+
+function marker(entry, x) {
+  const end = x(entry.endedAt ? Date.parse(entry.endedAt) : now());
+  const start = x(Date.parse(entry.startedAt));
+  return isMove(entry)
+    ? svg`<path class="move" d="M${end} 0V${HEIGHT}"><title>${entry.title}</title></path>`
+    : svg`<rect class="incident" x=${start} width=${Math.max(2, end - start)} height=${HEIGHT}><title>${entry.title}</title></rect>`;
+}
+
+/** A step for each minute. The line breaks where nothing was measured. */
+function plot({ title, key, unit, least }, minutes, entries, x) {
+  const points = minutes.filter((minute) => minute[key] !== null).map((minute) => [Date.parse(minute.at), minute[key]]);
+  const peak = Math.max(0, ...points.map(([, value]) => value));
+  const y = (value) => HEIGHT - 2 - (HEIGHT - 6) * value / Math.max(least, peak);
+  const line = points.map(([at, value], i) =>
+    `${points[i - 1]?.[0] === at - MINUTE_MS ? 'L' : 'M'}${x(at)} ${y(value)}H${x(at + MINUTE_MS)}`);
+  return html`
+    <figure class="chart">
+      <figcaption class="row"><b>${title}</b><span class="muted">peak ${peak} ${unit}</span></figcaption>
+      <svg viewBox="0 0 ${WIDTH} ${HEIGHT}" preserveAspectRatio="none" role="img" aria-label="${title}: peak ${peak} ${unit}">
+        ${entries.toSorted((a, b) => isMove(a) - isMove(b)).map((entry) => marker(entry, x))}<path class=${key} d=${line.join('')} />
+      </svg>
+    </figure>`;
+}
+
+function plots(cluster, minutes) {
+  if (!minutes.length) return empty('No test search was measured in the last 24 hours.');
+  const period = PERIODS_MS.find((each) => now() - each <= Date.parse(minutes[0].at)) ?? PERIODS_MS.at(-1);
+  const from = now() - period;
+  const x = (at) => Math.round(10 * WIDTH * (at - from) / period) / 10;
+  const entries = entriesOf(cluster).filter(({ kind }) => kind !== 'DRILL');
+  return html`
+    ${plot({ title: 'Failed searches', key: 'failedPercent', unit: '%', least: 10 }, minutes, entries, x)}
+    ${plot({ title: 'Mean latency', key: 'latencyMillis', unit: 'ms', least: 20 }, minutes, entries, x)}
+    <p class="row muted axis">${[0, 1, 2, 3].map((i) => html`<span>${hourAndMinute(from + period * i / 4)}</span>`)}
+      <span>${hourAndMinute(now())} UTC</span></p>`;
+}
+
+export const searchChart = (cluster) => card('Test searches, up to 24 hours', loaded((minutes) => plots(cluster, minutes), state.searches),
+  html`<span class="legend muted"><i class="incident"></i>incident <i class="move"></i>traffic moved</span>`);

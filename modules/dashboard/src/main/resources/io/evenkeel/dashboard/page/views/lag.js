@@ -1,0 +1,25 @@
+import { html, nothing } from '../lit.js';
+import { ago, badge, count, table } from './widgets.js';
+
+function backlog({ documents, seconds, needsRestore }) {
+  if (needsRestore) return badge('FAILED', 'needs a restore');
+  if (documents === null) return badge('UNKNOWN');
+  return documents ? `${count(documents, 'write')}, ${seconds ?? 0} s` : 'none';
+}
+
+const queueCell = (queue) => html`${backlog(queue)} <span class="muted">${queue.problem}</span>`;
+
+/** One row for each queued index, and one for those that the team copies. */
+export function lag({ status, copied, queues }, clusters) {
+  const rows = [...Map.groupBy(queues, (queue) => queue.index)].map(([index, copies]) => {
+    const equalAt = copies.map((copy) => copy.equalAt).find(Boolean);
+    return [index, ...clusters.map((name) => queueCell(copies.find((copy) => copy.cluster === name))), equalAt ? ago(equalAt) : '–'];
+  });
+  if (copied) {
+    const verdict = html`${copied.caughtUp ? nothing : badge('WARN', 'not caught up')} ${copied.detail}`;
+    rows.push([copied.indices.join(', '), ...clusters.map((name) => (name === status.active ? 'the source' : verdict)), '–']);
+  }
+  return rows.length
+    ? table(`Lag of ${status.name}`, ['Index', ...clusters.map((name) => `Lag of ${name}`), 'Last equal'], rows)
+    : html`<p class="muted">The lag is not checked, because ${status.name} has <code>checkData: false</code>.</p>`;
+}

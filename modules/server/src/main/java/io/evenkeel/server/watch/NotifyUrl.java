@@ -1,0 +1,105 @@
+package io.evenkeel.server.watch;
+
+import io.evenkeel.channels.Channel.Receipt;
+import io.evenkeel.core.text.Printable;
+import io.evenkeel.server.config.ConfigException;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.run.ChannelAdapters;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Where {@code watch} sends its alerts. The path of the URL shows the kind of channel. The URL is a secret. */
+public final class NotifyUrl {
+
+    public static final String WEBHOOK_SECRET = "EVENKEEL_WEBHOOK_SECRET";
+
+    /** They stand for secrets, and are never set in the real environment. */
+    private static final String URL = "EVENKEEL_WATCH_NOTIFY_URL";
+    private static final String KEY = "EVENKEEL_WATCH_NOTIFY_KEY";
+    private static final Pattern ADDRESS = Pattern.compile("(https?://[\\w.:\\[\\]-]+)([/?]\\S*)?");
+    private static final Pattern PAGER_DUTY = Pattern.compile("/integration/(\\w+)/enqueue/?");
+    private static final Pattern SLACK = Pattern.compile(".*/services/T\\w+/B\\w+/\\w+");
+
+    private final String channel;
+    private final Map<String, String> secrets;
+
+    private NotifyUrl(String channel, Map<String, String> secrets) {
+        this.channel = channel;
+        this.secrets = secrets;
+    }
+
+    /**
+     * @param given a URL, or a file that contains it
+     * @throws ConfigException if it is neither. The message does not repeat it
+     */
+    public static NotifyUrl parse(String given, Function<String, Optional<String>> environment) {
+        String url = isLiteral(given) ? given : read(given);
+        var address = ADDRESS.matcher(url);
+        if (!address.matches()) {
+            throw NamedCluster
+                    .refused("--notify needs a URL such as https://HOST/PATH, without a login before the host.");
+        }
+        String path = Objects.requireNonNullElse(address.group(2), "");
+        var pagerDuty = PAGER_DUTY.matcher(path);
+        if (pagerDuty.matches()) {
+            return new NotifyUrl(
+                    "{type: pagerduty, url: \"%s\", routingKey: {env: %s}}".formatted(address.group(1), KEY),
+                    Map.of(KEY, pagerDuty.group(1)));
+        }
+        if (SLACK.matcher(path).matches()) {
+            return new NotifyUrl("{type: slack, url: {env: %s}}".formatted(URL), Map.of(URL, url));
+        }
+        return new NotifyUrl("{type: webhook, url: {env: %s}, secret: {env: %s}}".formatted(URL, KEY),
+                Map.of(URL, url, KEY, environment.apply(WEBHOOK_SECRET).orElseGet(() -> UUID.randomUUID().toString())));
+    }
+
+    /** Whether it is the URL itself, which other accounts can see in the list of processes. */
+    public static boolean isLiteral(String given) {
+        return given.contains("://");
+    }
+
+    private static String read(String file) {
+        try {
+            return Files.readString(Path.of(file)).strip();
+        } catch (IOException _) {
+            throw NamedCluster.refused("--notify needs a URL, or a readable file that contains one.");
+        }
+    }
+
+    /**
+     * Sends a test message, because a wrong URL must not show only in the first outage.
+     *
+     * @throws ConfigException if the receiver does not accept it
+     */
+    public void test(NamedCluster cluster) {
+        var config = ConfigFile.parse("the command line", ConfigText.forOneRequest(cluster) + section(), this::variable)
+                .alerts()
+                .channels()
+                .firstEntry();
+        Optional<String> problem = switch (ChannelAdapters.sendTest(config.getKey(), config.getValue().config())) {
+            case Receipt.Accepted _ -> Optional.empty();
+            case Receipt.RetryLater later -> Optional.of(later.detail());
+            case Receipt.Rejected rejected -> Optional.of(rejected.detail());
+        };
+        if (problem.isPresent()) {
+            throw NamedCluster
+                    .refused("The URL of --notify did not accept a test message: " + Printable.line(problem.get()));
+        }
+    }
+
+    /** The key {@code alerts} of a configuration. */
+    String section() {
+        return "alerts: {channels: {watch: " + channel + "}, route: {channels: [watch]}}\n";
+    }
+
+    Optional<String> variable(String name) {
+        return Optional.ofNullable(secrets.get(name));
+    }
+}
