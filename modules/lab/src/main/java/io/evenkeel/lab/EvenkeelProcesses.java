@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Evenkeel's own processes: one {@code run}, an agent in each zone, a writer, and single commands. Not thread-safe. */
-final class EvenkeelProcesses {
+public final class EvenkeelProcesses {
 
     /** Environment variable with the user name on a secured Kafka. */
     static final String USER = "EVENKEEL_KAFKA_USER";
@@ -33,7 +33,7 @@ final class EvenkeelProcesses {
     private static final Duration COMMAND_WITHIN = Duration.ofMinutes(8);
 
     private final AtomicInteger commands = new AtomicInteger();
-    private final List<String> evenkeel;
+
     private final LabProcesses processes;
     private final Path config;
     private final URI aws;
@@ -41,6 +41,8 @@ final class EvenkeelProcesses {
     private final SequencedMap<String, Agent> agents = new LinkedHashMap<>();
     private @Nullable ChildProcess pipeline;
     private @Nullable ChildProcess writer;
+    private @Nullable ChildProcess serve;
+    private List<String> evenkeel;
 
     private record Agent(String listen, URI localNode, ChildProcess process) {}
 
@@ -85,7 +87,8 @@ final class EvenkeelProcesses {
     }
 
     ChildProcess startServe() {
-        return start("serve", Role.SERVE, List.of("-Xmx128m"), List.of("serve"));
+        serve = start("serve", Role.SERVE, List.of("-Xmx128m"), List.of("serve"));
+        return serve;
     }
 
     /** The {@code run} process that was started last. */
@@ -118,12 +121,28 @@ final class EvenkeelProcesses {
         return Stream.of(pipeline, writer).filter(Objects::nonNull).toList();
     }
 
+    /** In the order of an upgrade. */
+    public List<ChildProcess> all() {
+        return Stream
+                .concat(Stream.of(pipeline, writer, serve).filter(Objects::nonNull),
+                        agents.values().stream().map(Agent::process))
+                .toList();
+    }
+
+    /** Starts processes with this command from now on, such as that of another version. */
+    public void use(List<String> command) {
+        evenkeel = command;
+    }
+
     List<String> healthUrls() {
         return agents.values().stream().map(agent -> "http://" + agent.listen() + "/health").toList();
     }
 
     /** Restarts the processes that were killed. */
-    void startMissing() {
+    public void startMissing() {
+        if (serve != null && !serve.isAlive()) {
+            startServe();
+        }
         Map.copyOf(agents).forEach((vantage, agent) -> {
             if (!agent.process().isAlive()) {
                 start(vantage, agent.listen(), agent.localNode());

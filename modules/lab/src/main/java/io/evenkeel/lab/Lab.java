@@ -457,6 +457,10 @@ public final class Lab implements AutoCloseable {
         };
     }
 
+    public EvenkeelProcesses processes() {
+        return own;
+    }
+
     public ChildProcess agent(String vantage) {
         return own.agent(vantage);
     }

@@ -50,12 +50,16 @@ final class Applications implements AutoCloseable {
         var url = lab.addresses().serviceUrl();
         long run = System.currentTimeMillis();
         replication = lab.replicateComparedIndex();
-        evenkeel = new DrillClient(
-                new DrillClient.Plan("Evenkeel's", url, true, WriteKind.QUEUED, Indices.QUEUED_DRILL_INDEX, true),
-                access, "evenkeel" + run);
+        evenkeel = withEvenkeel(lab.addresses());
         plain = new DrillClient(
                 new DrillClient.Plan("plain", url, false, WriteKind.DIRECT, Indices.COMPARED_DRILL_INDEX, false),
                 access, "plain" + run, NamedClient.official(lab, DEADLINE));
+    }
+
+    /** Starts the application that has Evenkeel's client. */
+    static DrillClient withEvenkeel(LabAddresses lab) {
+        return new DrillClient(new DrillClient.Plan("Evenkeel's", lab.serviceUrl(), true, WriteKind.QUEUED,
+                Indices.QUEUED_DRILL_INDEX, true), access(lab), "evenkeel" + System.currentTimeMillis());
     }
 
     private static ServiceAccess access(LabAddresses lab) {

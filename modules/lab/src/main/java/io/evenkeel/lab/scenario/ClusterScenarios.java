@@ -62,7 +62,7 @@ final class ClusterScenarios {
     /** The way back after {@link #killPrimary}. */
     static void primaryReturns(Stage stage) throws InterruptedException {
         goBack(stage);
-        PeopleNotified.awaitOneIncidentResolved(stage);
+        PeopleNotified.awaitOneIncidentResolved(stage, LabPlan.PRIMARY.value());
     }
 
     static void balancerDead(Stage stage) throws InterruptedException {

@@ -19,15 +19,15 @@ final class PeopleNotified {
                 && stage.pages().stream().anyMatch(Page::isUrgent) && !stage.messages().isEmpty(), TOLD_WITHIN);
     }
 
-    /** Expects one incident of the primary, from trigger to resolve, and nothing after that. */
-    static void awaitOneIncidentResolved(Stage stage) throws InterruptedException {
+    /** Expects one incident of the primary or of its node, from trigger to resolve, and nothing after that. */
+    static void awaitOneIncidentResolved(Stage stage, String subject) throws InterruptedException {
         stage.await("pager resolved", () -> about(stage).stream().anyMatch(PeopleNotified::endsIncident), TOLD_WITHIN);
         stage.await("chat notified: resolved", () -> stage.messages()
                 .stream()
                 .anyMatch(message -> message.startsWith("[resolved]") && message.contains(LabPlan.PRIMARY.value())),
                 TOLD_WITHIN);
-        stage.require("the pager got one incident, named after the cluster", () -> triggered(stage).size() == 1
-                && triggered(stage).stream().allMatch(incident -> incident.startsWith(LabPlan.PRIMARY + "@")));
+        stage.require("the pager got one incident, named after what has failed", () -> triggered(stage).size() == 1
+                && triggered(stage).stream().allMatch(incident -> incident.startsWith(subject + "@")));
         stage.require("it was resolved once, at the end",
                 () -> about(stage).stream().filter(PeopleNotified::endsIncident).count() == 1
                         && about(stage).getLast().action().equals("resolve"));

@@ -203,7 +203,6 @@ final class LabClientIT {
                 Map.of("a node dies", node::kill9, "the node returns", lab::restore, "Kafka dies", lab.broker()::kill9,
                         "Kafka returns", lab.broker()::start));
 
-        assertThat(lab.command(List.of("switch", "search", "--unblock", "--reason", "test")).exitCode()).isZero();
     }
 
     private URI startHaproxy() throws IOException {

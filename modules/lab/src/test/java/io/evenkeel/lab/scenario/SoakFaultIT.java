@@ -1,0 +1,128 @@
+package io.evenkeel.lab.scenario;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.OperationProgress;
+import io.evenkeel.core.order.DurationLimits;
+import io.evenkeel.drills.report.ClientFigures;
+import io.evenkeel.lab.Lab;
+import io.evenkeel.lab.LabPlan;
+import io.evenkeel.lab.command.OwnCommandLine;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.receiver.LabPager;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * A long bad day, under load. Each round breaks a part of Elasticsearch and a part of the pipeline together, and then
+ * lets the lab recover. {@code .ci/full soak} runs it. The seed repeats the faults, but not their exact timing.
+ */
+@EnabledIfSystemProperty(named = "soak.for", matches = ".+")
+final class SoakFaultIT {
+
+    private static final Duration LIMIT = Duration.ofMinutes(4);
+    /** Classes and caches that only a fault loads. */
+    private static final long TOLERATED_GROWTH = 12 << 20;
+    private static final Pattern LIVE_BYTES = Pattern.compile("Total +\\d+ +(\\d+)");
+
+    private final Random random = new Random(Long.parseLong(System.getProperty("soak.seed")));
+    private final Map<String, Long> firstHeap = new HashMap<>();
+    @AutoClose
+    private Lab lab;
+    private Stage stage;
+
+    @Test
+    void noWriteIsLostNoActionIsWrongAndMemoryDoesNotGrow() throws Exception {
+        var length = DurationLimits.of(System.getProperty("soak.for"));
+        lab = TestLab.start(OwnCommandLine.words());
+        stage = new Stage(lab, line -> System.out.println("soak: " + line));
+        var begin = Instant.now();
+        try (var products = new ProductClient(lab); var application = Applications.withEvenkeel(lab.addresses())) {
+            var writes = new SteadyWrites(products, 5);
+            try (writes) {
+                while (Instant.now().isBefore(begin.plus(length))) {
+                    playRound(Instant.now().isAfter(begin.plus(length.dividedBy(2))));
+                    stage.await("the application is served",
+                            () -> application.whyNotServed(Duration.ofSeconds(2)).isEmpty(), LIMIT);
+                    stage.print(ClientFigures.Reads.of(application.rounds()).toString());
+                    checkMemory();
+                }
+            }
+            application.stop();
+            writes.awaitApplied(stage);
+            stage.await("the application finds each of its writes", application.readBack()::search, LIMIT);
+        }
+    }
+
+    private void playRound(boolean isSecondHalf) throws InterruptedException {
+        var cluster = SoakFault.ofElasticsearch(lab, random);
+        var pipeline = SoakFault.ofPipeline(lab, random, isSecondHalf);
+        var since = Instant.now();
+        stage.fault(cluster.name(), cluster.begin());
+        Thread.sleep(random.nextLong(10_000));
+        stage.act(pipeline.name(), pipeline.begin());
+        Thread.sleep(random.nextLong(3_000, 25_000));
+        stage.act("the pipeline returns", pipeline.end());
+        awaitAction(cluster);
+        cluster.end().run();
+        stage.act("the lab is restored", lab::restore);
+        lab.awaitReadableStandby();
+
+        var calls = lab.aws().journal().calls().stream().filter(call -> !call.time().isBefore(since)).toList();
+        assertThat(calls).as("failovers after: %s", cluster.name())
+                .filteredOn(TestLab::isFailover)
+                .hasSize(cluster.needsFailover() ? 1 : 0);
+        assertThat(calls).filteredOn(call -> call.action().equals("SetInstanceHealth"))
+                .extracting(call -> call.parameters().get("InstanceId"))
+                .as("replacements after: %s", cluster.name())
+                .containsExactlyElementsOf(Stream.ofNullable(cluster.instance()).toList());
+    }
+
+    /** A fault lasts until Evenkeel has answered it. If it needs no answer, Evenkeel gets the time for a wrong one. */
+    private void awaitAction(SoakFault fault) throws InterruptedException {
+        if (fault.needsFailover()) {
+            stage.await("traffic has moved", FailoverTransition.class, move -> move.isStableOn(LabPlan.STANDBY),
+                    FailoverTransition::reason, LIMIT);
+            stage.await("a person was paged", () -> stage.pages().stream().anyMatch(LabPager.Page::isUrgent), LIMIT);
+        } else if (fault.instance() != null) {
+            stage.await("the node is replaced", OperationProgress.class,
+                    step -> step.subject().endsWith(fault.instance()) && step.status() == OperationProgress.Status.DONE,
+                    OperationProgress::reason, LIMIT);
+        } else {
+            Thread.sleep(LabPlan.ACT_AFTER.multipliedBy(3));
+        }
+    }
+
+    private void checkMemory() throws IOException {
+        var mebibytes = new TreeMap<String, Long>();
+        for (var process : lab.processes().all()) {
+            long bytes = liveHeap(process);
+            mebibytes.put(process.name(), bytes >> 20);
+            assertThat(bytes).as("live heap of %s", process.name())
+                    .isLessThan(firstHeap.computeIfAbsent(process.name(), _ -> bytes) + TOLERATED_GROWTH);
+        }
+        stage.print("live heap in MiB: " + mebibytes);
+    }
+
+    /** The histogram collects the garbage first. */
+    private static long liveHeap(ChildProcess process) throws IOException {
+        var jcmd = new ProcessBuilder(System.getProperty("java.home") + "/bin/jcmd", Long.toString(process.pid()),
+                "GC.class_histogram").redirectErrorStream(true).start();
+        String output = new String(jcmd.getInputStream().readAllBytes(), UTF_8);
+        var total = LIVE_BYTES.matcher(output);
+        assertThat(total.find()).as("%s", output).isTrue();
+        return Long.parseLong(total.group(1));
+    }
+}

@@ -1,0 +1,34 @@
+package io.evenkeel.lab.scenario;
+
+import io.evenkeel.lab.Lab;
+import io.evenkeel.lab.LabDnsStrategy;
+import io.evenkeel.lab.LabFolder;
+import io.evenkeel.lab.LabLayout;
+import io.evenkeel.lab.LabOptions;
+import io.evenkeel.testkit.aws.CallJournal;
+import io.evenkeel.testkit.elasticsearch.Engine;
+import java.util.List;
+
+/** Starts a lab with its dashboard in the process of a test. */
+final class TestLab {
+
+    private TestLab() {}
+
+    /** @param evenkeel the command that starts Evenkeel */
+    static Lab start(List<String> evenkeel) {
+        var lab = Lab.start(new LabOptions(LabFolder.create(), evenkeel, LabDnsStrategy.HEALTH_CHECK,
+                LabLayout.ONE_REGION, Engine.ELASTICSEARCH_9, false, false, System.out::println, System.out::println));
+        lab.keepLogs();
+        System.out.println("the logs are kept in " + lab.logs());
+        lab.startDashboard();
+        return lab;
+    }
+
+    /** The lab makes the opposite call to move traffic back. */
+    static boolean isFailover(CallJournal.Call call) {
+        return call.action().equals("UpdateHealthCheck") && call.parameters()
+                .entrySet()
+                .stream()
+                .anyMatch(each -> each.getKey().endsWith("Inverted") && each.getValue().equals("true"));
+    }
+}

@@ -1,0 +1,132 @@
+package io.evenkeel.lab.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.notification.Notification;
+import io.evenkeel.lab.Lab;
+import io.evenkeel.lab.LabPlan;
+import io.evenkeel.lab.command.OwnCommandLine;
+import io.evenkeel.testkit.aws.HeldCalls;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.process.ChildProcess;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * Follows docs/operate/upgrade.md there and back, while the primary is dead. {@code .ci/full upgrade} builds the
+ * baseline.
+ */
+@EnabledIfSystemProperty(named = "baseline.lib", matches = ".+")
+final class UpgradeFaultIT {
+
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+
+    private final List<String> present = OwnCommandLine.words();
+    private final List<String> baseline = new ArrayList<>(present);
+    @AutoClose
+    private Lab lab;
+    private Stage stage;
+
+    @Test
+    void noActionPageOrWriteIsLostOrRepeated() throws Exception {
+        baseline.set(baseline.indexOf("-cp") + 1, System.getProperty("baseline.lib") + "/*");
+        lab = TestLab.start(baseline);
+        stage = new Stage(lab, System.out::println);
+        try (var products = new ProductClient(lab)) {
+            var writes = new SteadyWrites(products, 5);
+            try (writes) {
+                openIncident();
+                upgrade();
+                rollBackDuringTheFailover();
+            }
+            ClusterScenarios.goBack(stage);
+            writes.awaitApplied(stage);
+        }
+
+        assertThat(lab.aws().journal().calls()).filteredOn(TestLab::isFailover).hasSize(1);
+        assertThat(stage.calls("SetInstanceHealth")).isZero();
+        assertThat(stage.all(ActionVerdict.class, verdict -> verdict.actsOnFault(Action.FAIL_OVER))).hasSize(1);
+        PeopleNotified.awaitOneIncidentResolved(stage, LabPlan.PRIMARY.value());
+        assertEachNotificationWasDeliveredOnce();
+    }
+
+    /** The hold keeps the failover waiting, so that the next version must take it over. */
+    private void openIncident() throws InterruptedException {
+        stage.command("hold", "primary", "--reason", "upgrade");
+        stage.fault("kill -9 every primary node",
+                () -> lab.primaryNodes().parallelStream().forEach(ElasticsearchNode::kill9));
+        stage.await("paged", () -> pagesOfTheOutage() > 0, LIMIT);
+    }
+
+    private void upgrade() throws Exception {
+        lab.processes().use(present);
+        for (var process : lab.processes().all()) {
+            replace(process);
+        }
+        assertThat(lab.aws().journal().calls()).as("the hold is still in force").noneMatch(TestLab::isFailover);
+        assertThat(pagesOfTheOutage()).isOne();
+    }
+
+    /** The present version decides and calls AWS. The baseline must complete that action. */
+    private void rollBackDuringTheFailover() throws Exception {
+        lab.processes().use(baseline);
+        for (var process : lab.processes().all().reversed()) {
+            if (!process.equals(lab.pipeline())) {
+                replace(process);
+            }
+        }
+        var call = lab.aws().faults().hold(lab.failoverCall(), "", HeldCalls.Moment.BEFORE_EFFECT);
+        stage.command("release", "primary");
+        stage.await("the failover is in flight", () -> call.arrived() > 0, LIMIT);
+        lab.pipeline().kill9();
+        call.letGo();
+        replace(lab.pipeline());
+        ClusterScenarios.awaitFailover(stage);
+        assertThat(pagesOfTheOutage()).isOne();
+    }
+
+    private void replace(ChildProcess old) throws InterruptedException {
+        old.stop(LIMIT);
+        long started = starts(old);
+        lab.processes().startMissing();
+        stage.await(old.name() + " is replaced", () -> starts(old) > started, LIMIT);
+    }
+
+    /** All processes of one name append to one log. */
+    private static long starts(ChildProcess process) {
+        return Assertions.linesOf(process.log()).stream().filter(line -> line.contains("process has started")).count();
+    }
+
+    private long pagesOfTheOutage() {
+        return stage.pages()
+                .stream()
+                .filter(page -> page.isUrgent() && page.summary().startsWith("search is down"))
+                .count();
+    }
+
+    /** A newer notification of an incident may take the place of one that is still queued. */
+    private void assertEachNotificationWasDeliveredOnce() {
+        await().atMost(LIMIT).untilAsserted(() -> {
+            var sent = stage.all(Notification.class, each -> each.channels().contains("pager"))
+                    .stream()
+                    .map(Notification::id)
+                    .toList();
+            var receipts = stage.all(Delivery.class, each -> each.channel().equals("pager")
+                    && Set.of(Delivery.Outcome.DELIVERED, Delivery.Outcome.SUPERSEDED).contains(each.outcome()));
+            assertThat(sent).isNotEmpty().doesNotHaveDuplicates();
+            assertThat(receipts).extracting(each -> Notification.id(each.incident(), each.sequence()))
+                    .doesNotHaveDuplicates()
+                    .containsAll(sent);
+        });
+    }
+}
