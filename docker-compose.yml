@@ -63,6 +63,7 @@ services:
 
   # An application on port 8000. It shares the network of aws, to reach its name server.
   example:
+    image: evenkeel-example
     build: {context: ., dockerfile: deploy/examples/search-service/Dockerfile}
     network_mode: service:aws
     environment:

@@ -9,7 +9,7 @@ parts=${*:-packages image compose testcontainers}
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 : "${JAVA_HOME:?must name a JDK 25}"
 work=${EVENKEEL_VERIFY_FOLDER:-/var/tmp/evenkeel-verify}
-target=deploy/release/target
+target=target/release
 failed=0
 mkdir -p "$work"
 
@@ -33,11 +33,8 @@ within() { # seconds, command...: repeats the command until it succeeds
   done
 }
 
-build() { mvn -B -ntp -q -Dquick -Dmaven.test.skip=true -Prelease package; }
 same_again() {
-  cp "$target/SHA256SUMS" "$work/"
-  build
-  cmp "$target/SHA256SUMS" "$work/SHA256SUMS"
+  cp "$target/SHA256SUMS" "$work/" && .ci/release && diff "$target/SHA256SUMS" "$work/SHA256SUMS"
 }
 install_without_java() {
   [ -d "$work/slim/etc" ] || debootstrap --variant=minbase bookworm "$work/slim"
@@ -48,7 +45,7 @@ install_without_java() {
 }
 in_bare() { unshare -m bash -c 'mount -t proc proc "$0/proc" && chroot "$0" bash -c "$1"' "$work/bare" "$1"; }
 packages() {
-  point 'mvn -Prelease package' build
+  point 'the files of a release are built' .ci/release
   point 'a second build makes the same files' same_again
   point 'the Debian package runs on a fresh system without Java' install_without_java
   point 'its commands use the class cache' in_bare 'EVENKEEL_JAVA_OPTS=-XX:AOTMode=on evenkeel --version'
@@ -66,27 +63,38 @@ image() {
   point 'it runs as an ordinary user' ordinary_user
 }
 
-services='run arm dashboard agent-a agent-b agent-c writer aws kafka schema-registry elasticsearch-primary elasticsearch-standby canary prometheus'
+services='run arm dashboard agent-a agent-b agent-c writer aws kafka schema-registry elasticsearch-primary elasticsearch-standby canary example prometheus'
+build_example() { podman build -q --network host -f deploy/examples/search-service/Dockerfile -t evenkeel-example .; }
 # shellcheck disable=SC2086
 up() { podman-compose up -d --no-build $services; }
 down() { podman-compose down -t 3 >/dev/null 2>&1 || true; }
 ready() { podman exec evenkeel_run_1 evenkeel can-failover; }
-fails_over() {
-  podman kill evenkeel_elasticsearch-primary_1
-  within 60 bash -c 'podman logs evenkeel_aws_1 2>&1 | grep "is now elasticsearch-standby"'
+put() { curl -fsS -m 20 -X PUT --json "{\"name\": \"$1\"}" "http://127.0.0.1:8000/products/$1"; }
+has() { curl -fsS "http://127.0.0.1:$1/products/_doc/$2"; }
+writes_to_both() { within 60 put anchor && within 60 has 9200 anchor && within 60 has 9201 anchor; }
+finds() { curl -fsS "http://127.0.0.1:8000/products?q=$1" | grep "$1"; }
+falls_back() {
+  within 90 curl -fsS http://127.0.0.1:9201/evenkeel-readable-search/_count && within 30 finds anchor &&
+    podman kill evenkeel_elasticsearch-primary_1 && finds anchor | grep standby
 }
+writes_in_outage() { put buoy && within 60 finds buoy; }
+has_moved() { podman logs evenkeel_aws_1 2>&1 | grep 'is now elasticsearch-standby'; }
 dashboard() { curl -fsS -H 'Authorization: Bearer only-for-trying-evenkeel' http://127.0.0.1:9467/api/v1/status | grep -q search; }
 scraped() { [ "$(curl -fsS 'http://127.0.0.1:9090/api/v1/query?query=sum(up)' | grep -o '"5"')" = '"5"' ]; }
 rules() { (cd deploy/prometheus && promtool check config prometheus.yml && promtool test rules ./*.test.yml); }
 compose() {
   point 'promtool accepts the alert rules, and their tests pass' rules
   trap down EXIT
+  point 'the image of the example is built' build_example
   point 'docker-compose.yml starts' up
   point 'both clusters are healthy, and search could fail over' within 600 ready
   point 'the dashboard knows the service' within 60 dashboard
   point 'the health check of the container passes' podman exec evenkeel_run_1 healthy
   point 'Prometheus reads run, the writer and three agents' within 30 scraped
-  point 'the primary is killed, and search leads to the standby' fails_over
+  point 'the writer applies a write of the example to both clusters' writes_to_both
+  point 'the primary is killed, and the next search of the example works' falls_back
+  point 'a write during the outage is found' writes_in_outage
+  point 'search leads to the standby' within 90 has_moved
   down
 }
 
@@ -120,6 +128,6 @@ Not tried here:
   Grafana. MetricNamesTest checks that its dashboard uses metrics that Evenkeel exports.
 END
 if [ -n "${stand_ins:-}" ]; then
-  echo "  The images of Apache, Confluent, Elastic and Prometheus: they cannot be pulled, and were replaced by our own."
+  echo "  The images of Apache, Confluent, Elastic, Prometheus and Python: they cannot be pulled, and were replaced by our own."
 fi
 exit $failed

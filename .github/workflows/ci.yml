@@ -5,6 +5,7 @@ on:
     branches: [main]
   pull_request:
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
@@ -60,6 +61,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # The part upgrade builds an earlier commit.
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -70,6 +73,8 @@ jobs:
         with:
           terraform_version: 1.15.5
           terraform_wrapper: false
+      - if: matrix.part == 'writer-pipelines' || matrix.part == 'workflows'
+        uses: mamba-org/setup-micromamba@v2
       - run: .ci/full "$PART"
         env:
           PART: ${{ matrix.part }}

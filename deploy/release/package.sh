@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes the archive, the Debian package and their checksums from what Bundle.java has written. Maven runs it:
+# Makes the archive and the Debian package from what Bundle.java has written. Maven runs it:
 # package.sh VERSION TIMESTAMP. The same commit and the same JDK give the same files.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
@@ -47,6 +47,3 @@ else
 fi
 
 cp target/bom.json "target/$name.cdx.json"
-cd target
-shopt -s nullglob
-sha256sum "$name.tar.gz" "$name.cdx.json" "evenkeel_$deb_version"_*.deb | tee SHA256SUMS

@@ -12,7 +12,7 @@ mkdir -p "$work"
 has() { podman image exists "$1"; }
 
 if [ ! -d "$work/bookworm/etc" ]; then
-  debootstrap --variant=minbase --include=curl,ca-certificates,prometheus,procps bookworm "$work/bookworm" >"$work/debootstrap.log"
+  debootstrap --variant=minbase --include=curl,ca-certificates,prometheus,procps,python3-venv bookworm "$work/bookworm" >"$work/debootstrap.log"
   rm -rf "$work"/bookworm/{var/lib/apt/lists,var/cache/apt,usr/share/doc,usr/share/man,usr/share/locale}
 fi
 if ! has debian:bookworm-slim; then
@@ -28,6 +28,9 @@ if ! has localhost/stand-in; then
   cp -aL "$jdk/." "$root/opt/java/"
   rm -f "$root/opt/java/lib/src.zip"
   cp -aL /usr/share/maven/. "$root/opt/maven/"
+  # pip must trust what this machine trusts, such as a proxy.
+  cp /etc/ssl/certs/ca-certificates.crt "$root/etc/ssl/certs/"
+  chroot "$root" python3 -m venv /opt/python
   cp "$lib"/*.jar "$root/opt/lab/"
   "$jdk/bin/javac" -d "$root/opt/lab/classes" -cp "$lib/*" "$here/StandIn.java"
   (cd "$root/usr/share/elasticsearch" && "$jdk/bin/jar" -xf "$elasticsearch/elasticsearch.zip")
@@ -56,3 +59,5 @@ image docker.io/apache/kafka:4.2.2 'CMD ["/etc/kafka/docker/run"]'
 image docker.io/confluentinc/cp-schema-registry:8.1.0 'CMD ["stand-in", "registry"]'
 image docker.elastic.co/elasticsearch/elasticsearch:9.2.0 $'USER 1000\nENTRYPOINT ["elasticsearch"]'
 image docker.io/prom/prometheus:v3.5.0 'ENTRYPOINT ["prometheus", "--storage.tsdb.path=/tmp/prometheus"]'
+image "$(sed -n 's/^FROM //p' "$here/../examples/search-service/Dockerfile")" \
+  'ENV PATH=/opt/python/bin:/usr/bin:/bin PIP_CERT=/etc/ssl/certs/ca-certificates.crt'
