@@ -162,7 +162,7 @@ def the_past_has_the_switch_with_its_author_and_its_report(page):
 def a_dead_node_is_explained_and_its_replacement_approved(page):
     api("POST", "holds", subject="logs", reason="rolling upgrade", **{"for": "2h"})
     cause("a node dies")
-    incident = region(page, "Needs you").get_by_role("listitem").filter(has_text="has not passed: approval")
+    incident = region(page, "Needs you").get_by_role("listitem").filter(has_text="has not passed the gate approval")
     expect(incident).to_contain_text("a person must approve it")
     inspect(page, "trouble", ("phone", "dark"), ("desktop", "light"))
     with follow(incident.get_by_role("link", name="Runbook")) as runbook:
@@ -258,7 +258,7 @@ def old_data_turns_grey_and_recovers(page):
     while "out of date" not in page.get_by_role("heading", level=1).inner_text():
         page.clock.fast_forward(31_000)
         page.wait_for_timeout(500)
-    expect(page.locator(".view")).to_have_css("filter", "grayscale(1)")
+    expect(page.locator("main > .view")).to_have_css("filter", "grayscale(1)")
     expect(page.get_by_role("button", name="Switch…")).to_be_disabled()
     expect(page.get_by_role("button", name="Stop everything…")).to_be_enabled()
     page.screenshot(path=SHOTS / "stale-desktop.png", caret="initial")

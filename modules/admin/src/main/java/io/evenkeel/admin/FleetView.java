@@ -264,7 +264,8 @@ public final class FleetView {
         decoded.load(state.tables(), StoredRows.in(rows));
         // DECISION does not store the progress of HEALTH.
         progress().forEach(each -> state.watermarks().advance(each.partition(), each.evaluatedUpTo()));
-        var obstacles = new ArrayList<>(obstacles());
+        var alerts = alerts();
+        var obstacles = new ArrayList<>(obstacles(alerts));
         var health = age().at(askedAt);
         if (new DataAge(asOf, askedAt).isOld()) {
             obstacles.addFirst("no 'evenkeel run' has decided anything since " + asOf);
@@ -272,13 +273,17 @@ public final class FleetView {
             obstacles.addFirst("HEALTH has not checked all clusters since " + health.asOf());
         }
         return new DecisionSnapshot(state, inForce.now(), state.clock().now().filter(asOf::isBefore).orElse(asOf),
-                obstacles);
+                obstacles, alerts);
     }
 
     /** Why no action would be carried out now, as alerts and stalls say it. */
     public List<String> obstacles() {
+        return obstacles(alerts());
+    }
+
+    private List<String> obstacles(List<Alert> alerts) {
         return Stream
-                .concat(alerts().stream().filter(AlertName::stopsActions).map(Alert::title),
+                .concat(alerts.stream().filter(AlertName::stopsActions).map(Alert::title),
                         stalls().stream().map(ProblemReported::title))
                 .toList();
     }

@@ -72,7 +72,7 @@ public final class Recovery {
     public void disarm(String evidence) {
         LOG.atWarn()
                 .addKeyValue("reason", evidence)
-                .addKeyValue("next", CommandLine.of(new Remedy.Arm(Subject.everything(), null)))
+                .addKeyValue("next", CommandLine.of(Remedy.CONFIRM_ORDERS))
                 .log("orders may have been lost, dry run until a person arms");
         publish(topics.standingOrders(), StandingOrder.afterLoss(evidence, fleet.now()));
     }

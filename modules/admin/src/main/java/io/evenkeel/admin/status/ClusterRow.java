@@ -6,7 +6,6 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.operation.Operation;
-import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ClusterFacts.Allocation;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.KnownFacts;
@@ -39,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param shards null unless an agent has read them recently
  */
 public record ClusterRow(String name, ClusterState state, @Nullable Instant since, String reason, Voters voters,
-        @Nullable SearchQuality searches, List<Node> nodes, ClusterFacts.@Nullable Allocation shards) {
+        @Nullable SearchQuality searches, List<Node> nodes, @Nullable Allocation shards) {
     private static final Set<NodeState> FAILING =
             Set.of(NodeState.SUSPECT, NodeState.DOWN, NodeState.UNREACHABLE, NodeState.FLAPPING);
     private static final String NOT_JUDGED = "no agent has reported on it";

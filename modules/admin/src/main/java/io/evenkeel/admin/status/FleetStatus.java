@@ -38,11 +38,10 @@ public record FleetStatus(DataAge age, String policy, @JsonIgnore List<String> s
         var age = fleet.age().including(decision.asOf()).at(askedAt);
         var policy = decision.policies().decision();
         var drills = fleet.drills();
-        var ranked = fleet.rankedAlerts();
-        var services =
-                policy.services().stream().map(service -> ServiceRow.of(decision, service, drills, ranked)).toList();
+
+        var services = policy.services().stream().map(service -> ServiceRow.of(decision, service, drills)).toList();
         var acknowledgements = fleet.acknowledgements();
-        var alerts = ranked.stream().map(firing -> AlertRow.of(firing, acknowledgements)).toList();
+        var alerts = fleet.rankedAlerts().stream().map(firing -> AlertRow.of(firing, acknowledgements)).toList();
         var clusters = ClusterRow.list(fleet, decision);
         return new FleetStatus(age, policy.revision(), fleet.stalls().stream().map(ProblemReported::title).toList(),
                 alerts, services, QueueRow.list(decision), ActionRow.inProgress(decision.state()),

@@ -11,7 +11,6 @@ import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.decision.state.WriteBlock;
-import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ClusterFacts.Allocation;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
@@ -83,7 +82,7 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
      * @param armed false while replacements are a dry run
      */
     public record Cluster(String name, ClusterState state, @Nullable SearchQuality searches,
-            ClusterFacts.@Nullable Allocation shards, boolean armed, List<Zone> zones) {
+            @Nullable Allocation shards, boolean armed, List<Zone> zones) {
 
         private static Cluster of(ClusterRow row, DecisionSnapshot decision) {
             var zones = new ArrayList<Zone>();

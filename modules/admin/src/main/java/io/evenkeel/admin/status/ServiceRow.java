@@ -1,6 +1,5 @@
 package io.evenkeel.admin.status;
 
-import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.SearchFallback;
 import io.evenkeel.core.decision.event.GateAnswer;
@@ -8,7 +7,6 @@ import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Instant;
 import java.util.List;
@@ -48,17 +46,14 @@ public record ServiceRow(String name, String active, String other, boolean onPri
     public record LastDrill(String name, DrillRun.Status status, Instant startedAt) {}
 
     /** @param drills of all services, oldest first */
-    static ServiceRow of(DecisionSnapshot decision, Service service, List<DrillRun> drills, List<FiringAlert> alerts) {
+    static ServiceRow of(DecisionSnapshot decision, Service service, List<DrillRun> drills) {
         var lastDrill = drills.reversed()
                 .stream()
                 .filter(run -> run.service().equals(service.id()) && run.status() != DrillRun.Status.REFUSED)
                 .map(run -> new LastDrill(run.drill(), run.status(), run.startedAt()))
                 .findFirst();
         var active = decision.state().activeOrPrimary(service);
-        var doubt = alerts.stream()
-                .map(FiringAlert::alert)
-                .filter(alert -> AlertName.doubtsFailover(alert, service.id(), service.other(active)))
-                .findFirst();
+        var doubt = decision.doubts(service).stream().findFirst();
         var failover = check(decision, service);
         if (failover.isPossible() && doubt.isPresent()) {
             failover = new Failover(Readiness.AT_RISK, doubt.get().title(), null);

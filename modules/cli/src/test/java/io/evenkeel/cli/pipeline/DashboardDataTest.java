@@ -107,6 +107,7 @@ final class DashboardDataTest {
         pipeline.publish(InMemoryPipeline.TOPICS.alerts(), SampleAlerts.of(AlertName.WRITES_BLOCKED));
 
         assertThat(readiness()).isEqualTo(ServiceRow.Readiness.AT_RISK);
+        assertThat(pipeline.call(0, "can-failover")).contains("has blocked writes");
     }
 
     @Test

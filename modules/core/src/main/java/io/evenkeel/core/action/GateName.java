@@ -6,9 +6,9 @@ import java.util.Optional;
 
 /** The gates. docs/understand/gates.md explains each of them under its label. */
 public enum GateName {
-    RULE_ERROR("No rule of Evenkeel may have failed for this cluster"),
+    RULE_ERROR("Evenkeel must have had no internal error for this cluster"),
     BRAKE("The brake, which stops all replacements after too many failures, must be off"),
-    HOLD("No person may hold this subject"),
+    HOLD("There must be no hold on this subject"),
     EVIDENCE("The failure must still last"),
     FAILURE_CLASS("The kind of failure must prove that the node is dead"),
     VOTES("A majority of the vantages must see the failure"),
@@ -34,7 +34,7 @@ public enum GateName {
     ALLOCATION("Elasticsearch must have stopped waiting for the node"),
     DISK_HEADROOM("The other nodes must have room for the data of the node"),
     SERVICE("Evenkeel must know the service, and where its traffic goes"),
-    ACTIVE_CLUSTER("Traffic must be on the cluster that it shall leave, and be free to move"),
+    ACTIVE_CLUSTER("Traffic must be on the cluster that it would leave, with no other switch in progress"),
     STANDBY("The cluster that gets the traffic must have been healthy for a while"),
     CATCH_UP("The cluster that gets the traffic must have the data"),
     FOLLOWER("The cluster that gets the traffic must accept writes, except in a failover"),
@@ -44,7 +44,7 @@ public enum GateName {
     FAIL_OVER_AFTER("The cluster must have failed for longer than a restart takes"),
     COOL_DOWN("The last failover must be long enough ago"),
     APPROVAL("A person must approve the action, if the configuration requires that"),
-    DISARM("No person may have disarmed Evenkeel for this subject"),
+    DISARM("Evenkeel must not be disarmed for this subject"),
     ARMED("The dry run must have ended for this subject"),
     DEADLINE("The decision to act must be recent"),
     UNKNOWN("Only a newer version of Evenkeel knows this gate");

@@ -2,7 +2,6 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
@@ -172,8 +171,8 @@ public final class RunProblems {
     /** @param evidence why Evenkeel thinks so */
     public static ProblemReported ordersLost(String evidence) {
         return ProblemReported.firing(AlertName.ORDERS_LOST, "orders", Severity.PAGE,
-                "Evenkeel is in dry run until you arm it, because orders may have been lost",
+                "Evenkeel is in dry run until you release it, because orders may have been lost",
                 List.of("First set the holds and disarms again that you still need", "Reason: " + evidence),
-                new Remedy.Arm(Subject.everything(), null));
+                Remedy.CONFIRM_ORDERS);
     }
 }

@@ -29,13 +29,13 @@ import java.util.stream.Stream;
  * @param decision the assumed decision with each gate's answer
  * @param problems with Route 53, the service's name or the standby, as {@code run} has found them
  * @param notChecked what only a change would prove
- * @param notProtected what the configuration leaves out, even if the answer is yes
+ * @param notProtected what the configuration leaves out or an alert doubts, even if the answer is yes
  */
 public record FailoverCheck(Service service, ClusterId active, ClusterState activeState, ClusterId other,
         ClusterState otherState, ActionVerdict decision, List<String> problems, List<String> notChecked,
         List<Gap> notProtected) {
 
-    /** A protection that the configuration turns off. */
+    /** A protection that the configuration turns off, or that an alert doubts. */
     public record Gap(String text, String fix) {
 
         /** @param to the cluster that a failover would use */
@@ -86,10 +86,11 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
                 Gap.of(service, other));
     }
 
-    /** The same answer, with problems that are more important than its own. */
-    public FailoverCheck with(List<String> obstacles) {
+    /** The same answer, with problems and gaps that are more important than its own. */
+    public FailoverCheck with(List<String> obstacles, List<Gap> gaps) {
         return new FailoverCheck(service, active, activeState, other, otherState, decision,
-                Stream.concat(obstacles.stream(), problems.stream()).toList(), notChecked, notProtected);
+                Stream.concat(obstacles.stream(), problems.stream()).toList(), notChecked,
+                Stream.concat(gaps.stream(), notProtected.stream()).toList());
     }
 
     public boolean isYes() {

@@ -12,7 +12,7 @@ public final class OrderKeys {
     /** The key of {@link StandingOrder#afterLoss}. */
     public static final String AFTER_LOSS = of(Kind.DISARM, Subject.everything(), OrderKeys.AFTER_LOSS_ID);
 
-    static final String AFTER_LOSS_ID = "orders-lost";
+    public static final String AFTER_LOSS_ID = "orders-lost";
 
     private static final char ID = '#';
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Which orders win for an action: always the safe ones. Every part that asks whether Evenkeel may act asks here.
- * docs/operate/orders.md explains the rules to operators.
+ * docs/operate/stop.md explains the rules to operators.
  */
 public record OrdersInForce(Collection<StandingOrder> orders, Instant now) {
 

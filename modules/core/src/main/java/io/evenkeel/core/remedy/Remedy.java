@@ -6,12 +6,16 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a person can do next. It knows no names of commands or options: {@link CommandLine} prints it. */
 public sealed interface Remedy {
+
+    /** Ends the dry run that follows a loss of orders, and arms nothing else. */
+    Order CONFIRM_ORDERS = new Release(StandingOrder.Kind.DISARM, Subject.everything(), OrderKeys.AFTER_LOSS_ID);
 
     /** An order that lets an action pass a gate. Gates return these, so they are published and stored. */
     sealed interface Order extends Remedy {}

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The safe order always wins (docs/operate/orders.md). */
+/** The safe order always wins (docs/operate/stop.md). */
 class OrdersInForceTest {
 
     private static DecisionWorld world(boolean armed) {

@@ -140,6 +140,7 @@ class BrokenPartsTest {
         var found = LongStream.iterate(firstSeed, seed -> seed + 1)
                 .filter(seed -> worlds.include(WorldMode.of(seed)))
                 .limit(SEEDS)
+                .peek(seed -> System.out.println(what + ": trying the seed " + seed))
                 .boxed()
                 .flatMap(seed -> Simulation.run(seed, OPTIONS, parts).failure().stream())
                 .findFirst();

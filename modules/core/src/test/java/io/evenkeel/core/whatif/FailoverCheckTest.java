@@ -99,8 +99,8 @@ class FailoverCheckTest {
     @Test
     void whatOnlyRunKnowsIsPartOfTheAnswer() {
         var policies = new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), fleet.policy());
-        var check =
-                new DecisionSnapshot(fleet.state(), policies, fleet.now(), List.of("a file")).failover(Fleet.SEARCH);
+        var check = new DecisionSnapshot(fleet.state(), policies, fleet.now(), List.of("a file"), List.of())
+                .failover(Fleet.SEARCH);
 
         assertThat(check.isYes()).isFalse();
         assertThat(check.problems()).containsExactly("a file");

@@ -20,14 +20,14 @@ final class DocPages {
     private static final Pattern REACHABLE = Pattern.compile("https://.*|((\\.\\./[a-z]+/)?[a-z0-9-]+\\.md)?(#.*)?");
     private static final List<Extension> EXTENSIONS =
             List.of(TablesExtension.create(), HeadingAnchorExtension.create());
-    private static final String FRAME = """
+    private static final String HEAD = """
             <!doctype html>
             <html lang="en">
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <title>Evenkeel documentation</title>
             <link rel="stylesheet" href="../../ui/page.css">
             <header class="top"><a class="brand" href="../../ui/">Evenkeel</a></header>
-            <main class="document">%s</main>
+            <main class="document">
             """;
 
     /** Pages need no login, so each is rendered only once. */
@@ -43,12 +43,12 @@ final class DocPages {
 
     private static String render(String markdown) {
         var document = Parser.builder().extensions(EXTENSIONS).build().parse(markdown);
-        return FRAME.formatted(
-                HtmlRenderer.builder().extensions(EXTENSIONS).attributeProviderFactory(_ -> (_, _, attributes) -> {
+        return HEAD
+                + HtmlRenderer.builder().extensions(EXTENSIONS).attributeProviderFactory(_ -> (_, _, attributes) -> {
                     // Images and source files are not served.
                     attributes.remove("src");
                     attributes.computeIfPresent("href",
                             (_, target) -> REACHABLE.matcher(target).matches() ? target : null);
-                }).build().render(document));
+                }).build().render(document) + "</main>";
     }
 }

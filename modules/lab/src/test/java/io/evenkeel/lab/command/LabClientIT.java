@@ -188,7 +188,7 @@ final class LabClientIT {
         assertThat(countRecords() - recordsBefore).as("records in the topic").isEqualTo(written);
     }
 
-    /** Last, because HEALTH was once far behind when the broker was killed after a long load. See limits.md. */
+    /** Last, because it kills the broker. */
     @Test
     @Order(Integer.MAX_VALUE)
     void anOperatorHandlesTheLabInTheBrowser() throws Exception {

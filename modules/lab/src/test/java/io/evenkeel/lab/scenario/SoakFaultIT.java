@@ -15,7 +15,9 @@ import io.evenkeel.testkit.receiver.LabPager;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -33,12 +35,13 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 final class SoakFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(4);
-    /** Classes and caches that only a fault loads. */
-    private static final long TOLERATED_GROWTH = 12 << 20;
+    /** A fault loads classes, and fills the buffer pools of Kafka: run varies between 60 and 72 MiB. */
+    private static final double TOLERATED_GROWTH = 1.2;
+    private static final int COMPARED_ROUNDS = 3;
     private static final Pattern LIVE_BYTES = Pattern.compile("Total +\\d+ +(\\d+)");
 
     private final Random random = new Random(Long.parseLong(System.getProperty("soak.seed")));
-    private final Map<String, Long> firstHeap = new HashMap<>();
+    private final Map<String, List<Long>> heaps = new TreeMap<>();
     @AutoClose
     private Lab lab;
     private Stage stage;
@@ -57,13 +60,16 @@ final class SoakFaultIT {
                     stage.await("the application is served",
                             () -> application.whyNotServed(Duration.ofSeconds(2)).isEmpty(), LIMIT);
                     stage.print(ClientFigures.Reads.of(application.rounds()).toString());
-                    checkMemory();
+                    for (var process : lab.processes().all()) {
+                        heaps.computeIfAbsent(process.name(), _ -> new ArrayList<>()).add(liveHeap(process) >> 20);
+                    }
                 }
             }
             application.stop();
             writes.awaitApplied(stage);
             stage.await("the application finds each of its writes", application.readBack()::search, LIMIT);
         }
+        heaps.forEach(this::checkMemory);
     }
 
     private void playRound(boolean isSecondHalf) throws InterruptedException {
@@ -105,15 +111,11 @@ final class SoakFaultIT {
         }
     }
 
-    private void checkMemory() throws IOException {
-        var mebibytes = new TreeMap<String, Long>();
-        for (var process : lab.processes().all()) {
-            long bytes = liveHeap(process);
-            mebibytes.put(process.name(), bytes >> 20);
-            assertThat(bytes).as("live heap of %s", process.name())
-                    .isLessThan(firstHeap.computeIfAbsent(process.name(), _ -> bytes) + TOLERATED_GROWTH);
-        }
-        stage.print("live heap in MiB: " + mebibytes);
+    private void checkMemory(String process, List<Long> mebibytes) {
+        stage.print("live heap of " + process + " after each round, in MiB: " + mebibytes);
+        int rounds = Math.min(COMPARED_ROUNDS, Math.ceilDiv(mebibytes.size(), 2));
+        assertThat(Collections.min(mebibytes.reversed().subList(0, rounds))).as(process)
+                .isLessThan(Math.round(TOLERATED_GROWTH * Collections.max(mebibytes.subList(0, rounds))));
     }
 
     /** The histogram collects the garbage first. */

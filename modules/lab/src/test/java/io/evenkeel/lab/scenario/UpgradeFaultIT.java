@@ -110,7 +110,7 @@ final class UpgradeFaultIT {
     private long pagesOfTheOutage() {
         return stage.pages()
                 .stream()
-                .filter(page -> page.isUrgent() && page.summary().startsWith("search is down"))
+                .filter(page -> page.isUrgent() && page.summary().contains("search is down"))
                 .count();
     }
 

@@ -54,7 +54,7 @@ export const entriesOf = (subject) =>
 export function history(subject, limit = Infinity) {
   const entries = entriesOf(subject);
   const list = () => (entries.length
-    ? table('Past events', ['Began', 'What', 'By', 'Outage', 'Details'], entries.slice(0, limit).map(cells))
+    ? table('Past events', ['Began (UTC)', 'What', 'By', 'Outage', 'Details'], entries.slice(0, limit).map(cells))
     : empty('No incident, switch or drill in the last 30 days.'));
   return card('History', loaded(list, state.history), entries.length > limit ? html`<a href="#/history">All ${entries.length}</a>` : nothing);
 }

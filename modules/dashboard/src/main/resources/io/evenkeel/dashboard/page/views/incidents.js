@@ -30,7 +30,7 @@ const item = (alert) => html`
     <h3>${badge(alert.severity)} ${alert.title}</h3>
     <p class="muted">Began ${ago(alert.since)} · ${acknowledgement(alert)}</p>
     ${blockedActions(alert.incident).map(({ action, subject, gates }) =>
-      html`<p>The action “${action} ${subject}” has not passed: <b>${gates.join(', ')}</b></p>`)}
+      html`<p>The action “${action} ${subject}” has not passed ${gates.length > 1 ? 'the gates' : 'the gate'} <b>${gates.join(', ')}</b></p>`)}
     <div class="buttons">
       ${approvals(alert.incident)}<a class="button" href=${address('incident', alert.incident)}>Why</a>
       ${alertButtons(alert)}
