@@ -20,7 +20,8 @@ CMD ["--help"]
 
 # The simulated AWS of docker-compose.yml.
 FROM evenkeel AS aws
-COPY --from=build /src/modules/lab/target/lib/evenkeel-lab-*.jar /src/modules/lab/target/lib/evenkeel-testkit-*.jar /opt/evenkeel/lib/
+COPY --from=build /src/modules/lab/target/lib/evenkeel-lab-*.jar /src/modules/lab/target/lib/evenkeel-testkit-*.jar \
+  /src/modules/lab/target/lib/jackson-dataformat-cbor-*.jar /opt/evenkeel/lib/
 HEALTHCHECK NONE
 ENTRYPOINT ["/opt/evenkeel/runtime/bin/java", "-Xmx64m", "-XX:+UseSerialGC", "-cp", "/opt/evenkeel/lib/*", "io.evenkeel.lab.AwsMain"]
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Tries packages, image, Compose file and Testcontainers for real, and prints a line for each point. About 20 minutes. Run it as
 # root on Debian, before a release: deploy/verify.sh [packages] [image] [compose] [testcontainers]. Without arguments, it tries
-# all parts. Compose and Testcontainers use the image. Needs podman, podman-compose, debootstrap, promtool, a JDK 25 and Maven.
+# all parts. Compose and Testcontainers use the image. Needs podman, podman-compose 1.6, debootstrap, promtool, a JDK 25 and Maven.
 # If images cannot be pulled, verify/stand-ins.sh makes replacements. EVENKEEL_VERIFY_FOLDER keeps files between runs.
 # shellcheck disable=SC2317 # Functions are called by point.
 set -euo pipefail
@@ -66,7 +66,7 @@ image() {
 services='run arm dashboard agent-a agent-b agent-c writer aws kafka schema-registry elasticsearch-primary elasticsearch-standby canary example prometheus'
 build_example() { podman build -q --network host -f deploy/examples/search-service/Dockerfile -t evenkeel-example .; }
 # shellcheck disable=SC2086
-up() { podman-compose up -d --no-build $services; }
+up() { timeout 5m podman-compose up -d --no-build $services; }
 down() { podman-compose down -t 3 >/dev/null 2>&1 || true; }
 ready() { podman exec evenkeel_run_1 evenkeel can-failover; }
 put() { curl -fsS -m 20 -X PUT --json "{\"name\": \"$1\"}" "http://127.0.0.1:8000/products/$1"; }

@@ -17,9 +17,12 @@ import java.util.zip.ZipOutputStream;
  */
 final class Bundle {
 
-    /** Found with jdeps. The security modules are for Kerberos logins to Kafka. The broker of watch needs java.desktop. */
+    /**
+     * Found with jdeps. The security modules are for Kerberos logins to Kafka. The broker of watch needs java.desktop,
+     * and the simulated AWS of docker-compose.yml needs jdk.httpserver.
+     */
     private static final String MODULES = "java.base,java.desktop,java.instrument,java.logging,java.management,java.naming,"
-            + "java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.management,"
+            + "java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.httpserver,jdk.management,"
             + "jdk.naming.dns,jdk.net,jdk.security.auth,jdk.security.jgss,jdk.unsupported";
     /** Any fixed time makes the same jars each time. 1990-01-01 is valid in all time zones. */
     private static final long TIME = 631_152_000_000L;
