@@ -136,7 +136,6 @@ services:
   # Creates the index that agents search to check a cluster, and the index of the writer. Then it ends.
   canary:
     <<: *elasticsearch
-    depends_on: [elasticsearch-primary, elasticsearch-standby]
     volumes: ["./deploy/compose/canary.sh:/canary.sh:ro"]
     entrypoint: ["bash", "/canary.sh", "elasticsearch-primary", "elasticsearch-standby"]
 
