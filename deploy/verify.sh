@@ -99,10 +99,11 @@ compose() {
 }
 
 containers() { # tests, -Dkafka=...
+  rm -f modules/*/target/failsafe-reports/failsafe-summary.xml
   podman system service --time 0 "unix://$work/podman.sock" &
   local service=$! result=0
   DOCKER_HOST=unix://$work/podman.sock TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_HOST_OVERRIDE=127.0.0.1 \
-    mvn -B -ntp -Dquick -DskipUnitTests -Dit.test="$1" -Dfailsafe.failIfNoSpecifiedTests=false \
+    mvn -B -ntp -T1 -Dquick -DskipUnitTests -Dit.test="$1" -Dfailsafe.failIfNoSpecifiedTests=false \
     -Devenkeel.image=localhost/evenkeel "$2" verify || result=$?
   kill "$service"
   return "$result"

@@ -4,5 +4,5 @@
   </appender>
   <root level="WARN"><appender-ref ref="console"/></root>
   <!-- Testcontainers waits for a line of this package. -->
-  <logger name="org.apache.kafka.server" level="INFO"/>
+  <logger name="kafka.server" level="INFO"/>
 </configuration>
