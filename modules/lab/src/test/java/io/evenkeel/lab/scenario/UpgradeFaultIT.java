@@ -13,6 +13,7 @@ import io.evenkeel.lab.command.OwnCommandLine;
 import io.evenkeel.testkit.aws.HeldCalls;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
 import io.evenkeel.testkit.process.ChildProcess;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,15 +32,15 @@ final class UpgradeFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
-    private final List<String> present = OwnCommandLine.words();
-    private final List<String> baseline = new ArrayList<>(present);
+    private final List<String> present = commandWith("../cli/target/dist/lib");
+    private final List<String> baseline = commandWith(System.getProperty("baseline.lib", ""));
     @AutoClose
     private Lab lab;
     private Stage stage;
 
     @Test
     void noActionPageOrWriteIsLostOrRepeated() throws Exception {
-        baseline.set(baseline.indexOf("-cp") + 1, System.getProperty("baseline.lib") + "/*");
+
         lab = TestLab.start(baseline);
         stage = new Stage(lab, System.out::println);
         try (var products = new ProductClient(lab)) {
@@ -128,5 +129,11 @@ final class UpgradeFaultIT {
                     .doesNotHaveDuplicates()
                     .containsAll(sent);
         });
+    }
+
+    private static List<String> commandWith(String jars) {
+        var words = new ArrayList<>(OwnCommandLine.words());
+        words.set(words.indexOf("-cp") + 1, Path.of(jars).toAbsolutePath() + "/*");
+        return words;
     }
 }
