@@ -39,7 +39,6 @@ import java.util.stream.Stream;
 public final class LastMonth {
 
     private static final int MAX_ENTRIES = 500;
-
     private static final int DAYS = 30;
     private static final Duration DAY = Duration.ofDays(1);
 
@@ -136,7 +135,6 @@ public final class LastMonth {
     private void add(LogRecord<Notification> record) {
         record.event()
                 .filter(sent -> sent.kind().isIncident())
-
                 .ifPresent(sent -> incidents.merge(sent.incident(), PastIncident.of(sent), PastIncident::followedBy));
         if (incidents.size() > MAX_ENTRIES) {
             incidents.pollFirstEntry();

@@ -27,10 +27,11 @@ public record SearchMinute(Instant at, int failedPercent, @Nullable Integer late
             var searches = status.searches();
             var end = Collections
                     .min(List.of(to, at.plus(Uptime.VALID_FOR), Objects.requireNonNullElse(states.higherKey(at), to)));
-            for (var minute = at.truncatedTo(ChronoUnit.MINUTES); searches != null && minute.isBefore(end); minute =
-                    minute.plusSeconds(60)) {
+            var minute = at.truncatedTo(ChronoUnit.MINUTES);
+            while (searches != null && minute.isBefore(end)) {
                 minutes.merge(minute, new SearchMinute(minute, searches.failedPercent(), searches.latencyMillis()),
                         SearchMinute::worse);
+                minute = minute.plusSeconds(60);
             }
         });
         return List.copyOf(minutes.tailMap(from).values());

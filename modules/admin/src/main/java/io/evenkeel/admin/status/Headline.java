@@ -43,14 +43,18 @@ public record Headline(Verdict verdict, String text) {
                 + name(status, service -> service.failover().readiness() == ServiceRow.Readiness.AT_RISK)
                         .map(" The failover of %s is at risk."::formatted)
                         .orElse("")
-                + status.clusters()
-                        .stream()
-                        .flatMap(cluster -> cluster.describeMissingShards()
-                                .map(shards -> " " + cluster.name() + " is " + shards + ".")
-                                .stream())
-                        .findFirst()
-                        .orElse("");
+                + missingShards(status).orElse("");
         return gaps.isEmpty() ? "" : "." + gaps;
+    }
+
+    /** Of the first cluster that is not green. */
+    private static Optional<String> missingShards(FleetStatus status) {
+        return status.clusters()
+                .stream()
+                .flatMap(cluster -> cluster.describeMissingShards()
+                        .map(shards -> " " + cluster.name() + " is " + shards + ".")
+                        .stream())
+                .findFirst();
     }
 
     /** The name of one service, or the number of several. */

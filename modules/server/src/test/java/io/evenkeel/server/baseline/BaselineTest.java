@@ -1,14 +1,17 @@
 package io.evenkeel.server.baseline;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.AlertState;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.ClusterHealth;
 import io.evenkeel.core.notification.NotificationState;
 import io.evenkeel.events.Tick;
@@ -17,6 +20,7 @@ import io.evenkeel.events.json.Json;
 import io.evenkeel.events.registry.RegistryClient;
 import io.evenkeel.events.registry.SchemaRegistration;
 import io.evenkeel.topology.run.Changelogs;
+import io.evenkeel.topology.state.StateJson;
 import io.evenkeel.writer.checkpoint.CheckpointRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,6 +81,12 @@ final class BaselineTest {
                 .forEach(topic -> present.put(topic.name(), topic.partitions() + " " + topic.type().getSimpleName()));
 
         assertThat(present).containsAllEntriesOf(exchange("topics", present));
+    }
+
+    @Test
+    void aStoredGateOfANewerVersionIsUnknown() {
+        assertThat(StateJson.read(Fault.Block.class, "{\"gate\": \"NEWER\", \"remedies\": []}".getBytes(UTF_8)).gate())
+                .isEqualTo(GateName.UNKNOWN);
     }
 
     @ParameterizedTest

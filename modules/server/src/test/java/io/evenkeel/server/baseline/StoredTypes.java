@@ -1,5 +1,6 @@
 package io.evenkeel.server.baseline;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.state.Tables;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -55,7 +56,8 @@ final class StoredTypes {
                         + (field.getAnnotatedType().isAnnotationPresent(Nullable.class) ? OPTIONAL : ""));
             }
         } else if (type.isEnum()) {
-            Stream.of(type.getEnumConstants()).forEach(constant -> own.put(((Enum<?>) constant).name(), "constant"));
+            String kind = type == GateName.class ? "constant" + OPTIONAL : "constant";
+            Stream.of(type.getEnumConstants()).forEach(constant -> own.put(((Enum<?>) constant).name(), kind));
         } else {
             Stream.of(Objects.requireNonNull(type.getPermittedSubclasses(), type + " is no record"))
                     .forEach(each -> own.put(each.getSimpleName(), add(each)));
