@@ -152,7 +152,7 @@ class RecoveryTest {
     private void healthHasJudged(Instant since) {
         log.publish(TOPICS.healthProgress(), new HealthProgress(0, now));
         log.publish(TOPICS.clusterStates(), new ClusterStatus(PRIMARY, ClusterState.DEGRADED, since, 1, "nodes fail",
-                Voters.count(Stream.of()), null));
+                Voters.count(Stream.of()), null, null));
     }
 
     private void checkOrders() {

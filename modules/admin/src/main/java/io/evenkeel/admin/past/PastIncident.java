@@ -1,10 +1,12 @@
 package io.evenkeel.admin.past;
 
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.Notification;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,17 @@ import org.jspecify.annotations.Nullable;
  */
 record PastIncident(String id, String title, Alert.Severity severity, int page, List<String> subjects, Instant since,
         @Nullable Instant resolvedAt, @Nullable String acknowledgedBy) {
+
+    private static final Set<String> AFTER_EACH_MOVE = Set.of(AlertName.FAILOVER_INCOMPLETE.label(),
+            AlertName.WRITES_BLOCKED.label(), AlertName.SERVICE_UNPROTECTED.label());
+
+    /** Whether it only accompanies a drill or a move, which have entries of their own. */
+    static boolean isRoutine(Notification sent) {
+        return sent.alerts()
+                .stream()
+                .allMatch(alert -> alert.hasDrill() || (alert.severity() != Alert.Severity.PAGE
+                        && AFTER_EACH_MOVE.contains(alert.label(Labels.NAME))));
+    }
 
     static PastIncident of(Notification sent) {
         var subjects = sent.alerts()

@@ -4,6 +4,8 @@ import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.SearchQuality;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -34,15 +36,25 @@ final class Uptime {
 
     /** Forgets what it knew about later times. So records may be read twice, and a clock may jump back. */
     void add(Instant at, ClusterStatus status) {
-        changes.tailMap(at, true).clear();
+        var from = startOf(status, at);
+        changes.tailMap(from, true).clear();
         var level = levelOf(status);
         if (changes.isEmpty() || changes.lastEntry().getValue() != level) {
-            changes.put(at, level);
+            changes.put(from, level);
         }
         changes.put(at.plus(VALID_FOR), Level.UNKNOWN);
         while (changes.size() > MAX_CHANGES) {
             changes.pollFirstEntry();
         }
+    }
+
+    /** A new outage counts from its first failure, not from its detection. A repeat must not fill a gap. */
+    private Instant startOf(ClusterStatus status, Instant at) {
+        var before = changes.lowerEntry(at);
+        var failingSince = status.failingSince();
+        return before != null && before.getValue() == Level.UP && failingSince != null && failingSince.isBefore(at)
+                ? Collections.max(List.of(before.getKey(), failingSince))
+                : at;
     }
 
     private static Level levelOf(ClusterStatus status) {

@@ -64,6 +64,10 @@ public record ServiceRow(String name, String active, String other, boolean onPri
     }
 
     private static Failover check(DecisionSnapshot decision, Service service) {
+        var known = decision.state().services().get(service.id().value());
+        if (known != null && known.status().isSwitching() && decision.obstacles().isEmpty()) {
+            return new Failover(Readiness.WAITING, "traffic is being moved", null);
+        }
         try {
             return failover(decision.failover(service), decision.obstacles());
         } catch (IllegalStateException ruleError) {
@@ -98,7 +102,7 @@ public record ServiceRow(String name, String active, String other, boolean onPri
                 .filter(GateAnswer::blocks)
                 .findFirst()
                 .map(gate -> new Failover(gate.gate().isDryRun() ? Readiness.DRY_RUN : Readiness.BLOCKED,
-                        gate.gate() + ": " + gate.detail(), gate.nextCheckAt()))
+                        gate.detail() + " (gate " + gate.gate() + ")", gate.nextCheckAt()))
                 .or(() -> check.problems()
                         .stream()
                         .findFirst()

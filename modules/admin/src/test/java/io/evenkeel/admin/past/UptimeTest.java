@@ -25,7 +25,7 @@ final class UptimeTest {
 
     private void add(int second, ClusterState state) {
         uptime.add(T0.plusSeconds(second),
-                new ClusterStatus(new ClusterId("primary"), state, T0, 1, "", Voters.NONE, null));
+                new ClusterStatus(new ClusterId("primary"), state, T0, 1, "", Voters.NONE, null, null));
     }
 
     @ParameterizedTest
@@ -52,5 +52,16 @@ final class UptimeTest {
                 .forEach(second -> add(second, second % 2 == 0 ? ClusterState.FAILED : ClusterState.HEALTHY));
 
         assertThat(uptime.between(T0, T0.plusSeconds(50_000)).measured()).hasSeconds(9_999);
+    }
+
+    @Test
+    void anOutageCountsFromItsFirstFailureAlsoIfItIsReadTwice() {
+        var failed = new ClusterStatus(new ClusterId("primary"), ClusterState.FAILED, T0, 2, "", Voters.NONE, null,
+                T0.plusSeconds(50));
+        add(0, ClusterState.HEALTHY);
+        uptime.add(T0.plusSeconds(60), failed);
+        uptime.add(T0.plusSeconds(60), failed);
+
+        assertThat(uptime.between(T0, T0.plusSeconds(70)).outage()).hasSeconds(20);
     }
 }

@@ -22,7 +22,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,14 +48,8 @@ final class DrillSetup implements AutoCloseable {
                             .collect(Collectors.joining(", ")));
         }
         service = found.getFirst();
-        // These win over the environment, so that a drill in the lab can never call the real AWS.
-        config.drills()
-                .simulatedAws()
-                .ifPresent(
-                        endpoint -> Map
-                                .of("aws.endpointUrl", endpoint.toString(), "aws.region", "us-east-1",
-                                        "aws.accessKeyId", "lab", "aws.secretAccessKey", "lab")
-                                .forEach(System::setProperty));
+
+        config.drills().useSimulatedAws();
     }
 
     Fault fault(Drill drill) {

@@ -41,7 +41,9 @@ public final class DoctorCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         long start = System.nanoTime();
-        var results = new Doctor(config.read(), before, timeout).check();
+        var read = config.read();
+        read.drills().useSimulatedAws();
+        var results = new Doctor(read, before, timeout).check();
         var seconds = (System.nanoTime() - start) / 1e9;
         if (output.isJson()) {
             output.printJson(results);

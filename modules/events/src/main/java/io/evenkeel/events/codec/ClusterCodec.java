@@ -53,13 +53,15 @@ final class ClusterCodec {
                 .setReason(status.reason())
                 .setVoters(TransitionParts.voters(status.voters()))
                 .setSearches(encode(status.searches()))
+                .setFailingSinceMicros(AvroValues.microsOrNull(status.failingSince()))
                 .build();
     }
 
     static ClusterStatus decode(io.evenkeel.events.avro.ClusterStatus avro) {
         return new ClusterStatus(new ClusterId(avro.getCluster()), AvroValues.same(ClusterState.class, avro.getState()),
                 AvroValues.instant(avro.getSinceMicros()), avro.getVersion(), avro.getReason(),
-                TransitionParts.voters(avro.getVoters()), decode(avro.getSearches()));
+                TransitionParts.voters(avro.getVoters()), decode(avro.getSearches()),
+                AvroValues.instantOrNull(avro.getFailingSinceMicros()));
     }
 
     private static io.evenkeel.events.avro.@Nullable SearchQuality encode(@Nullable SearchQuality searches) {

@@ -165,6 +165,8 @@ public final class SampleEvents {
 
     public static List<Object> events() {
         return List.of(nodeProbed(FailureReason.CONNECT_REFUSED),
+                new ClusterStatus(new ClusterId("primary"), ClusterState.FAILED, Instant.ofEpochSecond(9), 2, "dead",
+                        Voters.NONE, null, Instant.ofEpochSecond(5)),
                 new DrillRun("3f9a", "stop-node", Author.verified("ann"), new ServiceId("search"),
                         new DrillRun.Target(DrillRun.Scope.NODE, CLUSTER, "data-1", "i-0abc", "10.0.0.1"),
                         DrillRun.Status.RUNNING, "stop-node", Instant.EPOCH,
@@ -194,7 +196,7 @@ public final class SampleEvents {
                         14, 13, T0.minusSeconds(8), "canary fails", VOTERS, VOTES, EVIDENCE, "rev-1",
                         "NullPointerException", SearchQuality.OUTAGE),
                 new ClusterStatus(CLUSTER, ClusterState.QUORUM_LOST, T0, 14, "1 of 3 voters", VOTERS,
-                        new SearchQuality(SearchQuality.Finding.SLOW, 2, 2, 30, 800, true, List.of("data-1"))),
+                        new SearchQuality(SearchQuality.Finding.SLOW, 2, 2, 30, 800, true, List.of("data-1")), null),
                 new FailoverTransition(new ServiceId("search"), CLUSTER,
                         new ServicePhase.Switching(new ClusterId("standby")), T0, 16, 15, "inc-2", "primary FAILED"),
                 new ServiceStatus(new ServiceId("search"), CLUSTER,

@@ -7,6 +7,7 @@ import io.evenkeel.core.action.Action;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.notification.Notification;
+import io.evenkeel.lab.CommandResult;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.lab.command.OwnCommandLine;
@@ -59,6 +60,8 @@ final class UpgradeFaultIT {
         assertThat(stage.all(ActionVerdict.class, verdict -> verdict.actsOnFault(Action.FAIL_OVER))).hasSize(1);
         PeopleNotified.awaitOneIncidentResolved(stage, LabPlan.PRIMARY.value());
         assertEachNotificationWasDeliveredOnce();
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(lab.command(List.of("doctor"))).returns(0, CommandResult::exitCode));
     }
 
     /** The hold keeps the failover waiting, so that the next version must take it over. */
@@ -74,6 +77,7 @@ final class UpgradeFaultIT {
         for (var process : lab.processes().all()) {
             replace(process);
         }
+        assertThat(lab.command(List.of("doctor")).exitCode()).as("doctor, with a dead primary").isOne();
         assertThat(lab.aws().journal().calls()).as("the hold is still in force").noneMatch(TestLab::isFailover);
         assertThat(pagesOfTheOutage()).isOne();
     }

@@ -6,6 +6,7 @@ import io.evenkeel.drills.Fault;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -38,5 +39,14 @@ public record Drills(Set<ClusterId> clusters, SortedMap<String, Fault> faults, O
             }
         });
         return new Drills(clusters, faults, ClusterLogin.readWithSecret(section), section.optionalUrl("simulatedAws"));
+    }
+
+    /** In the lab, sends this process's calls to the simulated AWS, whatever credentials its shell has. */
+    public void useSimulatedAws() {
+        simulatedAws.ifPresent(
+                endpoint -> Map
+                        .of("aws.endpointUrl", endpoint.toString(), "aws.region", "us-east-1", "aws.accessKeyId", "lab",
+                                "aws.secretAccessKey", "lab")
+                        .forEach(System::setProperty));
     }
 }

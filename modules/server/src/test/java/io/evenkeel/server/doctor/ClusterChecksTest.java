@@ -203,7 +203,16 @@ class ClusterChecksTest {
     }
 
     @Test
-    void privilegesAreUnknownWhereTheClusterCannotListThem() throws Exception {
+    void aClusterThatIsDownLeavesItsChecksUnknown() throws Exception {
+        refusedPath = "/";
+        refusal = 503;
+
+        assertThat(new ClusterChecks(config(FILE)).clusters()).extracting(Finding::level)
+                .containsOnly(Finding.Level.UNKNOWN);
+    }
+
+    @Test
+    void privilegesAreSkippedWhereTheClusterCannotListThem() throws Exception {
         refusedPath = "/_security";
         refusal = 400;
 

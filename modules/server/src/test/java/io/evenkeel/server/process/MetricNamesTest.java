@@ -56,7 +56,7 @@ class MetricNamesTest {
         run.health()
                 .searches()
                 .set(new ClusterStatus(new ClusterId("a"), ClusterState.FAILED, Instant.EPOCH, 1, "", Voters.NONE,
-                        SearchQuality.OUTAGE));
+                        SearchQuality.OUTAGE, null));
         var status = new AgentStatus("a", "a/1", "boot", 0, 0, 0, 0, 0, 0, 0, 0,
                 new Lateness(Duration.ZERO, Duration.ZERO, Duration.ZERO), 0);
         try (var agent = new AgentReport(() -> status)) {

@@ -29,7 +29,7 @@ function plot({ title, key, unit, least }, minutes, entries, x) {
     `${points[i - 1]?.[0] === at - MINUTE_MS ? 'L' : 'M'}${x(at)} ${y(value)}H${x(at + MINUTE_MS)}`);
   return html`
     <figure class="chart">
-      <figcaption class="row"><b>${title}</b><span class="muted">peak ${peak} ${unit}</span></figcaption>
+      <figcaption class="row"><b>${title}</b><span class="muted">worst of each minute, peak ${peak} ${unit}</span></figcaption>
       <svg viewBox="0 0 ${WIDTH} ${HEIGHT}" preserveAspectRatio="none" role="img" aria-label="${title}: peak ${peak} ${unit}">
         ${entries.toSorted((a, b) => isMove(a) - isMove(b)).map((entry) => marker(entry, x))}<path class=${key} d=${line.join('')} />
       </svg>

@@ -57,8 +57,9 @@ export const clock = (at) => time(at, `${at.slice(11, 19)} UTC`);
 
 export function searchQuality(searches) {
   if (!searches) return 'not measured';
-  const { finding, failedPercent, slowPercent, latencyMillis, badNodes } = searches;
-  const numbers = `${failedPercent} % failed${latencyMillis === null ? '' : `, ${slowPercent} % slow, mean ${latencyMillis} ms`}`;
+  const { finding, failedPercent, slowPercent, latencyMillis, stillFailing, badNodes } = searches;
+  const failed = `${failedPercent} % failed${failedPercent && !stillFailing ? ' (none of the newest)' : ''}`;
+  const numbers = `${failed}${latencyMillis === null ? '' : `, ${slowPercent} % slow, mean ${latencyMillis} ms`}`;
   return finding === 'NONE' ? numbers : html`<b>${numbers}</b>${badNodes.length ? `; bad nodes: ${badNodes.join(', ')}` : ''}`;
 }
 
