@@ -94,7 +94,12 @@ public final class LastMonth {
         var states = new TreeMap<Instant, ClusterStatus>();
         log.readPeriod(topics.clusterHistory(), 0, now.minus(DAY).minus(Uptime.VALID_FOR), null, (record, _) -> {
             if (record.key().equals(cluster)) {
-                record.event().ifPresent(status -> states.put(record.appendedAt(), status));
+                record.event().ifPresent(status -> {
+                    var from = Uptime.startOf(status, record.appendedAt(),
+                            states.isEmpty() ? null : states.lastEntry().getValue());
+                    states.tailMap(from).clear();
+                    states.put(from, status);
+                });
             }
         });
         return SearchMinute.list(states, now.minus(DAY), now);

@@ -7,7 +7,9 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** When one cluster has served searches, when it has not, and when Evenkeel does not know. Not thread-safe. */
 final class Uptime {
@@ -23,6 +25,7 @@ final class Uptime {
 
     /** Each level lasts until the next one. The last is always UNKNOWN. */
     private final NavigableMap<Instant, Level> changes = new TreeMap<>();
+    private @Nullable ClusterStatus newest;
 
     /** @param outage the part of the measured time in which searches have failed */
     record Total(Duration measured, Duration outage) {
@@ -36,7 +39,8 @@ final class Uptime {
 
     /** Forgets what it knew about later times. So records may be read twice, and a clock may jump back. */
     void add(Instant at, ClusterStatus status) {
-        var from = startOf(status, at);
+        var from = startOf(status, at, newest);
+        newest = status;
         changes.tailMap(from, true).clear();
         var level = levelOf(status);
         if (changes.isEmpty() || changes.lastEntry().getValue() != level) {
@@ -48,13 +52,19 @@ final class Uptime {
         }
     }
 
-    /** A new outage counts from its first failure, not from its detection. A repeat must not fill a gap. */
-    private Instant startOf(ClusterStatus status, Instant at) {
-        var before = changes.lowerEntry(at);
-        var failingSince = status.failingSince();
-        return before != null && before.getValue() == Level.UP && failingSince != null && failingSince.isBefore(at)
-                ? Collections.max(List.of(before.getKey(), failingSince))
-                : at;
+    /**
+     * A new state counts from its own time, because {@code run} may have worked off a backlog. An outage counts from
+     * its first failure. A repeat must not fill a gap.
+     *
+     * @param previous of the same cluster; null if there is none
+     */
+    static Instant startOf(ClusterStatus status, Instant appendedAt, @Nullable ClusterStatus previous) {
+        if (previous == null || !status.since().isAfter(previous.since())) {
+            return appendedAt;
+        }
+        var began = Collections
+                .max(List.of(previous.since(), Objects.requireNonNullElse(status.failingSince(), status.since())));
+        return Collections.min(List.of(began, appendedAt));
     }
 
     private static Level levelOf(ClusterStatus status) {

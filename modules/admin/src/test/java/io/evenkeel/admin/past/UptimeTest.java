@@ -56,12 +56,24 @@ final class UptimeTest {
 
     @Test
     void anOutageCountsFromItsFirstFailureAlsoIfItIsReadTwice() {
-        var failed = new ClusterStatus(new ClusterId("primary"), ClusterState.FAILED, T0, 2, "", Voters.NONE, null,
-                T0.plusSeconds(50));
+        var failed = new ClusterStatus(new ClusterId("primary"), ClusterState.FAILED, T0.plusSeconds(60), 2, "",
+                Voters.NONE, null, T0.plusSeconds(50));
         add(0, ClusterState.HEALTHY);
         uptime.add(T0.plusSeconds(60), failed);
         uptime.add(T0.plusSeconds(60), failed);
 
         assertThat(uptime.between(T0, T0.plusSeconds(70)).outage()).hasSeconds(20);
+    }
+
+    @Test
+    void anOutageThatWasEvaluatedLateKeepsItsOwnLength() {
+        var primary = new ClusterId("primary");
+        add(0, ClusterState.HEALTHY);
+        uptime.add(T0.plusSeconds(100), new ClusterStatus(primary, ClusterState.FAILED, T0.plusSeconds(15), 2, "",
+                Voters.NONE, null, T0.plusSeconds(10)));
+        uptime.add(T0.plusSeconds(101),
+                new ClusterStatus(primary, ClusterState.HEALTHY, T0.plusSeconds(35), 3, "", Voters.NONE, null, null));
+
+        assertThat(uptime.between(T0, T0.plusSeconds(200)).outage()).hasSeconds(25);
     }
 }

@@ -79,6 +79,8 @@ final class WatchTest {
         assertThat(findings(TARGETS.subList(1, 3), Optional.of(LAYOUT)).couldNotLose())
                 .extracting(Findings.Loss::subject)
                 .containsExactly("node m2", "node m3", "zone b", "zone c");
+        assertThat(findings(TARGETS.subList(1, 3), Optional.of(LAYOUT)).notChecked())
+                .anyMatch(line -> line.contains("node that is missing"));
     }
 
     @Test

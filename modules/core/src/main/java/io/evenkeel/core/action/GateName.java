@@ -34,7 +34,7 @@ public enum GateName {
     ALLOCATION("Elasticsearch must have stopped waiting for the node"),
     DISK_HEADROOM("The other nodes must have room for the data of the node"),
     SERVICE("Evenkeel must know the service, and where its traffic goes"),
-    ACTIVE_CLUSTER("Traffic must be on the cluster that it would leave, with no other switch in progress"),
+    ACTIVE_CLUSTER("The active cluster must be the expected one, and no other switch may be in progress"),
     STANDBY("The cluster that gets the traffic must have been healthy for a while"),
     CATCH_UP("The cluster that gets the traffic must have the data"),
     FOLLOWER("The cluster that gets the traffic must accept writes, except in a failover"),

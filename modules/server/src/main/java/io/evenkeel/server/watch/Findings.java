@@ -107,11 +107,13 @@ public record Findings(String id, String clusterName, ClusterState state, String
             obstacles.add("it cannot be probed: " + target.member().problem());
         }
         String id = target.member().id();
-        if (layout.filter(known -> id != null && known.onKnownInstance().contains(id)).isEmpty()) {
+        if (id == null || layout.filter(known -> known.nodes().contains(id)).isEmpty()) {
+            obstacles.add("not checked, because the cluster does not list it now");
+        } else if (!layout.orElseThrow().onKnownInstance().contains(id)) {
             obstacles.add("its EC2 instance is unknown: set node.attr.instance_id in its configuration");
         }
         if (layout.filter(known -> id != null && !known.lastCopies(Set.of(id)).isEmpty()).isPresent()) {
-            obstacles.add("it has the last copy of a shard: give each index a replica");
+            obstacles.add("it has the last copy of a shard: each index needs a replica that is assigned");
         }
         return obstacles;
     }
@@ -152,6 +154,9 @@ public record Findings(String id, String clusterName, ClusterState state, String
         }
         if (targets.stream().anyMatch(target -> target.zone().equals(NodeTarget.UNKNOWN_ZONE))) {
             lines.add("The loss of a zone, for nodes without one: set node.attr.zone in their configuration.");
+        }
+        if (layout.filter(known -> !ids(targets).containsAll(known.voters())).isPresent()) {
+            lines.add("A master-eligible node that is missing. The cluster counts its vote, but it was not found.");
         }
         lines.add("Whether an Auto Scaling group owns each node. That needs AWS.");
         return lines;

@@ -16,6 +16,7 @@ const nodeView = (node) => html`
 
 function masters({ expected, up, needed }) {
   if (!expected) return 'none known';
+  if (up < needed) return `${up} of ${expected} up, but ${needed} needed`;
   return `${up} of ${expected} up, ${needed} needed. ${up > needed ? `${up - needed} more may fail` : 'No more may fail'}`;
 }
 

@@ -55,7 +55,7 @@ export function history(subject, limit = Infinity) {
   const entries = entriesOf(subject);
   const list = () => (entries.length
     ? table('Past events', ['Began (UTC)', 'What', 'By', 'Outage', 'Details'], entries.slice(0, limit).map(cells))
-    : empty('No incident, switch or drill in the last 30 days.'));
+    : empty('No incident, switch or drill in the last 30 days. A warning appears here when it has lasted for some minutes.'));
   return card('History', loaded(list, state.history), entries.length > limit ? html`<a href="#/history">All ${entries.length}</a>` : nothing);
 }
 
