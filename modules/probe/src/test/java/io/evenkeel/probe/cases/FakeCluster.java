@@ -5,6 +5,11 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.probe.testing.Certificate;
 import io.evenkeel.probe.testing.FakeElasticsearch;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +27,8 @@ final class FakeCluster implements AutoCloseable {
     final List<String> urls = new ArrayList<>();
     /** Those of them that are configured, and may lead elsewhere one day. */
     final List<String> seeds = new ArrayList<>();
+
+    private final List<Socket> keptPorts = new ArrayList<>();
 
     FakeCluster(String id, Optional<Certificate> certificate) {
         this.id = new ClusterId(id);
@@ -63,6 +70,20 @@ final class FakeCluster implements AutoCloseable {
     /** Connections to all nodes are refused from now on. */
     void kill() {
         each(FakeElasticsearch::close);
+        each(this::keepPort);
+    }
+
+    /** Otherwise a test in another JVM could get the port, and answer for the dead node. */
+    private void keepPort(FakeElasticsearch dead) {
+        var url = URI.create(dead.url());
+        var socket = new Socket();
+        keptPorts.add(socket);
+        try {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(url.getHost(), url.getPort()));
+        } catch (IOException _) {
+            // The kernel has not released it yet.
+        }
     }
 
     List<NodeTarget> targets() {
@@ -75,6 +96,13 @@ final class FakeCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        kill();
+        each(FakeElasticsearch::close);
+        for (var socket : keptPorts) {
+            try {
+                socket.close();
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+        }
     }
 }
