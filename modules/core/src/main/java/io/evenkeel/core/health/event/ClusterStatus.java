@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record ClusterStatus(ClusterId cluster, ClusterState state, Instant since, long version, String reason,
         Voters voters, @Nullable SearchQuality searches, @Nullable Instant failingSince) {
 
-    /** On {@code cluster-history}, so that a reader can tell a calm cluster from a pipeline that was down. */
+    /** How often a status is repeated on {@code cluster-history}. A longer gap means that the pipeline was down. */
     public static final Duration REPEATED_EVERY = Duration.ofMinutes(5);
 
     public static ClusterStatus of(ClusterTransition transition, Instant since) {
