@@ -41,9 +41,7 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List
             return new FailoverTexts(true, "Evenkeel moves its traffic to " + use.other() + " now", lines, List.of());
         }
         var lasting = decision.lasting();
-        if (lasting.stream()
-                .anyMatch(
-                        block -> block.gate() == GateName.ACTIVE_CLUSTER && block.answer() == GateAnswer.Answer.WAIT)) {
+        if (lasting.stream().anyMatch(GateAnswer::isSwitchInProgress)) {
             return new FailoverTexts(true, "A switch to " + use.other() + " is in progress", lines, List.of());
         }
         if (lasting.isEmpty()) {
@@ -60,8 +58,7 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List
             List<String> lines) {
         var first = lasting.getFirst();
         String sentence = "Traffic is NOT moved: " + phrase(first, use);
-        boolean back = first.gate() == GateName.ACTIVE_CLUSTER && use.otherState() == ClusterState.HEALTHY;
-        if (back) {
+        if (hasMoved(first) && use.otherState() == ClusterState.HEALTHY) {
             sentence += ". Move it back to " + use.other();
             lines.add(use.other() + " works, but lacks the data that came after the failover");
         } else if (first.gate() == GateName.COOL_DOWN) {
@@ -74,7 +71,7 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List
             lines.add("The command ends the " + first.gate() + ". Evenkeel then waits for the failover delay,"
                     + " and moves traffic to " + use.other());
         }
-        if (first.gate() != GateName.ACTIVE_CLUSTER) {
+        if (!hasMoved(first)) {
             lasting.stream()
                     .skip(1)
                     .forEach(block -> lines.add("Also blocked by: " + phrase(block, use)
@@ -89,10 +86,15 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List
                         : first.remedies());
     }
 
+    /** The same gate also waits while it is unknown where traffic goes. */
+    private static boolean hasMoved(GateAnswer block) {
+        return block.gate() == GateName.ACTIVE_CLUSTER && block.answer() == GateAnswer.Answer.NO;
+    }
+
     private static String phrase(GateAnswer block, ServiceUse use) {
         return switch (block.gate()) {
             case RULE_ERROR -> "Evenkeel has an internal error";
-            case ACTIVE_CLUSTER -> "Evenkeel has moved it once already";
+            case ACTIVE_CLUSTER -> hasMoved(block) ? "Evenkeel has moved it once already" : block.detail();
             case STANDBY -> use.other() + " is "
                     + (use.otherState() == ClusterState.HEALTHY
                             ? "not healthy for long enough"

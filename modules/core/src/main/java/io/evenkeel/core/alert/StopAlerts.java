@@ -84,7 +84,10 @@ final class StopAlerts {
         step.report(new Problem(stop.subject(), stop.incident(), severity, labels, text, stop.at()));
     }
 
-    /** The alert ends when the nodes are back. DECISION still blocks replacements until its cool-down ends. */
+    /**
+     * The alert ends when at most one node fails, because that has its own alert. DECISION still blocks replacements
+     * until its cool-down ends.
+     */
     void update(ClusterId cluster, String zone) {
         long failing = failing().filter(node -> node.node().cluster().equals(cluster)).count();
         if (failing < 2) {
@@ -100,8 +103,8 @@ final class StopAlerts {
     private void updateZone(String zone) {
         String subject = StopCause.Kind.ZONE.subject(zone);
         var open = step.state().open().get(subject);
-        if (failing().noneMatch(node -> node.zone().equals(zone))) {
-            step.resolve(subject, "The nodes in " + zone + " are back");
+        if (failing().filter(node -> node.zone().equals(zone)).count() < 2) {
+            step.resolve(subject, "At most one node in " + zone + " still fails");
         } else if (open != null && step.now().isBefore(open.alert().since().plusSeconds(60))) {
             var alert = open.alert();
             step.report(new Problem(alert.subject(), alert.key(), alert.severity(), zoneLabels(zone),

@@ -98,6 +98,24 @@ class AlertRulesTest {
     }
 
     @Test
+    void aPagePromisesNoSwitchWhileItIsUnknownWhereTrafficGoes() {
+        var search = new Service(new ServiceId("search"), DecisionWorld.PRIMARY, DecisionWorld.STANDBY);
+        policy = new AlertPolicy(List.of(search), Set.of("pager"));
+        cluster(ClusterState.HEALTHY, ClusterState.FAILED);
+
+        failoverWaitsFor(GateAnswer.notYet(GateName.ACTIVE_CLUSTER, "it is not known yet where traffic goes"));
+        assertThat(alerts.getLast().title()).contains("Traffic is NOT moved: it is not known");
+
+        failoverWaitsFor(GateAnswer.switchInProgress());
+        assertThat(alerts.getLast().title()).contains("A switch to standby is in progress");
+    }
+
+    private void failoverWaitsFor(GateAnswer gate) {
+        apply(new AlertInput.Decided(new ActionVerdict(alerts.getFirst().key(), "search", Action.FAIL_OVER,
+                Verdict.WAIT, gate.detail(), List.of(gate), T0, 1, "r1")));
+    }
+
+    @Test
     void aRuleErrorPages() {
         var silent = DecisionWorld.transition(DecisionWorld.PRIMARY, ClusterState.HEALTHY, ClusterState.UNKNOWN, T0,
                 version++);
@@ -332,6 +350,19 @@ class AlertRulesTest {
                         "{cluster=primary, name=ClusterQuorumLost}", "{cluster=primary, name=Storm}",
                         "{cluster=primary, name=ZoneImpaired, zone=z1}", "{name=BrakeTripped}",
                         "{cluster=primary, name=RuleError}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STORM, primary", "ZONE, z1"})
+    void oneNodeThatStaysDeadKeepsNoAlertAboutManyOpen(StopCause.Kind kind, String scope) {
+        node("d1", NodeState.UP, NodeState.DOWN);
+        node("d2", NodeState.UP, NodeState.DOWN);
+        apply(new AlertInput.Decided(stop(kind, scope)));
+
+        node("d2", NodeState.DOWN, NodeState.RECOVERING);
+
+        assertThat(alerts.getLast()).returns(kind.subject(scope), Alert::subject)
+                .returns(Status.RESOLVED, Alert::status);
     }
 
     private static Decision stop(StopCause.Kind kind, String scope) {

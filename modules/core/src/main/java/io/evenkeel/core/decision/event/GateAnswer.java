@@ -80,6 +80,15 @@ public record GateAnswer(GateName gate, Answer answer, String detail, @Nullable 
                 List.of(), true);
     }
 
+    /** Traffic is already being moved. */
+    public static GateAnswer switchInProgress() {
+        return notYet(GateName.ACTIVE_CLUSTER, "a switch is in progress");
+    }
+
+    public boolean isSwitchInProgress() {
+        return equals(switchInProgress());
+    }
+
     public boolean isYes() {
         return answer == Answer.YES || answer == Answer.SKIPPED;
     }

@@ -26,7 +26,7 @@ final class ServiceGates {
             return no(GateName.ACTIVE_CLUSTER, "traffic already goes to " + status.active());
         }
         if (status.isSwitching()) {
-            return notYet(GateName.ACTIVE_CLUSTER, "a switch is in progress");
+            return GateAnswer.switchInProgress();
         }
         if (status.active().equals(context.service().primary())) {
             return yes(GateName.ACTIVE_CLUSTER, "active on its primary");
