@@ -150,12 +150,22 @@ public final class WatchCommand implements Callable<Integer> {
                 }
                 if (!shown.containsAll(changes) || Instant.now().isAfter(examinedAt.plus(EXAMINED_EVERY))) {
                     examinedAt = Instant.now();
-                    watched.forEach(cluster -> local.examine(cluster, cluster.readLayout(clusters::variable)));
+                    examine(local, watched);
                 }
                 shown = changes;
             } catch (ReadFailedException busy) {
                 progress("The newest changes are late: " + busy.getMessage());
             }
+        }
+    }
+
+    private void examine(LocalEvenkeel local, List<NamedCluster> watched) throws InterruptedException {
+        for (var cluster : watched) {
+            var layout = cluster.readLayout(clusters::variable);
+            if (layout.isPresent()) {
+                local.retireDeparted(cluster, layout.get());
+            }
+            local.examine(cluster, layout);
         }
     }
 

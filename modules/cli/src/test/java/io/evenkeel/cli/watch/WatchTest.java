@@ -41,7 +41,8 @@ final class WatchTest {
                      "routing_table": {"indices": {
                        "near": {"shards": {"0": [{"state": "STARTED", "node": "d1"}, {"state": "RELOCATING", "node": "d2"}]}},
                        "alone": {"shards": {"0": [{"state": "STARTED", "node": "d3"}, {"state": "INITIALIZING", "node": "d1"}]}},
-                       "red": {"shards": {"0": [{"state": "UNASSIGNED", "node": null}]}}}}}"""));
+                       "red": {"shards": {"0": [{"state": "UNASSIGNED", "node": null,
+                         "unassigned_info": {"details": "node_left [d4]"}}]}}}}}"""));
 
     private static NodeTarget node(String name, String zone, String role) {
         return new NodeTarget(new NodeId(new ClusterId("primary"), name), new Member(name, name, null), "ephemeral",
@@ -81,6 +82,13 @@ final class WatchTest {
                 .containsExactly("node m2", "node m3", "zone b", "zone c");
         assertThat(findings(TARGETS.subList(1, 3), Optional.of(LAYOUT)).notChecked())
                 .anyMatch(line -> line.contains("node that is missing"));
+    }
+
+    @Test
+    void aDataNodeThatHasLeftBeforeTheStartIsNamed() {
+        assertThat(findings(TARGETS, Optional.of(LAYOUT)).notChecked()).anyMatch(line -> line.contains("has left"));
+        var withIt = Stream.concat(TARGETS.stream(), Stream.of(node("d4", "c", "data"))).toList();
+        assertThat(findings(withIt, Optional.of(LAYOUT)).notChecked()).noneMatch(line -> line.contains("has left"));
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -20,19 +21,23 @@ import java.util.stream.Collectors;
  * @param shards ids of the nodes with a started copy, by {@code index[shard]}
  * @param onKnownInstance ids of the nodes that say which EC2 instance they run on
  * @param nodes ids of all nodes
+ * @param left ids of the nodes whose shard copies have not been rebuilt since they left. They may have returned
  */
 public record ClusterLayout(Set<String> voters, SortedMap<String, Set<String>> shards, Set<String> onKnownInstance,
-        Set<String> nodes) {
+        Set<String> nodes, Set<String> left) {
 
     /** Needs only the cluster privilege {@code monitor}. */
     public static final String PATH = "/_cluster/state/nodes,metadata,routing_table?local=true&filter_path="
             + "nodes.*.name,nodes.*.attributes," + "metadata.cluster_coordination.last_committed_config,"
-            + "routing_table.indices.*.shards.*.state,routing_table.indices.*.shards.*.node";
+            + "routing_table.indices.*.shards.*.state,routing_table.indices.*.shards.*.node,"
+            + "routing_table.indices.*.shards.*.unassigned_info.details";
 
     private static final Set<String> STARTED = Set.of("STARTED", "RELOCATING");
+    private static final Pattern NODE_LEFT = Pattern.compile("node_left ?\\[([^]]+)]");
 
     public static ClusterLayout of(JsonNode state) {
         var shards = new TreeMap<String, Set<String>>();
+        var left = new HashSet<String>();
         for (var index : state.at("/routing_table/indices").properties()) {
             for (var shard : index.getValue().path("shards").properties()) {
                 shards.put(index.getKey() + "[" + shard.getKey() + "]",
@@ -41,6 +46,10 @@ public record ClusterLayout(Set<String> voters, SortedMap<String, Set<String>> s
                                 .filter(copy -> STARTED.contains(copy.path("state").asText()))
                                 .map(copy -> copy.path("node").asText())
                                 .collect(Collectors.toSet()));
+                shard.getValue()
+                        .valueStream()
+                        .flatMap(copy -> NODE_LEFT.matcher(copy.at("/unassigned_info/details").asText()).results())
+                        .forEach(found -> left.add(found.group(1)));
             }
         }
         return new ClusterLayout(
@@ -54,7 +63,12 @@ public record ClusterLayout(Set<String> voters, SortedMap<String, Set<String>> s
                         .filter(node -> namesInstance(node.getValue()))
                         .map(Map.Entry::getKey)
                         .collect(Collectors.toSet()),
-                state.path("nodes").propertyStream().map(Map.Entry::getKey).collect(Collectors.toSet()));
+                state.path("nodes").propertyStream().map(Map.Entry::getKey).collect(Collectors.toSet()), left);
+    }
+
+    /** Whether the cluster lists this node, counts its vote, or still lacks its shard copies. */
+    public boolean needs(String id) {
+        return nodes.contains(id) || voters.contains(id) || left.contains(id);
     }
 
     private static boolean namesInstance(JsonNode node) {
@@ -70,10 +84,10 @@ public record ClusterLayout(Set<String> voters, SortedMap<String, Set<String>> s
      */
     public List<String> damage(Set<String> lost, Set<String> members) {
         var damage = new ArrayList<String>();
-        var left = new HashSet<>(voters);
-        left.retainAll(members);
-        boolean losesVoter = left.removeAll(lost);
-        var quorum = Voters.of(voters.size(), left.size());
+        var remaining = new HashSet<>(voters);
+        remaining.retainAll(members);
+        boolean losesVoter = remaining.removeAll(lost);
+        var quorum = Voters.of(voters.size(), remaining.size());
         if (losesVoter && quorum.up() < quorum.needed()) {
             damage.add("no master could be elected: " + quorum);
         }

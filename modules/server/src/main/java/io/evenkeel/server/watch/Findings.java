@@ -158,6 +158,9 @@ public record Findings(String id, String clusterName, ClusterState state, String
         if (layout.filter(known -> !ids(targets).containsAll(known.voters())).isPresent()) {
             lines.add("A master-eligible node that is missing. The cluster counts its vote, but it was not found.");
         }
+        if (layout.filter(known -> !ids(targets).containsAll(known.left())).isPresent()) {
+            lines.add("A data node that has left the cluster. Its shard copies are still missing.");
+        }
         lines.add("Whether an Auto Scaling group owns each node. That needs AWS.");
         return lines;
     }

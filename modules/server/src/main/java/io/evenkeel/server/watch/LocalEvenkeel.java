@@ -2,7 +2,10 @@ package io.evenkeel.server.watch;
 
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.FleetView;
+import io.evenkeel.admin.OrderRefusedException;
 import io.evenkeel.admin.status.ClusterRow;
+import io.evenkeel.core.action.Author;
+import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.dashboard.api.ApiServer;
 import io.evenkeel.dashboard.api.ApiSettings;
 import io.evenkeel.dashboard.api.Permission;
@@ -13,6 +16,7 @@ import io.evenkeel.embedded.registry.SchemaRegistry;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.NotAcknowledgedException;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.probe.ProbeAgent;
 import io.evenkeel.probe.facts.ClusterLayout;
@@ -40,6 +44,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -49,6 +54,8 @@ import org.slf4j.LoggerFactory;
  * no file.
  */
 public final class LocalEvenkeel implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LocalEvenkeel.class);
 
     private final ShutdownSignal signal;
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -103,7 +110,6 @@ public final class LocalEvenkeel implements AutoCloseable {
 
     /** Starts the dashboard, and returns a link that signs in as a reader. */
     public String serve(int port) {
-
         String token = UUID.randomUUID().toString();
         try {
             var server = started(ApiServer.start(new ApiSettings("127.0.0.1", port, Optional.empty()),
@@ -131,6 +137,24 @@ public final class LocalEvenkeel implements AutoCloseable {
         return findings;
     }
 
+    /** Retires the dead nodes that this cluster no longer needs, so that their alerts end. */
+    public void retireDeparted(NamedCluster cluster, ClusterLayout layout) throws InterruptedException {
+        var nodes = fleet().nodes()
+                .stream()
+                .filter(node -> node.target().node().cluster().value().equals(cluster.id()))
+                .toList();
+        for (var node : Departures.of(nodes, layout, fleet().now())) {
+            try {
+                running().session().targetOrders().retire(Subject.of(node), Author.EVENKEEL);
+            } catch (OrderRefusedException | NotAcknowledgedException notNow) {
+                LOG.atWarn()
+                        .addKeyValue("node", node)
+                        .addKeyValue("error", notNow.getMessage())
+                        .log("failed to retire a node, will try again");
+            }
+        }
+    }
+
     /** 1 if the pipeline has failed, otherwise 0. */
     public int exitCode() {
         return running().pipeline().exitCode();
@@ -142,7 +166,7 @@ public final class LocalEvenkeel implements AutoCloseable {
             try {
                 started.pop().close();
             } catch (Exception failed) {
-                LoggerFactory.getLogger(LocalEvenkeel.class).atError().setCause(failed).log("failed to stop a part");
+                LOG.atError().setCause(failed).log("failed to stop a part");
             }
         }
     }

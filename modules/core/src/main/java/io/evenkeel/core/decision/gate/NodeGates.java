@@ -51,7 +51,7 @@ final class NodeGates {
     static GateAnswer group(GateContext.NodeAction context) {
         String group = context.node().target().autoScalingGroup();
         return group == null
-                ? no(GateName.GROUP, "the node is in no Auto Scaling group that could replace it")
+                ? no(GateName.GROUP, "Evenkeel knows no Auto Scaling group that could replace the node")
                 : yes(GateName.GROUP, group);
     }
 

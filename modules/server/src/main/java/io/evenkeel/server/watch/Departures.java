@@ -1,0 +1,29 @@
+package io.evenkeel.server.watch;
+
+import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeStatus;
+import io.evenkeel.probe.facts.ClusterLayout;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** Finds the nodes that were replaced or removed. An installation learns that from AWS, which watch does not ask. */
+final class Departures {
+
+    /** Long enough for a reboot, and for the alert about the node to be sent. */
+    static final Duration DOWN_FOR = Duration.ofMinutes(5);
+
+    private Departures() {}
+
+    /** @param nodes of the cluster with this layout */
+    static List<NodeId> of(List<NodeStatus> nodes, ClusterLayout layout, Instant now) {
+        return nodes.stream()
+                .filter(node -> node.state() == NodeState.DOWN && !now.isBefore(node.since().plus(DOWN_FOR)))
+                .map(NodeStatus::target)
+                .filter(target -> target.member().id() != null && !layout.needs(target.member().id()))
+                .map(NodeTarget::node)
+                .toList();
+    }
+}
