@@ -39,11 +39,14 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
     private static final Duration FORGOTTEN = Duration.ofDays(1);
     private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(5);
     private static final Duration TWO_TICKS = Duration.ofSeconds(2);
+    private static final Duration NEXT_TICK_WITHIN = Duration.ofSeconds(4);
+    private static final Duration POLL = Duration.ofMillis(200);
     private static final String START = "evenkeel run --config FILE";
 
     List<Finding> pipeline(InstantSource clock) throws InterruptedException, ExecutionException {
         var findings = new ArrayList<Finding>();
         try (var admin = Admin.create(kafka.admin("evenkeel-doctor")); var session = AdminSessions.open(config)) {
+            var firstTick = session.fleet().newestInputAt();
             // Each process has one stream thread, and so one member.
             var members = members(admin, topics.prefix() + "health");
             var hosts = members.stream().map(MemberDescription::host).distinct().toList();
@@ -67,8 +70,24 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
                     .distinct()
                     .forEach(obstacle -> findings
                             .add(Finding.failed(obstacle, CommandLine.of(new Remedy.ListAlerts()))));
+            findings.add(Finding
+                    .failed("no 'evenkeel run' has written to Kafka for " + NEXT_TICK_WITHIN.toSeconds()
+                            + " s: it is dead or frozen", START)
+                    .when(!members.isEmpty() && !ticksAfter(firstTick, session.fleet())));
         }
         return findings;
+    }
+
+    /** Kafka lists a killed process as a member until its session expires. Only a new record shows that one lives. */
+    private static boolean ticksAfter(Optional<Instant> tick, FleetView fleet) throws InterruptedException {
+        long end = System.nanoTime() + NEXT_TICK_WITHIN.toNanos();
+        while (fleet.newestInputAt().equals(tick)) {
+            if (System.nanoTime() - end > 0) {
+                return false;
+            }
+            Thread.sleep(POLL);
+        }
+        return true;
     }
 
     /**

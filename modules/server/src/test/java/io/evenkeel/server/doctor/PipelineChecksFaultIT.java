@@ -1,6 +1,7 @@
 package io.evenkeel.server.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.alert.Delivery.Outcome;
@@ -22,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,6 +94,29 @@ final class PipelineChecksFaultIT {
                 Finding.failed("channel pager failed 4 h ago: 401 invalid key", "evenkeel alerts send-test pager"),
                 new Finding(Finding.Level.SKIPPED, "channel new has delivered nothing yet",
                         "evenkeel alerts send-test new"));
+    }
+
+    @Test
+    void aMemberOfTheGroupCountsOnlyWhileItWritesTheTime() throws Exception {
+        try (var member = new KafkaConsumer<>(Map.<String, Object>of("bootstrap.servers", kafka.bootstrapServers(),
+                "group.id", TOPICS.prefix() + "health"), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            member.subscribe(List.of(TOPICS.targets().name()));
+            await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
+                member.poll(Duration.ofMillis(100));
+                return !member.assignment().isEmpty();
+            });
+            assertThat(checks.pipeline(Instant::now)).anyMatch(PipelineChecksFaultIT::saysDead);
+
+            try (var ticks = new TickWriter(publisher, List.of(TOPICS.decisionInputs().carrying(Tick.class)), "run-1",
+                    Optional::empty)) {
+                ticks.start();
+                assertThat(checks.pipeline(Instant::now)).noneMatch(PipelineChecksFaultIT::saysDead);
+            }
+        }
+    }
+
+    private static boolean saysDead(Finding finding) {
+        return finding.level() == Finding.Level.FAILED && String.valueOf(finding.text()).contains("dead or frozen");
     }
 
     @Test
