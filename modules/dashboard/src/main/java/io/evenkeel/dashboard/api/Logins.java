@@ -21,14 +21,14 @@ record Logins(Tokens tokens, Sessions sessions, Optional<TrustedProxy> proxy) {
         if (forwarded.isEmpty() && !request.headers("Authorization").isEmpty()) {
             throw new LoginRefusedException("unknown token");
         }
-        if (forwarded.isEmpty() && Sessions.id(request.header("Cookie")).isPresent()) {
+        if (forwarded.isEmpty() && SessionCookie.of(request).id().isPresent()) {
             throw new LoginRefusedException("unknown or ended session");
         }
         return forwarded;
     }
 
     private Optional<Token> own(Request request) {
-        return bearer(request).map(tokens::owner).orElseGet(() -> sessions.owner(request.header("Cookie")));
+        return bearer(request).map(tokens::owner).orElseGet(() -> sessions.owner(SessionCookie.of(request)));
     }
 
     /** Empty if there is not exactly one well-formed token. */

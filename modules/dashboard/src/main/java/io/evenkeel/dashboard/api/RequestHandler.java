@@ -124,12 +124,12 @@ final class RequestHandler {
             case "GET" -> who;
             case "POST" -> Logins.bearer(request).filter(_ -> caller.login() == Caller.Login.TOKEN).map(token -> {
                 log("signed in", request, caller);
-                return who.with("Set-Cookie",
-                        logins.sessions().open(caller.name(), token, BrowserRules.usesTls(request)));
+                return who.with("Set-Cookie", logins.sessions()
+                        .open(SessionCookie.of(request), caller.name(), token, BrowserRules.usesTls(request)));
             }).orElseGet(RequestHandler::unauthorized);
             case "DELETE" -> {
                 log("signed out", request, caller);
-                yield who.with("Set-Cookie", logins.sessions().end(request.header("Cookie")));
+                yield who.with("Set-Cookie", logins.sessions().end(SessionCookie.of(request)));
             }
             default -> methodNotAllowed("DELETE, GET, POST");
         };

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.regex.Pattern;
 
 /**
  * The sessions of browsers. Only this process knows them, so no other process and no restart can bring back one that
@@ -21,9 +20,6 @@ final class Sessions {
     static final Duration LIFETIME = Duration.ofHours(12);
     /** A further session ends the oldest one of the same token, and never that of another. */
     static final int MAX_PER_TOKEN = 100;
-
-    private static final String NAME = "evenkeel-session";
-    private static final Pattern COOKIE = Pattern.compile("(?:^|; ?)" + NAME + "=([0-9a-f]{64})(?:;|$)");
 
     private final Tokens tokens;
     private final InstantSource clock;
@@ -39,7 +35,7 @@ final class Sessions {
     }
 
     /** Returns the value of {@code Set-Cookie}. */
-    synchronized String open(String owner, String token, boolean secure) {
+    synchronized String open(SessionCookie cookie, String owner, String token, boolean secure) {
         var own = open.entrySet()
                 .stream()
                 .filter(each -> each.getValue().owner().equals(owner))
@@ -52,32 +48,23 @@ final class Sessions {
         random.nextBytes(bytes);
         String id = HexFormat.of().formatHex(bytes);
         open.put(id, new Session(owner, token, clock.instant().plus(LIFETIME)));
-        return cookie(id, LIFETIME) + (secure ? "; Secure" : "");
+        return cookie.set(id, LIFETIME) + (secure ? "; Secure" : "");
     }
 
     /** Returns the value of {@code Set-Cookie}. */
-    synchronized String end(String cookies) {
-        id(cookies).ifPresent(open::remove);
-        return cookie("", Duration.ZERO);
+    synchronized String end(SessionCookie cookie) {
+        cookie.id().ifPresent(open::remove);
+        return cookie.set("", Duration.ZERO);
     }
 
-    /** @param cookies the value of the header {@code Cookie} */
-    Optional<Token> owner(String cookies) {
-        return id(cookies).flatMap(this::find)
+    Optional<Token> owner(SessionCookie cookie) {
+        return cookie.id()
+                .flatMap(this::find)
                 .filter(session -> clock.instant().isBefore(session.expiry()))
                 .flatMap(session -> tokens.owner(session.token()));
     }
 
     private synchronized Optional<Session> find(String id) {
         return Optional.ofNullable(open.get(id));
-    }
-
-    static Optional<String> id(String cookies) {
-        return COOKIE.matcher(cookies).results().findFirst().map(cookie -> cookie.group(1));
-    }
-
-    /** Without a path, the browser uses that of the API as it sees it, which includes the prefix of a proxy. */
-    private static String cookie(String value, Duration lifetime) {
-        return NAME + "=" + value + "; Max-Age=" + lifetime.toSeconds() + "; HttpOnly; SameSite=Strict";
     }
 }

@@ -72,10 +72,11 @@ class AccessTest {
     }
 
     private String signIn(Permission level) throws Exception {
-        return send(SIGN_IN, "Authorization", "Bearer " + token(level)).headers()
-                .firstValue("Set-Cookie")
-                .orElseThrow()
-                .split(";", 2)[0];
+        return cookie(send(SIGN_IN, "Authorization", "Bearer " + token(level)));
+    }
+
+    private static String cookie(HttpResponse<?> response) {
+        return response.headers().firstValue("Set-Cookie").orElseThrow().split(";", 2)[0];
     }
 
     /** The level that the OpenAPI document promises for each call. */
@@ -139,14 +140,33 @@ class AccessTest {
 
         var now = new AtomicReference<>(World.NOW);
         var sessions = new Sessions(tokens, now::get);
-        String other = sessions.open("read", token(Permission.READ), false).split(";", 2)[0];
+        String other = sessions.open(sent(""), "read", token(Permission.READ), false).split(";", 2)[0];
 
-        assertThat(sessions.owner("a=b; " + other)).isPresent();
-        assertThat(sessions.owner(cookie)).as("of another process").isEmpty();
+        assertThat(sessions.owner(sent("a=b; " + other))).isPresent();
+        assertThat(sessions.owner(sent(cookie.replaceFirst("-[0-9]+=", "=")))).as("of another process").isEmpty();
         now.set(World.NOW.plus(Sessions.LIFETIME));
-        assertThat(sessions.owner(other)).isEmpty();
+        assertThat(sessions.owner(sent(other))).isEmpty();
         assertThat(status(SIGN_IN, "Cookie", cookie, PAGE, "1")).isEqualTo(401);
         assertThat(status(SIGN_IN, "Cookie", cookie, PAGE, "1", "Authorization", "Bearer wrong")).isEqualTo(401);
+    }
+
+    private static SessionCookie sent(String cookies) {
+        return SessionCookie.of("localhost", cookies);
+    }
+
+    @Test
+    void twoDashboardsOnOneHostKeepTheirSessions() throws Exception {
+        try (var other = ApiServer.start(new ApiSettings("127.0.0.1", 0, Optional.empty()), tokens, world.ports(),
+                Duration.ZERO)) {
+            String first = signIn(Permission.READ);
+            var signIn = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + other.port() + "/api/v1/session"))
+                    .header("Authorization", "Bearer " + token(Permission.READ))
+                    .POST(BodyPublishers.noBody());
+            String second = cookie(http.send(signIn.build(), BodyHandlers.discarding()));
+
+            assertThat(second.split("=", 2)[0]).isNotEqualTo(first.split("=", 2)[0]);
+            assertThat(status(ALERTS, "Cookie", second + "; " + first)).isEqualTo(200);
+        }
     }
 
     @Test
@@ -176,15 +196,15 @@ class AccessTest {
     @Test
     void manySessionsOfOneTokenEndNoneOfAnother() {
         var sessions = new Sessions(tokens, () -> World.NOW);
-        String act = sessions.open("act", token(Permission.ACT), false);
-        String oldest = sessions.open("read", token(Permission.READ), false);
+        String act = sessions.open(sent(""), "act", token(Permission.ACT), false);
+        String oldest = sessions.open(sent(""), "read", token(Permission.READ), false);
 
         for (int i = 0; i < Sessions.MAX_PER_TOKEN; i++) {
-            sessions.open("read", token(Permission.READ), false);
+            sessions.open(sent(""), "read", token(Permission.READ), false);
         }
 
-        assertThat(sessions.owner(act)).isPresent();
-        assertThat(sessions.owner(oldest)).isEmpty();
+        assertThat(sessions.owner(sent(act))).isPresent();
+        assertThat(sessions.owner(sent(oldest))).isEmpty();
     }
 
     @Test
@@ -215,7 +235,8 @@ class AccessTest {
 
     private String withForeignHost(String call, String header) throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
-            String request = call + " HTTP/1.1\r\nHost: localhost.evil.example\r\nConnection: close\r\n" + header;
+            String request = call + " HTTP/1.1\r\nHost: localhost.evil.example:" + server.port()
+                    + "\r\nConnection: close\r\n" + header;
             socket.getOutputStream().write((request + "\r\n\r\n").getBytes(UTF_8));
             return new String(socket.getInputStream().readAllBytes(), UTF_8);
         }
