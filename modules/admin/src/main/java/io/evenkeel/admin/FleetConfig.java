@@ -20,7 +20,7 @@ public record FleetConfig(Topics topics, List<ClusterId> clusters, List<ServiceI
         services = List.copyOf(services);
     }
 
-    boolean hasCluster(String name) {
+    public boolean hasCluster(String name) {
         return clusters.stream().anyMatch(id -> id.value().equals(name));
     }
 }

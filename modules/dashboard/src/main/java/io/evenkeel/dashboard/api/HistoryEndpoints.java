@@ -20,12 +20,14 @@ record HistoryEndpoints(ApiPorts ports, LastMonth month) {
 
     private ApiResponse history() {
         var fleet = ports.fleet();
-
         return ApiResponse.of(200, month.summarize(fleet.decision(), fleet.drills(), fleet.now()));
     }
 
     private ApiResponse searches(String cluster) {
-        return ApiResponse.of(200, month.searches(cluster, ports.fleet().now()));
+        var fleet = ports.fleet();
+        return fleet.config().hasCluster(cluster) || fleet.clusterTarget(cluster).isPresent()
+                ? ApiResponse.of(200, month.searches(cluster, fleet.now()))
+                : ApiResponse.error(404, "there is no cluster '" + cluster + "'", "GET /api/v1/status lists them");
     }
 
     private ApiResponse report(String id) {

@@ -242,6 +242,12 @@ class ApiServerTest {
     }
 
     @Test
+    void anUnknownClusterIsNotMistakenForOneWithoutSearches() throws Exception {
+        assertThat(client.get("/api/v1/searches?cluster=primary").status()).isEqualTo(200);
+        assertError(client.get("/api/v1/searches?cluster=primry"), 404, "there is no cluster 'primry'");
+    }
+
+    @Test
     void otherMethodsGetTheAllowedOnes() throws Exception {
         var answer = client.send(client.request(SILENCES).PUT(BodyPublishers.ofString("{}")));
         assertError(answer, 405);
