@@ -18,7 +18,6 @@ import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.FactGroup;
-import io.evenkeel.core.facts.KnownFacts;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.HealthProgress;
@@ -215,8 +214,7 @@ public final class FleetView {
                 .values()
                 .stream()
                 .max(Comparator.naturalOrder())
-                .flatMap(newest -> known.age(FactGroup.MEMBERSHIP, newest))
-                .filter(age -> age.compareTo(KnownFacts.MAX_AGE) <= 0)
+                .filter(newest -> known.isFresh(FactGroup.MEMBERSHIP, newest))
                 .<Set<String>>map(_ -> known.facts().membership().members())
                 .orElse(Set.of());
     }

@@ -11,7 +11,6 @@ import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.FactGroup;
-import io.evenkeel.core.facts.KnownFacts;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.whatif.AssumedLoss;
@@ -176,11 +175,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
     private Optional<String> whyNotReplaced(DecisionSnapshot present, NodeTarget target) {
         var policy = present.policies().decision();
         // With facts.use set to optional, the gates pass without this knowledge.
-        if (present.state()
-                .facts(target.node().cluster())
-                .age(FactGroup.COPIES, present.asOf())
-                .filter(age -> age.compareTo(KnownFacts.MAX_AGE) <= 0)
-                .isEmpty()) {
+        if (!present.state().facts(target.node().cluster()).isFresh(FactGroup.COPIES, present.asOf())) {
             return Optional.of("no agent has read where the copies of its shards are");
         }
         String name = target.node().toString();

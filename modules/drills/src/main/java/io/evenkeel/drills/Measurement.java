@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Notes the times of a drill, and turns them, its clients and the topics into its report. Not thread-safe. */
@@ -135,7 +136,7 @@ final class Measurement {
 
     private Course readCourse() {
         return Course.of(history.events(fault().atBroker(), fault().atBroker().plus(sinceFault())),
-                Site.names(site.service()), fault().atBroker(),
+                Set.copyOf(site.service().names()), fault().atBroker(),
                 recoveredAt == null ? null : fault().atBroker().plus(Duration.between(fault().at(), recoveredAt)));
     }
 

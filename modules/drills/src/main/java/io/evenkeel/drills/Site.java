@@ -33,9 +33,4 @@ public record Site(DecisionPolicy.Service service, ServiceAccess access, List<Dr
     public static boolean hasDirectWrites(DecisionPolicy.Service service) {
         return service.catchUp() != null || service.queues().isEmpty();
     }
-
-    /** Of the service and its clusters. */
-    static Set<String> names(DecisionPolicy.Service service) {
-        return Set.copyOf(List.of(service.id().value(), service.primary().value(), service.standby().value()));
-    }
 }

@@ -40,7 +40,7 @@ record Situation(DataAge age, Optional<ClusterId> active, List<ClusterRow> clust
             Set.of(AlertName.NODE_DOWN.label(), AlertName.NODE_UNREACHABLE.label(), AlertName.CLUSTER_FAILED.label());
 
     static Situation read(FleetView fleet, DecisionPolicy.Service service) {
-        var names = Site.names(service);
+        var names = service.names();
         var alerts = fleet.rankedAlerts()
                 .stream()
                 .filter(firing -> firing.suppressed() == null || isFailure(firing.alert()))

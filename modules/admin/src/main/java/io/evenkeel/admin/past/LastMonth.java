@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 
 /**
  * The availability of each service in the last 30 days, and the incidents, moves and drills of that time. The first
- * call reads the whole month, and later ones only what is new. Thread-safe. Each method may throw
- * {@link ReadFailedException}.
+ * call reads the whole month. Later ones read only the new states and notifications, and the few moves and orders
+ * again. Thread-safe. Each method may throw {@link ReadFailedException}.
  */
 public final class LastMonth {
 

@@ -46,9 +46,8 @@ public record PastEntry(Kind kind, String title, List<String> subjects, Instant 
         String title = isFailover
                 ? "Evenkeel moved " + service.id() + " to " + move.active()
                 : moved + (order == null ? ", without Evenkeel" : ": " + order.reason());
-        return new PastEntry(isFailover ? Kind.FAILOVER : Kind.SWITCH, title,
-                List.of(service.id().value(), service.primary().value(), service.standby().value()),
-                incident.openedAt(), move.at(), order == null ? null : order.by().toString(),
+        return new PastEntry(isFailover ? Kind.FAILOVER : Kind.SWITCH, title, service.names(), incident.openedAt(),
+                move.at(), order == null ? null : order.by().toString(),
                 outage(uptime.between(incident.openedAt(), move.at(), _ -> true)), move.incident());
     }
 

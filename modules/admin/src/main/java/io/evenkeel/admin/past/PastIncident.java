@@ -2,11 +2,9 @@ package io.evenkeel.admin.past;
 
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.Notification;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,24 +16,13 @@ import org.jspecify.annotations.Nullable;
 record PastIncident(String id, String title, Alert.Severity severity, int page, List<String> subjects, Instant since,
         @Nullable Instant resolvedAt, @Nullable String acknowledgedBy) {
 
-    private static final Set<String> AFTER_EACH_MOVE = Set.of(AlertName.FAILOVER_INCOMPLETE.label(),
-            AlertName.WRITES_BLOCKED.label(), AlertName.SERVICE_UNPROTECTED.label());
-
     /** Whether it only accompanies a drill or a move, which have entries of their own. */
     static boolean isRoutine(Notification sent) {
-        return sent.alerts()
-                .stream()
-                .allMatch(alert -> alert.hasDrill() || (alert.severity() != Alert.Severity.PAGE
-                        && AFTER_EACH_MOVE.contains(alert.label(Labels.NAME))));
+        return sent.alerts().stream().allMatch(alert -> alert.hasDrill() || AlertName.followsEachMove(alert));
     }
 
     static PastIncident of(Notification sent) {
-        var subjects = sent.alerts()
-                .stream()
-                .flatMap(alert -> Stream.of(alert.label(Labels.CLUSTER), alert.label(Labels.SERVICE)))
-                .filter(name -> !name.isEmpty())
-                .distinct()
-                .toList();
+        var subjects = sent.alerts().stream().flatMap(alert -> alert.clusterAndService().stream()).distinct().toList();
         // The rest of a title says what happens next, which is wrong by now.
         String title = sent.title().split("\\. ", 2)[0];
         return new PastIncident(sent.incident(), title, sent.severity(), sent.page(), subjects, sent.since(),

@@ -8,7 +8,6 @@ import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.facts.ClusterFacts.Allocation;
 import io.evenkeel.core.facts.FactGroup;
-import io.evenkeel.core.facts.KnownFacts;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeState;
@@ -87,9 +86,7 @@ public record ClusterRow(String name, ClusterState state, @Nullable Instant sinc
                 .map(each -> Node.missing(each, targets))
                 .filter(old -> nodes.stream().noneMatch(node -> node.name().equals(old.name())));
         var known = decision.state().facts(id);
-        boolean isFresh = !state.acceptsNoWrites() && known.age(FactGroup.ALLOCATION, decision.asOf())
-                .filter(age -> age.compareTo(KnownFacts.MAX_AGE) <= 0)
-                .isPresent();
+        boolean isFresh = !state.acceptsNoWrites() && known.isFresh(FactGroup.ALLOCATION, decision.asOf());
         return new ClusterRow(name, state, since, reason, voters, searches,
                 Stream.concat(nodes.stream(), gone).toList(), isFresh ? known.facts().allocation() : null);
     }

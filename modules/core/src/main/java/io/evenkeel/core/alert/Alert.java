@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,11 @@ public record Alert(String key, int sequence, Status status, Severity severity, 
 
     public boolean fires() {
         return status == Status.FIRING;
+    }
+
+    /** The names of its cluster and of its service, as far as it has these labels. */
+    public List<String> clusterAndService() {
+        return Stream.of(Labels.CLUSTER, Labels.SERVICE).map(this::label).filter(name -> !name.isEmpty()).toList();
     }
 
     /** Whether a running drill explains it. */

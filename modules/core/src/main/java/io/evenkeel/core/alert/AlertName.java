@@ -162,6 +162,12 @@ public enum AlertName {
                         CLUSTER_QUORUM_LOST, SEARCHES_FAILING, RESTORE_NEEDED, WRITES_STOPPED, DOCUMENTS_DIFFER));
     }
 
+    /** Whether it is one of the warnings that are normal after traffic has moved. */
+    public static boolean followsEachMove(Alert alert) {
+        return alert.severity() != Alert.Severity.PAGE
+                && isOneOf(alert, FAILOVER_INCOMPLETE, WRITES_BLOCKED, SERVICE_UNPROTECTED);
+    }
+
     private static boolean isOneOf(Alert alert, AlertName... names) {
         return Stream.of(names).anyMatch(name -> name.label.equals(alert.label(Labels.NAME)));
     }

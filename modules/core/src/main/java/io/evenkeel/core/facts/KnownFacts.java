@@ -94,7 +94,12 @@ public record KnownFacts(ClusterFacts facts, SortedMap<FactGroup, Instant> readA
 
     /** The instance, if a group listed it at most {@link #MAX_AGE} ago. */
     public Optional<ScalingInstance> instance(String id, Instant now) {
-        return age(FactGroup.SCALING, now).filter(age -> age.compareTo(MAX_AGE) <= 0).flatMap(_ -> facts.instance(id));
+        return isFresh(FactGroup.SCALING, now) ? facts.instance(id) : Optional.empty();
+    }
+
+    /** Whether the group was read at most {@link #MAX_AGE} ago. */
+    public boolean isFresh(FactGroup group, Instant now) {
+        return age(group, now).filter(age -> age.compareTo(MAX_AGE) <= 0).isPresent();
     }
 
     /** Time since a group was read; empty when it never was. */

@@ -2,7 +2,6 @@ package io.evenkeel.drills.report;
 
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.IncidentId;
@@ -52,13 +51,10 @@ public final class IncidentReports {
     /** Its cluster or service, and the services and clusters that belong to that. */
     private static Set<String> names(IncidentId id, List<Alert> alerts, List<DecisionPolicy.Service> services) {
         var own = new HashSet<>(List.of(id.owner().toString()));
-        alerts.stream()
-                .flatMap(alert -> Stream.of(Labels.CLUSTER, Labels.SERVICE).map(alert::label))
-                .filter(name -> !name.isEmpty())
-                .forEach(own::add);
+        alerts.forEach(alert -> own.addAll(alert.clusterAndService()));
         var names = new HashSet<>(own);
         services.stream()
-                .map(service -> List.of(service.id().value(), service.primary().value(), service.standby().value()))
+                .map(DecisionPolicy.Service::names)
                 .filter(parts -> !Collections.disjoint(parts, own))
                 .forEach(names::addAll);
         return names;

@@ -70,6 +70,11 @@ public record DecisionPolicy(String revision, boolean armed, Duration actAfter, 
             return primary.equals(cluster) ? placement.primary() : placement.standby();
         }
 
+        /** Its own name, and those of its primary and its standby. */
+        public List<String> names() {
+            return List.of(id.value(), primary.value(), standby.value());
+        }
+
         /** Whether Route 53's own checks move its traffic while Evenkeel is silent. */
         public boolean hasFallback() {
             return metric != null && metric.fallback();
