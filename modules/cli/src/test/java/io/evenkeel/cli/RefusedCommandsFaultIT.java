@@ -83,18 +83,23 @@ final class RefusedCommandsFaultIT {
     }
 
     private static String configuration(Cause cause) throws Exception {
-        return Files
-                .writeString(folder.resolve(cause + ".yaml"), """
-                        kafka:
-                          bootstrapServers: %s
-                          properties: {%s}
-                        schemaRegistry: {url: "http://127.0.0.1:1"}
-                        vantages: [{name: a, zone: a}]
-                        clusters: [{id: primary, seeds: ["http://127.0.0.1:1"]}]
-                        """.formatted(kafka.listener().bootstrapServers(),
-                        SecuredListener.properties(kafka.listener()
-                                .clientSettings("ann", cause == Cause.PASSWORD ? "wrong" : "secret",
-                                        cause == Cause.CERTIFICATE ? another.pem() : kafka.listener().certificate()))))
+        return Files.writeString(folder.resolve(cause + ".yaml"), """
+                kafka:
+                  bootstrapServers: %s
+                  properties: {%s}
+                schemaRegistry: {url: "http://127.0.0.1:1"}
+                vantages: [{name: a, zone: a}]
+                clusters: [{id: primary, seeds: ["http://127.0.0.1:1"]}, {id: standby, seeds: ["http://127.0.0.1:2"]}]
+                services:
+                  - name: search
+                    primary: primary
+                    standby: standby
+                    dns: {strategy: health-check, healthCheckId: ID, hostedZoneId: ID, recordName: search.example.com}
+                writer: {indices: [{service: search, name: products}]}
+                """.formatted(kafka.listener().bootstrapServers(),
+                SecuredListener.properties(kafka.listener()
+                        .clientSettings("ann", cause == Cause.PASSWORD ? "wrong" : "secret",
+                                cause == Cause.CERTIFICATE ? another.pem() : kafka.listener().certificate()))))
                 .toString();
     }
 

@@ -9,6 +9,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.text.Plural;
 import io.evenkeel.core.text.Printable;
+import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.writer.WriterSetup;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
@@ -75,7 +76,8 @@ final class WritesOptions {
         try {
             if (!clients.exists(index.topic())) {
                 throw Obstacle.Kind.REFUSED.exception("topic " + index.topic()
-                        + " does not exist, or you may not read it. The writer creates it when it starts");
+                        + " does not exist, or you may not read it. The writer creates it when it starts"
+                        + KafkaFailures.RIGHTS);
             }
             return new Row<>(index.service().value(), index.name(), work.on(clients, index), null);
         } catch (ObstacleException failed) {

@@ -18,6 +18,9 @@ import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 /** What a failure of a Kafka client means, in words that say what to do. */
 public final class KafkaFailures {
 
+    /** Ends a sentence about a right that is missing, or may be. */
+    public static final String RIGHTS = ". 'evenkeel kafka rights --role ROLE' prints what each role needs";
+
     private KafkaFailures() {}
 
     /**
@@ -97,9 +100,6 @@ public final class KafkaFailures {
             default -> "Kafka refuses a request: " + refusal.getMessage() + RIGHTS;
         };
     }
-
-    private static final String RIGHTS =
-            ". 'evenkeel kafka rights --role ROLE' prints what run, agent, serve or operator needs";
 
     private static String innermost(Throwable failure) {
         var cause = failure;
