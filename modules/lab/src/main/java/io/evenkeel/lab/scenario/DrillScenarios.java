@@ -69,7 +69,10 @@ final class DrillScenarios {
         expect(startDrill("switch-and-back", "0s"), 1, "the gate disarm blocks a switch");
         stage.command("release", "*", "--disarm");
         stage.act("kill -9 the writer", lab.writer()::kill9);
-        expect(startDrill("switch-and-back", "20s"), 1, "Check that 'evenkeel writer' runs");
+        String answer = expect(startDrill("switch-and-back", "20s"), 1, "writer");
+        // The drill waits for its first write about as long as the page about the writer takes.
+        stage.require("it names the cause: " + answer,
+                () -> answer.contains("Check that 'evenkeel writer' runs") || answer.contains("no writer consumes"));
         stage.require("traffic has not moved", () -> stage.noneSinceFault(FailoverTransition.class, _ -> true));
     }
 
@@ -128,7 +131,7 @@ final class DrillScenarios {
         boolean ended = command.await(DRILL_WITHIN);
         String output = output(command);
         output.lines().forEach(stage::print);
-        stage.require("it ends with " + exitCode + ", and says '" + text + "'",
+        stage.require("it ends with " + exitCode + ", and says '" + text + "': " + output,
                 () -> ended && command.onExit().join() == exitCode && output.contains(text));
         stage.reach(text, "");
         return output;
