@@ -63,7 +63,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the simulator itself: with one part broken on purpose, the rule for it must report a violation. */
-@EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes 80 s")
+@EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes two minutes")
 class BrokenPartsTest {
 
     private static final SimulationOptions OPTIONS = new SimulationOptions(6, 6, SimulationOptions.LOST_PROBES);
@@ -89,10 +89,10 @@ class BrokenPartsTest {
 
     /** Each row names the seed to begin with. It found the broken part when the row was written, which saves time. */
     static Stream<Arguments> brokenParts() {
-        return Stream.of(arguments(Set.of(1), Worlds.NEVER_ARMED, 0, "acts before it is armed", alwaysArmed()),
+        return Stream.of(arguments(Set.of(1), Worlds.NEVER_ARMED, 15, "acts before it is armed", alwaysArmed()),
                 arguments(Set.of(1), Worlds.ARMED_BY_OPERATORS, 0, "continues to act when it is disarmed",
                         neverDisarmed()),
-                arguments(Set.of(1), Worlds.ARMED_BY_OPERATORS, 121, "lets an arm win over a disarm", withoutDisarms()),
+                arguments(Set.of(1), Worlds.ARMED_BY_OPERATORS, 129, "lets an arm win over a disarm", withoutDisarms()),
                 arguments(Set.of(1), Worlds.APPROVED, 0, "needs no approval", withoutApproval()),
                 arguments(Set.of(1), Worlds.APPROVED, 18, "accepts an approval of another version",
                         approvedForAnyVersion()),
@@ -100,10 +100,10 @@ class BrokenPartsTest {
                 arguments(Set.of(2), Worlds.MUCH_HAPPENS, 0, "claims what is claimed", claimsEverything()),
                 arguments(Set.of(3), Worlds.NO_FACTS, 0, "takes every node for a data node", everyNodeIsADataNode()),
                 arguments(Set.of(4), Worlds.MUCH_HAPPENS, 0, "acts at once", withoutActAfter()),
-                arguments(Set.of(4), Worlds.MUCH_HAPPENS, 20, "takes storms for acknowledged",
+                arguments(Set.of(4), Worlds.MUCH_HAPPENS, 22, "takes storms for acknowledged",
                         decidesBy(BrokenPartsTest::acknowledgeStorms)),
                 arguments(Set.of(4), Worlds.FACTS_REQUIRED, 0, "ignores where last copies are", withoutLastCopies()),
-                arguments(Set.of(4), Worlds.FACTS_REQUIRED, 24, "accepts facts of any age", factsOfAnyAge()),
+                arguments(Set.of(4), Worlds.FACTS_REQUIRED, 27, "accepts facts of any age", factsOfAnyAge()),
                 arguments(Set.of(14), Worlds.MUCH_HAPPENS, 0, "sees only the best search of a probe",
                         withoutSingleSearches()),
                 arguments(Set.of(5), Worlds.MUCH_HAPPENS, 0, "forgets which side is active", withoutServices()),
@@ -114,7 +114,7 @@ class BrokenPartsTest {
                 arguments(Set.of(6), Worlds.MUCH_HAPPENS, 0, "takes an overload for an outage",
                         takesForAnOutage(Proof.OVERLOADED)),
                 arguments(Set.of(7), Worlds.MUCH_HAPPENS, 0, "loses transitions to DOWN", losesDowns()),
-                arguments(Set.of(7), Worlds.MUCH_HAPPENS, 0, "lets a zombie commit", zombiesCommit()),
+                arguments(Set.of(2, 7), Worlds.MUCH_HAPPENS, 0, "lets a zombie commit", zombiesCommit()),
                 arguments(Set.of(8), Worlds.MUCH_HAPPENS, 0, "acts on expired requests", new ActsOnExpiredRequests()),
                 arguments(Set.of(8, 9), Worlds.MUCH_HAPPENS, 0, "checks no gate right before a call",
                         new ChecksNoGateBeforeACall()),
@@ -122,14 +122,14 @@ class BrokenPartsTest {
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "sends no alerts", withoutAlerts()),
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "turns pages into warnings", pagesAsWarnings()),
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "misses that an alert is resolved", nothingIsResolved()),
-                arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "never lets a silence expire", silencedForever()),
+                arguments(Set.of(10), Worlds.MUCH_HAPPENS, 3, "never lets a silence expire", silencedForever()),
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "sends each notification twice", notifiesTwice()),
-                arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "forgets its write blocks",
+                arguments(Set.of(11), Worlds.MUCH_HAPPENS, 3, "forgets its write blocks",
                         decidesBy(state -> state.writeBlocks().removeIf(_ -> true))),
                 arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "never removes an exclusion", keepsExclusions()),
-                arguments(Set.of(12), Worlds.CLOCKS_JUMP, 8, "believes every append time", believesAppendTimes()),
+                arguments(Set.of(12), Worlds.CLOCKS_JUMP, 38, "believes every append time", believesAppendTimes()),
                 arguments(Set.of(13), Worlds.MUCH_HAPPENS, 0, "marks a cluster that is behind", seesNoLag()),
-                arguments(Set.of(13), Worlds.MUCH_HAPPENS, 0, "removes the mark when the active cluster dies",
+                arguments(Set.of(13), Worlds.MUCH_HAPPENS, 8, "removes the mark when the active cluster dies",
                         decidesBy(BrokenPartsTest::doubtWhenTheActiveClusterFails)));
     }
 

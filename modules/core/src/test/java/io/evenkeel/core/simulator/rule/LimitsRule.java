@@ -59,7 +59,7 @@ final class LimitsRule extends Rule {
         }
 
         private boolean isOver(Flight flight) {
-            return flight.effective && flight.needed <= dataNodes().stream()
+            return (flight.effective || flight.overdue) && flight.needed <= dataNodes().stream()
                     .filter(node -> node.to() == NodeState.UP && !flight.excused.contains(node.node().name()))
                     .count();
         }
@@ -70,6 +70,7 @@ final class LimitsRule extends Rule {
         private final long needed;
         private final Set<String> excused;
         private boolean effective;
+        private boolean overdue;
 
         private Flight(ActionRequest request, long needed, Set<String> excused) {
             this.request = request;
@@ -114,6 +115,7 @@ final class LimitsRule extends Rule {
                 resumed(subject.toString());
                 forgetOverdue(subject.toString(), now + context.world().clocks().error());
             }
+            case DecisionInput.Ticked _ -> noteOverdue(now + context.world().clocks().error());
             default -> {
                 // Not about limits.
             }
@@ -187,11 +189,22 @@ final class LimitsRule extends Rule {
         history.flights.removeIf(history::isOver);
     }
 
+    /** If the answer of AWS was lost, no outcome may ever say that the request has taken effect. */
+    private void noteOverdue(long now) {
+        for (var history : histories.values()) {
+            history.flights.forEach(flight -> flight.overdue = isOverdue(flight, now));
+            history.flights.removeIf(history::isOver);
+        }
+    }
+
+    private boolean isOverdue(Flight flight, long now) {
+        return flight.request.issuedAt().plus(context.policy().decision().replaceWithin()).toEpochMilli() <= now;
+    }
+
     /** An operator has resumed the cluster: its overdue replacements no longer count. */
     private void forgetOverdue(String subject, long now) {
-        long overdue = now - context.policy().decision().replaceWithin().toMillis();
-        histories.forEach((cluster, history) -> history.flights.removeIf(
-                flight -> cluster.value().equals(subject) && flight.request.issuedAt().toEpochMilli() <= overdue));
+        histories.forEach((cluster, history) -> history.flights
+                .removeIf(flight -> cluster.value().equals(subject) && isOverdue(flight, now)));
     }
 
     private void requested(ActionRequest request, ReplaceInstance replace) {
