@@ -122,7 +122,7 @@ public sealed interface Command {
 
         @Override
         public String describe() {
-            return "fail " + service + " over from " + from + " to " + to;
+            return "move " + service + " from " + from + " to " + to;
         }
     }
 

@@ -85,7 +85,7 @@ class OrderedSwitchTest {
     void aPlannedSwitchBlocksWaitsAndMovesAndTheBlockStays() {
         moveToStandby();
         assertThat(world.later(600).requested()).containsExactly("block the writes of search on primary",
-                "wait until standby has all writes of search", "fail search over from primary to standby");
+                "wait until standby has all writes of search", "move search from primary to standby");
         assertThat(world.progress().status()).isEqualTo(OperationProgress.Status.DONE);
         assertThat(world.moves.getLast().isStableOn(STANDBY)).isTrue();
     }
@@ -96,14 +96,14 @@ class OrderedSwitchTest {
         switchTo(PRIMARY);
         assertThat(world.proceedTo(OperationStep.AWAITING_CLIENTS).requested()).endsWith(UNBLOCK_PRIMARY,
                 "block the writes of search on standby", "wait until primary has all writes of search",
-                "fail search over from standby to primary");
+                "move search from standby to primary");
     }
 
     @Test
     void anAutomaticFailbackRemovesTheBlockFirst() {
         moveToStandby();
         world.cluster(STANDBY, ClusterState.FAILED).proceedTo(OperationStep.AWAITING_CLIENTS);
-        assertThat(world.requested()).endsWith(UNBLOCK_PRIMARY, "fail search over from standby to primary");
+        assertThat(world.requested()).endsWith(UNBLOCK_PRIMARY, "move search from standby to primary");
     }
 
     @Test
@@ -179,7 +179,7 @@ class OrderedSwitchTest {
     void aPrimaryThatDiesDuringTheSwitchFailsOver() {
         switchTo(STANDBY);
         world.proceedTo(OperationStep.CATCHING_UP).cluster(PRIMARY, ClusterState.FAILED);
-        assertThat(world.requested()).endsWith("fail search over from primary to standby");
+        assertThat(world.requested()).endsWith("move search from primary to standby");
         assertThat(world.requests.getLast().mandate()).isNull();
     }
 
@@ -187,7 +187,7 @@ class OrderedSwitchTest {
     void aDeadOldSideIsNeitherBlockedNorAwaited() {
         world.holdAndSilence("search").cluster(PRIMARY, ClusterState.FAILED);
         switchTo(STANDBY, GateName.HOLD);
-        assertThat(world.requested()).containsExactly("fail search over from primary to standby");
+        assertThat(world.requested()).containsExactly("move search from primary to standby");
         assertThat(world.decisions).anyMatch(decision -> decision.reason().contains("Writes may be lost"));
         assertThat(world.requests.getFirst().waives(GateName.EVIDENCE)).as("it must still be dead").isFalse();
     }
@@ -272,8 +272,7 @@ class OrderedSwitchTest {
     void anExpiredAdminLoginDoesNotKeepTrafficOnADeadCluster() {
         moveToStandby();
         world.cluster(STANDBY, ClusterState.FAILED).answer(Status.FAILED).answer(Status.SUCCEEDED);
-        assertThat(world.requested()).endsWith(UNBLOCK_PRIMARY, "fail search over from standby to primary",
-                UNBLOCK_PRIMARY);
+        assertThat(world.requested()).endsWith(UNBLOCK_PRIMARY, "move search from standby to primary", UNBLOCK_PRIMARY);
     }
 
     @Test

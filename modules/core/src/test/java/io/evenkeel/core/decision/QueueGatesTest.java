@@ -83,7 +83,7 @@ class QueueGatesTest {
         read(STANDBY, behind(121));
         assertStays(PRIMARY, "standby/products is 500 writes and 121 s behind, 120 s allowed");
 
-        assertThat(read(STANDBY, behind(120)).requested()).containsExactly("fail search over from primary to standby");
+        assertThat(read(STANDBY, behind(120)).requested()).containsExactly("move search from primary to standby");
     }
 
     @Test
@@ -124,7 +124,7 @@ class QueueGatesTest {
         read(PRIMARY, NOTHING, true, "the index does not exist");
         assertStays(STANDBY, "primary/products needs restore: the index does not exist");
 
-        assertThat(read(PRIMARY, NOTHING).requested()).endsWith("fail search over from standby to primary");
+        assertThat(read(PRIMARY, NOTHING).requested()).endsWith("move search from standby to primary");
     }
 
     @Test
@@ -148,15 +148,15 @@ class QueueGatesTest {
         assertThat(world.last().reason()).contains("is refused", "3 of 300 documents differ");
 
         world.switchTo("search", "standby", GateName.CATCH_UP);
-        assertThat(world.requested()).containsExactly("fail search over from primary to standby");
+        assertThat(world.requested()).containsExactly("move search from primary to standby");
     }
 
     @Test
     void aPlannedSwitchWaitsForTheQueueAndBlocksNoWrite() {
         read(STANDBY, behind(5)).switchTo("search", "standby");
 
-        assertThat(world.proceedTo(OperationStep.AWAITING_CLIENTS).requested()).containsExactly(
-                "wait until standby has all writes of search", "fail search over from primary to standby");
+        assertThat(world.proceedTo(OperationStep.AWAITING_CLIENTS).requested())
+                .containsExactly("wait until standby has all writes of search", "move search from primary to standby");
         assertThat(world.state.writeBlocks().values()).isEmpty();
     }
 
@@ -166,7 +166,7 @@ class QueueGatesTest {
 
         world.cluster(PRIMARY, ClusterState.FAILED).later(1);
 
-        assertThat(world.requested()).endsWith("fail search over from primary to standby");
+        assertThat(world.requested()).endsWith("move search from primary to standby");
     }
 
     @Test
