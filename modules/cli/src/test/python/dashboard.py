@@ -60,6 +60,8 @@ def inspect(page, name, *screens):
         page.locator("[role=status]").evaluate("notices => notices.hidden = true")
         page.screenshot(path=SHOTS / f"{name}-{device}-{scheme}.png", full_page=True, caret="initial")
         assert page.evaluate("document.documentElement.scrollWidth") <= size["width"], f"{name} is too wide"
+        for history in page.locator(".past .table").all():
+            assert history.evaluate("table => table.scrollWidth <= table.clientWidth"), f"{name} cuts the history"
         check_accessibility(page)
 
 

@@ -4,6 +4,7 @@ import { badge, card, date, empty, length, loaded, report, table } from './widge
 
 const SHOWN = 5;
 const DAY_SECONDS = 86_400;
+const HEADINGS = ['Began (UTC)', 'What', 'By', 'Outage', 'Details'];
 
 /** Rounds down, so that no outage becomes 100 %. */
 const percent = ({ measuredSeconds, outageSeconds }) => Math.floor(1e5 * (1 - outageSeconds / measuredSeconds)) / 1e3;
@@ -54,7 +55,7 @@ export const entriesOf = (subject) =>
 export function history(subject, limit = Infinity) {
   const entries = entriesOf(subject);
   const list = () => (entries.length
-    ? table('Past events', ['Began (UTC)', 'What', 'By', 'Outage', 'Details'], entries.slice(0, limit).map(cells))
+    ? html`<div class="past">${table('Past events', HEADINGS, entries.slice(0, limit).map(cells))}</div>`
     : empty('No incident, switch or drill in the last 30 days. A warning appears here when it has lasted for some minutes.'));
   return card('History', loaded(list, state.history), entries.length > limit ? html`<a href="#/history">All ${entries.length}</a>` : nothing);
 }
