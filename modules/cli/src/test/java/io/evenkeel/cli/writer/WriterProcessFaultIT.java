@@ -274,6 +274,7 @@ final class WriterProcessFaultIT {
                 .replace("--index products", "--index products-000001")
                 .replaceAll("products|backups", index.name);
         String config = WriterConfig.of(index, clusters, registry.url().toString(), 0);
+        String withoutQueue = config.replaceFirst(" *indices: .*\n", "").replace("dns:", "checkData: false, dns:");
         int port = 0;
         for (String line : block.split("\n(?! |done)", -1)) {
             if (line.startsWith("systemctl enable")) {
@@ -281,8 +282,8 @@ final class WriterProcessFaultIT {
             } else if (line.startsWith("systemctl disable")) {
                 killWriters();
             } else if (line.startsWith("evenkeel ")) {
-                WriterConfig.command(writers.isEmpty() ? config.replaceFirst(" *indices: .*\n", "") : config, clusters,
-                        0, line.substring("evenkeel ".length()));
+                WriterConfig.command(writers.isEmpty() ? withoutQueue : config, clusters, 0,
+                        line.substring("evenkeel ".length()));
             } else {
                 var shell =
                         new ProcessBuilder("sh", "-ec", line.replace(":9466", ":" + port)).redirectErrorStream(true);
