@@ -86,6 +86,7 @@ final class LabFaultIT {
         }
         report.path("summary").forEach(line -> System.out.println(line.asText()));
         assertThat(report.path("passed").asBoolean()).isTrue();
-        assertThat(stages).hasSizeGreaterThan(2).isSorted();
+        // A scenario that only runs a drill has two: the command and its verdict.
+        assertThat(stages).hasSizeGreaterThanOrEqualTo(2).isSorted();
     }
 }
