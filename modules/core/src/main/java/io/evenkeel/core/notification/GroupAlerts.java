@@ -82,6 +82,13 @@ record GroupAlerts(AlertGroup group, List<Alert> active, List<Alert> resolved, L
                 || (alert.command() != null && !group.hasAdvised(alert));
     }
 
+    /** Whether the pages are over, but something less urgent has outlasted them by {@code groupWait}. */
+    boolean hasOutlastedPages(Duration groupWait, Instant now) {
+        var pages = resolved.stream().filter(alert -> group.hasPaged(alert.key())).toList();
+        return severity() != Severity.PAGE && !pages.isEmpty()
+                && pages.stream().noneMatch(page -> now.isBefore(page.at().plus(groupWait)));
+    }
+
     /** The key of the alert about the cluster itself, which lasts longest. Otherwise that of the most urgent one. */
     String incident() {
         return active.stream()

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * notified   gets more severe, or an urgent page joins: at once. An acknowledgement ends                 UPDATED
  *            its cluster fails after a page for less, such as slow searches: the same                    UPDATED
  *            the operator should do something else: groupInterval after the last notification            UPDATED
+ *            its pages are over, and a warning has outlasted them by groupWait: the same                 UPDATED
  *            has a page and is not acknowledged: remind after the last notification                      REMINDER
  *            otherwise: repeat after the last notification                                               REMINDER
  *            a person acknowledges it: at once                                                           ACKNOWLEDGED
@@ -262,9 +263,10 @@ public final class NotificationRules {
         var pace = policy.routeOf(group).pace();
         var reminder = !group.isAcknowledged() && alerts.severity() == Severity.PAGE ? pace.remind() : pace.repeat();
         var news = alerts.due(state.explained(), pace.groupWait(), now).stream().filter(alerts::isNews).toList();
+        boolean hasNews = !news.isEmpty() || alerts.hasOutlastedPages(pace.groupWait(), now);
         if (news.stream().anyMatch(alert -> isWorse(group, alert))) {
             send(Kind.UPDATED, alerts.with(group.reopened(alerts.severity() == Severity.PAGE)));
-        } else if (!news.isEmpty() && !now.isBefore(last.at().plus(pace.groupInterval()))) {
+        } else if (hasNews && !now.isBefore(last.at().plus(pace.groupInterval()))) {
             send(Kind.UPDATED, alerts);
         } else if (!now.isBefore(last.at().plus(reminder))) {
             send(Kind.REMINDER, alerts);

@@ -86,6 +86,20 @@ class NotificationRulesTest {
     }
 
     @Test
+    void theEndOfAPageIsSentAlsoIfAWarningRemains() {
+        world.fires(AlertName.NODE_DOWN, "primary/d1", Severity.WARN);
+        world.pass(Duration.ofSeconds(12));
+        world.fires(AlertName.CLUSTER_FAILED, "primary", Severity.PAGE);
+        world.pass(Duration.ofSeconds(40));
+        world.ends("primary");
+        world.pass(Duration.ofMinutes(2));
+
+        assertThat(world.lines()).hasSize(3).endsWith("62 UPDATED primary/d1 NodeDown");
+        assertThat(world.sent.getLast()).returns(Severity.WARN, Notification::severity)
+                .returns(1, Notification::resolved);
+    }
+
+    @Test
     void aWarningThatBecomesAPageIsSentAlsoIfTheIncidentHadAPageBefore() {
         world.withCommands = false;
         world.fires(AlertName.NODE_DOWN, "primary/m1", Severity.PAGE);
