@@ -139,7 +139,7 @@ public final class LastMonth {
 
     private void add(LogRecord<Notification> record) {
         record.event()
-                .filter(sent -> sent.kind().isIncident())
+                .filter(sent -> sent.kind().isIncident() && !sent.alerts().isEmpty())
                 .filter(sent -> incidents.containsKey(sent.incident()) || !PastIncident.isRoutine(sent))
                 .ifPresent(sent -> incidents.merge(sent.incident(), PastIncident.of(sent), PastIncident::followedBy));
         if (incidents.size() > MAX_ENTRIES) {

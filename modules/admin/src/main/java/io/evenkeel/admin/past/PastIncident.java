@@ -4,6 +4,8 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.notification.Notification;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -11,33 +13,47 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the notifications of one incident add up to.
  *
- * @param page of the notification that gave the title. It counts up when the incident gets worse
+ * @param first the most urgent alert of its first notification
+ * @param worst the first alert of the highest severity. The page about a failed cluster is worse than other pages
  */
-record PastIncident(String id, String title, Alert.Severity severity, int page, List<String> subjects, Instant since,
+record PastIncident(String id, Headline first, Headline worst, List<String> subjects, Instant since,
         @Nullable Instant resolvedAt, @Nullable String acknowledgedBy) {
+
+    private static final Comparator<Headline> WORST_FIRST =
+            Comparator.comparing(Headline::severity).thenComparing(Headline::isFailure, Comparator.reverseOrder());
+
+    /** @param key of the alert */
+    record Headline(String key, String text, Alert.Severity severity, boolean isFailure) {
+        static Headline of(Alert alert) {
+            // The rest of a title says what happens next, which is wrong by now.
+            return new Headline(alert.key(), alert.title().split("\\. ", 2)[0], alert.severity(),
+                    AlertName.pagesFailure(alert));
+        }
+    }
 
     /** Whether it only accompanies a drill or a move, which have entries of their own. */
     static boolean isRoutine(Notification sent) {
         return sent.alerts().stream().allMatch(alert -> alert.hasDrill() || AlertName.followsEachMove(alert));
     }
 
+    /** @param sent has at least one alert */
     static PastIncident of(Notification sent) {
         var subjects = sent.alerts().stream().flatMap(alert -> alert.clusterAndService().stream()).distinct().toList();
-        // The rest of a title says what happens next, which is wrong by now.
-        String title = sent.title().split("\\. ", 2)[0];
-        return new PastIncident(sent.incident(), title, sent.severity(), sent.page(), subjects, sent.since(),
-                sent.kind() == Notification.Kind.RESOLVED ? sent.at() : null, sent.acknowledgedBy());
+        var headlines = sent.alerts().stream().map(Headline::of).toList();
+        return new PastIncident(sent.incident(), headlines.getFirst(), Collections.min(headlines, WORST_FIRST),
+                subjects, sent.since(), sent.kind() == Notification.Kind.RESOLVED ? sent.at() : null,
+                sent.acknowledgedBy());
     }
 
-    /** Keeps the title of its worst moment. */
     PastIncident followedBy(PastIncident next) {
-        var worst = next.severity.compareTo(severity) < 0 || next.page > page ? next : this;
-        return new PastIncident(id, worst.title, worst.severity, worst.page,
+        return new PastIncident(id, first, Collections.min(List.of(worst, next.worst), WORST_FIRST),
                 Stream.concat(subjects.stream(), next.subjects.stream()).distinct().toList(), since, next.resolvedAt,
                 next.acknowledgedBy == null ? acknowledgedBy : next.acknowledgedBy);
     }
 
+    /** The entry has the time of the first alert, so it names that one too. */
     PastEntry toEntry(Uptime.Total during) {
+        String title = first.key().equals(worst.key()) ? worst.text() : first.text() + ", then " + worst.text();
         return new PastEntry(PastEntry.Kind.INCIDENT, title, subjects, since, resolvedAt, acknowledgedBy,
                 PastEntry.outage(during), id);
     }

@@ -72,6 +72,19 @@ final class DashboardDataTest {
     }
 
     @Test
+    void anIncidentIsNamedByItsBeginningAndItsWorstMoment() {
+        var node = agent.findNode("primary", "master-1", "master", "zone-a");
+        List.of("master-2", "master-3").forEach(name -> agent.findNode("primary", name, "master", "zone-a"));
+        agent.report(node, false);
+        pipeline.pass(Duration.ofMinutes(6));
+        agent.reportCluster("primary", false);
+        pipeline.pass(Duration.ofSeconds(10));
+
+        assertThat(summarize(pipeline.lastMonth()).entries()).extracting(PastEntry::title)
+                .contains("primary/master-1 is down, then search is down");
+    }
+
+    @Test
     void aDeadStandbyIsAnIncidentWithoutAnOutage() {
         agent.reportCluster("standby", false);
         pipeline.pass(Duration.ofSeconds(10));

@@ -154,6 +154,11 @@ public enum AlertName {
         return alert.severity() == Alert.Severity.PAGE && alert.label(Labels.NODE).isEmpty();
     }
 
+    /** Whether it is the page about a cluster that has failed. */
+    public static boolean pagesFailure(Alert alert) {
+        return alert.severity() == Alert.Severity.PAGE && isOneOf(alert, CLUSTER_FAILED);
+    }
+
     /** Whether it says that this cluster could not take over the service, now or soon. */
     public static boolean doubtsFailover(Alert alert, ServiceId service, ClusterId to) {
         return (alert.label(Labels.SERVICE).equals(service.value())

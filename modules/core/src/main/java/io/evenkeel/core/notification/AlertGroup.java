@@ -3,7 +3,6 @@ package io.evenkeel.core.notification;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.alert.Labels;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -101,16 +100,12 @@ public record AlertGroup(String key, String route, @Nullable String incident, So
 
     /** Whether the alert says for the first time that its cluster has failed. It may have paged for less before. */
     boolean isFirstFailure(Alert alert) {
-        return isFailure(alert) && !hasPagedFailure(alert);
+        return AlertName.pagesFailure(alert) && !hasPagedFailure(alert);
     }
 
     private boolean hasPagedFailure(Alert alert) {
         var before = sent.get(alert.key());
         return before != null && before.pagedFailure();
-    }
-
-    private static boolean isFailure(Alert alert) {
-        return alert.severity() == Severity.PAGE && alert.label(Labels.NAME).equals(AlertName.CLUSTER_FAILED.label());
     }
 
     /** The next page about this alert is news again. */
@@ -162,7 +157,7 @@ public record AlertGroup(String key, String route, @Nullable String incident, So
         var nextMembers = new TreeSet<>(members);
         var nextSent = new TreeMap<>(sent);
         firing.forEach(alert -> nextSent.put(alert.key(), new Sent(alert.severity(), alert.title(), alert.command(),
-                isFailure(alert) || hasPagedFailure(alert))));
+                AlertName.pagesFailure(alert) || hasPagedFailure(alert))));
         resolved.forEach(alert -> nextMembers.remove(alert.key()));
         nextSent.keySet().retainAll(nextMembers);
         var next = last == null
