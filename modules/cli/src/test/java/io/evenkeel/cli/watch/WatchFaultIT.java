@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -96,11 +97,7 @@ final class WatchFaultIT {
                 var answer = Json.tree(http.send(status, HttpResponse.BodyHandlers.ofString()).body());
                 assertThat(answer.at("/summary/headline/text").asText()).as("%s", answer).startsWith("OK: 1 service");
             });
-            try (var events = http.send(request(link.group(1) + "/api/v1/events", link.group(2)).build(),
-                    HttpResponse.BodyHandlers.ofLines()).body()) {
-                assertThat(events.filter(line -> line.contains("\"findings\"")).findFirst().orElseThrow())
-                        .contains("the last copy of 6 shards");
-            }
+            assertThat(findingsOnThePage(link)).contains("the last copy of 6 shards");
             var hold = request(link.group(1) + "/api/v1/holds", link.group(2))
                     .POST(HttpRequest.BodyPublishers.ofString("{\"reason\": \"test\"}"));
             assertThat(http.send(hold.build(), HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(403);
@@ -146,6 +143,15 @@ final class WatchFaultIT {
                 ConfigFile.parse("printed", printed.substring(printed.indexOf("# Written"))).clusters().getFirst();
         assertThat(cluster.nodes()).hasSize(3);
         assertThat(cluster.canaryIndex()).isEqualTo("products");
+
+        var watch = launch(url, ca, key, "--port", "0");
+        var link = LINK.matcher(awaitOutput(watch, "Press Ctrl-C"));
+        assertThat(link.find()).isTrue();
+        nodes.getFirst().kill9();
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(findingsOnThePage(link)).as("although the node of its URL is dead")
+                        .contains("node node-1: no master could be elected"));
+        watch.stop(LIMIT);
         assertThat(temporary).isEmptyDirectory();
     }
 
@@ -155,6 +161,14 @@ final class WatchFaultIT {
                 List.of("master", "data", "ingest"), i < 2 ? "zone-a" : "zone-b", Map.of(),
                 HOSTS.stream().map(host -> host + ":" + transportPort).toList(), List.of("node-0", "node-1", "node-2"),
                 ElasticsearchNodeSpec.DEFAULT_HEAP_MB, Map.of());
+    }
+
+    private static String findingsOnThePage(MatchResult link) throws IOException, InterruptedException {
+        try (var http = HttpClient.newHttpClient();
+                var events = http.send(request(link.group(1) + "/api/v1/events", link.group(2)).build(),
+                        HttpResponse.BodyHandlers.ofLines()).body()) {
+            return events.filter(line -> line.contains("\"findings\"")).findFirst().orElseThrow();
+        }
     }
 
     private String keyOption(String name, String key) throws IOException {

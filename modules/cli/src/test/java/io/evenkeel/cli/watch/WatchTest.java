@@ -85,8 +85,19 @@ final class WatchTest {
     }
 
     @Test
+    void aVoterThatIsDownCountsAsGone() {
+        var dead = new ClusterRow.Node("m1", NodeState.DOWN, null, "a", List.of(), "");
+        var row = new ClusterRow("primary", ClusterState.DEGRADED, null, "", Voters.NONE, null, List.of(dead), null);
+
+        assertThat(Findings.of(SHOP, row, TARGETS, Optional.of(LAYOUT)).couldNotLose())
+                .extracting(Findings.Loss::subject)
+                .contains("node m2", "node m3");
+    }
+
+    @Test
     void aDataNodeThatHasLeftBeforeTheStartIsNamed() {
-        assertThat(findings(TARGETS, Optional.of(LAYOUT)).notChecked()).anyMatch(line -> line.contains("has left"));
+        assertThat(findings(TARGETS, Optional.of(LAYOUT)).notChecked())
+                .anyMatch(line -> line.contains("has left") && line.contains("d4"));
         var withIt = Stream.concat(TARGETS.stream(), Stream.of(node("d4", "c", "data"))).toList();
         assertThat(findings(withIt, Optional.of(LAYOUT)).notChecked()).noneMatch(line -> line.contains("has left"));
     }
@@ -115,6 +126,13 @@ final class WatchTest {
         var findings = findings(TARGETS, Optional.empty());
         assertThat(findings.nodes()).noneMatch(node -> node.obstacles().isEmpty());
         assertThat(findings.notChecked()).anyMatch(line -> line.startsWith("What the cluster could lose"));
+        assertThat(findings.sections()).containsOnlyKeys("Evenkeel could not replace", "Not checked");
+    }
+
+    @Test
+    void aClusterWithoutAWeakSpotIsCalledSafe() {
+        assertThat(findings(TARGETS.subList(0, 3), Optional.of(LAYOUT)).sections())
+                .containsEntry("The cluster could lose", List.of("any one node or zone"));
     }
 
     @Test

@@ -28,6 +28,9 @@ public record Findings(String id, String clusterName, ClusterState state, String
         List<Loss> couldNotLose, List<String> notChecked, boolean judged) {
 
     private static final int NAMES_SHOWN = 6;
+    private static final String NO_LAYOUT = "What the cluster could lose. It did not list its nodes and shards.";
+    private static final String NO_ZONE =
+            "The loss of a zone, for nodes without one: set node.attr.zone in their configuration.";
     private static final Set<NodeState> UNDECIDED = Set.of(NodeState.UNKNOWN, NodeState.JOINING, NodeState.SUSPECT);
 
     /** @param obstacles why Evenkeel could not replace it; empty if it could */
@@ -59,7 +62,7 @@ public record Findings(String id, String clusterName, ClusterState state, String
                     "The state of each node. Not all are judged yet: check that this machine can reach them.");
         }
         return new Findings(cluster.id(), cluster.learnedName(), row.state(), row.reason(), nodes,
-                layout.map(known -> losses(targets, known)).orElse(List.of()), notChecked, judged);
+                layout.map(known -> losses(targets, row, known)).orElse(List.of()), notChecked, judged);
     }
 
     /** Lines for people, by their headings. The terminal and the page show the same. */
@@ -67,8 +70,11 @@ public record Findings(String id, String clusterName, ClusterState state, String
         var sections = new LinkedHashMap<String, List<String>>();
         var losses =
                 couldNotLose.stream().map(loss -> loss.subject() + ": " + String.join("; ", loss.damage())).toList();
-        sections.put("The cluster could not lose",
-                losses.isEmpty() && !nodes.isEmpty() ? List.of("nothing was found") : losses);
+        sections.put("The cluster could not lose", losses);
+        if (losses.isEmpty() && !nodes.isEmpty() && !notChecked.contains(NO_LAYOUT)) {
+            sections.put("The cluster could lose",
+                    List.of(notChecked.contains(NO_ZONE) ? "any one node" : "any one node or zone"));
+        }
         sections.put("Evenkeel could not replace", describeObstacles());
         sections.put("Not checked", notChecked);
         sections.values().removeIf(List::isEmpty);
@@ -118,7 +124,7 @@ public record Findings(String id, String clusterName, ClusterState state, String
         return obstacles;
     }
 
-    private static List<Loss> losses(List<NodeTarget> targets, ClusterLayout layout) {
+    private static List<Loss> losses(List<NodeTarget> targets, ClusterRow row, ClusterLayout layout) {
         var groups = new TreeMap<String, List<NodeTarget>>();
         for (var target : targets) {
             groups.put("node " + target.node().name(), List.of(target));
@@ -126,7 +132,7 @@ public record Findings(String id, String clusterName, ClusterState state, String
                 groups.computeIfAbsent("zone " + target.zone(), _ -> new ArrayList<>()).add(target);
             }
         }
-        var members = ids(targets);
+        var members = ids(targets.stream().filter(target -> state(row, target) != NodeState.DOWN).toList());
         return groups.entrySet()
                 .stream()
                 .map(group -> new Loss(group.getKey(), layout.damage(ids(group.getValue()), members)))
@@ -136,6 +142,11 @@ public record Findings(String id, String clusterName, ClusterState state, String
 
     private static Set<String> ids(List<NodeTarget> targets) {
         return targets.stream().flatMap(target -> Stream.ofNullable(target.member().id())).collect(Collectors.toSet());
+    }
+
+    private static Stream<String> unknown(Set<String> ids, List<NodeTarget> targets) {
+        var found = ids(targets);
+        return ids.stream().filter(id -> !found.contains(id)).sorted();
     }
 
     private static List<String> notChecked(NamedCluster cluster, List<NodeTarget> targets,
@@ -150,17 +161,17 @@ public record Findings(String id, String clusterName, ClusterState state, String
             return lines;
         }
         if (layout.isEmpty() || targets.isEmpty()) {
-            lines.add("What the cluster could lose. It did not list its nodes and shards.");
+            lines.add(NO_LAYOUT);
         }
         if (targets.stream().anyMatch(target -> target.zone().equals(NodeTarget.UNKNOWN_ZONE))) {
-            lines.add("The loss of a zone, for nodes without one: set node.attr.zone in their configuration.");
+            lines.add(NO_ZONE);
         }
-        if (layout.filter(known -> !ids(targets).containsAll(known.voters())).isPresent()) {
-            lines.add("A master-eligible node that is missing. The cluster counts its vote, but it was not found.");
-        }
-        if (layout.filter(known -> !ids(targets).containsAll(known.left())).isPresent()) {
-            lines.add("A data node that has left the cluster. Its shard copies are still missing.");
-        }
+        layout.ifPresent(known -> {
+            unknown(known.voters(), targets).forEach(id -> lines
+                    .add("A master-eligible node that is missing, with the id " + id + ". Its vote still counts."));
+            unknown(known.left(), targets).forEach(id -> lines
+                    .add("A data node that has left, with the id " + id + ". Its shard copies are still missing."));
+        });
         lines.add("Whether an Auto Scaling group owns each node. That needs AWS.");
         return lines;
     }

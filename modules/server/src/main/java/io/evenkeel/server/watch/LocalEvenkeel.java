@@ -6,6 +6,8 @@ import io.evenkeel.admin.OrderRefusedException;
 import io.evenkeel.admin.status.ClusterRow;
 import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.dashboard.api.ApiServer;
 import io.evenkeel.dashboard.api.ApiSettings;
 import io.evenkeel.dashboard.api.Permission;
@@ -43,6 +45,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -139,11 +142,7 @@ public final class LocalEvenkeel implements AutoCloseable {
 
     /** Retires the dead nodes that this cluster no longer needs, so that their alerts end. */
     public void retireDeparted(NamedCluster cluster, ClusterLayout layout) throws InterruptedException {
-        var nodes = fleet().nodes()
-                .stream()
-                .filter(node -> node.target().node().cluster().value().equals(cluster.id()))
-                .toList();
-        for (var node : Departures.of(nodes, layout, fleet().now())) {
+        for (var node : Departures.of(nodesOf(cluster).toList(), layout, fleet().now())) {
             try {
                 running().session().targetOrders().retire(Subject.of(node), Author.EVENKEEL);
             } catch (OrderRefusedException | NotAcknowledgedException notNow) {
@@ -153,6 +152,17 @@ public final class LocalEvenkeel implements AutoCloseable {
                         .log("failed to retire a node, will try again");
             }
         }
+    }
+
+    /** The URLs of the nodes that are UP. */
+    public List<String> nodeUrls(NamedCluster cluster) {
+        return nodesOf(cluster).filter(node -> node.state() == NodeState.UP)
+                .flatMap(node -> Stream.ofNullable(node.target().url()))
+                .toList();
+    }
+
+    private Stream<NodeStatus> nodesOf(NamedCluster cluster) {
+        return fleet().nodes().stream().filter(node -> node.target().node().cluster().value().equals(cluster.id()));
     }
 
     /** 1 if the pipeline has failed, otherwise 0. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,7 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @
     static final String CANARY = "evenkeel-canary";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int ASKED = 3;
 
     public sealed interface Login {
         record None() implements Login {}
@@ -89,11 +91,20 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @
         return Objects.requireNonNull(name);
     }
 
-    /** Empty if the cluster does not answer now. */
-    public Optional<ClusterLayout> readLayout(Function<String, Optional<String>> environment) {
+    /**
+     * Empty if the cluster does not answer now.
+     *
+     * @param nodeUrls are asked in turn if {@link #url} fails, because that may be one node
+     */
+    public Optional<ClusterLayout> readLayout(List<String> nodeUrls, Function<String, Optional<String>> environment) {
         try (var http = open(environment)) {
-            return get(http, ClusterLayout.PATH) instanceof ProbeResponse.Response(int status, String body)
-                    && status == 200 ? Optional.of(ClusterLayout.of(Json.tree(body))) : Optional.empty();
+            for (String address : Stream.concat(Stream.of(url.toString()), nodeUrls.stream()).limit(ASKED).toList()) {
+                if (http.get(address, ClusterLayout.PATH, TIMEOUT) instanceof ProbeResponse.Response answer
+                        && answer.status() == 200) {
+                    return Optional.of(ClusterLayout.of(Json.tree(answer.body())));
+                }
+            }
+            return Optional.empty();
         }
     }
 
