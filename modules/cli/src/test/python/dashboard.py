@@ -60,8 +60,8 @@ def inspect(page, name, *screens):
         page.locator("[role=status]").evaluate("notices => notices.hidden = true")
         page.screenshot(path=SHOTS / f"{name}-{device}-{scheme}.png", full_page=True, caret="initial")
         assert page.evaluate("document.documentElement.scrollWidth") <= size["width"], f"{name} is too wide"
-        for history in page.locator(".past .table").all():
-            assert history.evaluate("table => table.scrollWidth <= table.clientWidth"), f"{name} cuts the history"
+        for table in page.locator(".table:is(.past, .lag)").all():
+            assert table.evaluate("table => table.scrollWidth <= table.clientWidth"), f"{name} cuts a table"
         check_accessibility(page)
 
 
@@ -248,6 +248,8 @@ def the_last_picture_stays_while_kafka_is_away(page, active):
     expect(headline).to_contain_text("UNKNOWN")
     expect(page.get_by_role("main")).to_contain_text("create the file BRAKE")
     expect(region(page, "Services")).to_contain_text(f"search is served by {active}")
+    expect(region(page, "Services")).not_to_contain_text("READY")
+    expect(region(page, "Services")).not_to_contain_text("could fail over now")
     page.screenshot(path=SHOTS / "no-kafka-desktop.png", caret="initial")
     cause("Kafka returns")
     expect(headline).not_to_contain_text("UNKNOWN")

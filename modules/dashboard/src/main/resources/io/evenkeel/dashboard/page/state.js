@@ -23,7 +23,8 @@ export function update(changes) {
 /** By the clock of the server, because that of a laptop may be wrong. */
 export const now = () => Date.now() + state.clockOffset;
 export const age = () => (state.parts.summary?.asOf ? now() - Date.parse(state.parts.summary.asOf) : Infinity);
-export const isStale = () => age() > STALE_AFTER_MS;
+export const isOld = () => age() > STALE_AFTER_MS;
+export const isStale = () => isOld() || Boolean(state.problem);
 export const may = (level) => LEVELS.indexOf(state.user.access) >= LEVELS.indexOf(level);
 
 /** All parts of the kind 'cluster' or 'service', sorted by name. */

@@ -1,6 +1,6 @@
 import { holdEverything, release } from '../actions.js';
 import { html, nothing } from '../lit.js';
-import { age, all, isStale, needsAttention, now, state } from '../state.js';
+import { age, all, isOld, needsAttention, now, state } from '../state.js';
 import { signOut } from './sign-in.js';
 import { ago, clock, count, tone } from './widgets.js';
 
@@ -26,14 +26,14 @@ export function headline() {
       ${summary?.asOf && html`
         <p class=${age() > LATE_AFTER_MS ? 'late' : 'muted'}>
           updated ${ago(summary.asOf)} · ${clock(new Date(now()).toISOString())}</p>`}
-      <p class="muted full">${state.problem || (summary && isStale()) ? outage() : summary && automation()}</p>
+      <p class="muted full">${state.problem || (summary && isOld()) ? outage() : summary && automation()}</p>
     </div>
     ${set ? html`<div class="callout bad row"><b>${set.by} holds everything: ${set.reason}</b>${release(set)}</div>` : nothing}`;
 }
 
 function verdict(summary) {
   if (!summary) return ['neutral', state.problem ? 'UNKNOWN: there is no data' : 'Loading…'];
-  if (isStale()) return ['neutral', 'UNKNOWN: this page is out of date'];
+  if (isOld()) return ['neutral', 'UNKNOWN: this page is out of date'];
   if (state.problem) return ['neutral', 'UNKNOWN: this page gets no updates'];
   const { verdict: word, text } = summary.headline;
   if (word !== 'NEEDS_ATTENTION') return [tone(word), text];

@@ -40,9 +40,13 @@ function author({ kind, by }) {
   return by && kind === 'INCIDENT' ? `acknowledged by ${by}` : by ?? '–';
 }
 
+const ending = ({ startedAt, endedAt }) => (endedAt
+  ? html`<span class="muted">(ended after ${length((Date.parse(endedAt) - Date.parse(startedAt)) / 1_000)})</span>`
+  : badge('WARN', 'open'));
+
 const cells = (entry) => [
   date(entry.startedAt),
-  html`${badge(entry.kind)} ${entry.title} ${entry.kind === 'INCIDENT' && !entry.endedAt ? badge('WARN', 'open') : nothing}`,
+  html`${badge(entry.kind)} ${entry.title} ${entry.kind === 'INCIDENT' ? ending(entry) : nothing}`,
   author(entry),
   entry.outageSeconds === null ? '–' : length(entry.outageSeconds),
   entry.report ? report(entry.report) : '–',
@@ -55,7 +59,7 @@ export const entriesOf = (subject) =>
 export function history(subject, limit = Infinity) {
   const entries = entriesOf(subject);
   const list = () => (entries.length
-    ? html`<div class="past">${table('Past events', HEADINGS, entries.slice(0, limit).map(cells))}</div>`
+    ? table('Past events', HEADINGS, entries.slice(0, limit).map(cells), 'past')
     : empty('No incident, switch or drill in the last 30 days. A warning appears here when it has lasted for some minutes.'));
   return card('History', loaded(list, state.history), entries.length > limit ? html`<a href="#/history">All ${entries.length}</a>` : nothing);
 }

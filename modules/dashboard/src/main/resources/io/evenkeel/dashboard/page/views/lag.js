@@ -20,6 +20,6 @@ export function lag({ status, copied, queues }, clusters) {
     rows.push([copied.indices.join(', '), ...clusters.map((name) => (name === status.active ? 'the source' : verdict)), '–']);
   }
   return rows.length
-    ? table(`Lag of ${status.name}`, ['Index', ...clusters.map((name) => `Lag of ${name}`), 'Last equal'], rows)
+    ? table(`Lag of ${status.name}`, ['Index', ...clusters.map((name) => `Lag of ${name}`), 'Last equal'], rows, 'lag')
     : html`<p class="muted">The lag is not checked, because ${status.name} has <code>checkData: false</code>.</p>`;
 }

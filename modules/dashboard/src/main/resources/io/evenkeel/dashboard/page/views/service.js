@@ -3,7 +3,7 @@ import { state } from '../state.js';
 import { gates } from './gates.js';
 import { history } from './history.js';
 import { picture } from './services.js';
-import { badge, card, empty, loaded, warning } from './widgets.js';
+import { card, empty, forecast, loaded, warning } from './widgets.js';
 
 export function service(name) {
   const known = state.parts[`service/${name}`];
@@ -14,6 +14,6 @@ export function service(name) {
       ${check.notProtected.map((text) => warning(`Not protected: ${text}`))}
       ${empty('These answers assume that the active cluster has failed.')}
       ${gates(check.gates)}
-      ${check.notChecked.map((text) => empty(`Not checked: ${text}`))}`, badge(check.possible ? 'YES' : 'NO')))}
+      ${check.notChecked.map((text) => empty(`Not checked: ${text}`))}`, forecast(check.possible ? 'YES' : 'NO')))}
     ${history(name)}`;
 }

@@ -1,10 +1,10 @@
 import { hold, switchOver, unblock } from '../actions.js';
 import { html, nothing, repeat } from '../lit.js';
-import { all, state } from '../state.js';
+import { all, isStale, state } from '../state.js';
 import { nodeStates } from './fleet.js';
 import { availability } from './history.js';
 import { lag } from './lag.js';
-import { address, ago, ahead, badge, card, count, folded, link, searchQuality, shardStatus, tone } from './widgets.js';
+import { address, ago, ahead, badge, card, count, folded, forecast, link, searchQuality, shardStatus, tone } from './widgets.js';
 
 /** With more services than this, only those that are not normal get a picture. */
 const FEW = 2;
@@ -53,10 +53,10 @@ export function picture(service) {
     </div>
     <dl>
       <dt>Failover now</dt>
-      <dd>${badge(failover.readiness)} ${failover.reason}
+      <dd>${forecast(failover.readiness)} ${failover.reason}
         ${failover.notBefore && html`(may change ${ahead(failover.notBefore)})`}</dd>
       <dt>Search fallback</dt>
-      <dd>${badge(fallback.availability)} to ${fallback.to}: ${fallback.reason}</dd>
+      <dd>${forecast(fallback.availability)} to ${fallback.to}: ${fallback.reason}</dd>
       <dt>Last drill</dt>
       <dd>${lastDrill ? html`${badge(lastDrill.status)} ${lastDrill.name}, ${ago(lastDrill.startedAt)}` : 'never'}</dd>
     </dl>
@@ -71,10 +71,10 @@ export function services() {
   const shown = every.filter((each) => !calm.includes(each));
   const ready = every.filter(({ status }) => ['READY', 'AT_RISK', 'UNCHECKED'].includes(status.failover.readiness)).length;
   const line = ({ status }) => html`<li class="row">${link('service', status.name)}
-    <span>${badge(status.fallback.availability, `fallback ${status.fallback.availability}`)} ${badge(status.failover.readiness)}</span>
+    <span>${forecast(status.fallback.availability, `fallback ${status.fallback.availability}`)} ${forecast(status.failover.readiness)}</span>
     ${availability(status.name)}</li>`;
   return every.length ? card('Services', html`
     <ul class="list">${repeat(shown, ({ status }) => status.name, (each) => html`<li>${picture(each)}</li>`)}</ul>
     ${folded(`${count(calm.length, 'service')} on a healthy primary`, calm, () => html`<ul class="list">${calm.map(line)}</ul>`)}`,
-  html`<span class="muted">${ready} of ${every.length} could fail over now</span>`) : nothing;
+  isStale() ? nothing : html`<span class="muted">${ready} of ${every.length} could fail over now</span>`) : nothing;
 }

@@ -1,5 +1,5 @@
 import { html, nothing } from '../lit.js';
-import { now, state } from '../state.js';
+import { isStale, now, state } from '../state.js';
 
 const TONES = {
   good: ['OK', 'HEALTHY', 'UP', 'READY', 'YES', 'DONE', 'CLOSED', 'ENDED', 'RESOLVED', 'PASSED', 'AVAILABLE', 'GREEN',
@@ -13,6 +13,8 @@ const TONES = {
 
 export const tone = (word) => Object.keys(TONES).find((name) => TONES[name].includes(word)) ?? 'neutral';
 export const badge = (word, text = word.replace('_', ' ')) => html`<span class="badge ${tone(word)}">${text}</span>`;
+/** For what would happen now, which old data cannot say. */
+export const forecast = (word, text) => (isStale() ? badge('UNKNOWN') : badge(word, text));
 export const address = (kind, name) => `#/${kind}/${encodeURIComponent(name)}`;
 export const link = (kind, name, text = name) => html`<a href=${address(kind, name)}>${text}</a>`;
 export const count = (number, noun) => `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
@@ -22,8 +24,8 @@ export const warning = (text) => (text ? html`<p class="callout warn" role="aler
 export const card = (title, body, aside) =>
   html`<section class="card" aria-label=${title}><header><h2>${title}</h2>${aside}</header>${body}</section>`;
 
-export const table = (name, headings, rows) => html`
-  <div class="table" tabindex="0" role="group" aria-label=${name}>
+export const table = (name, headings, rows, style = '') => html`
+  <div class="table ${style}" tabindex="0" role="group" aria-label=${name}>
     <table>
       <thead><tr>${headings.map((heading) => html`<th>${heading}</th>`)}</tr></thead>
       <tbody>${rows.map((cells) => html`<tr>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`)}</tbody>
