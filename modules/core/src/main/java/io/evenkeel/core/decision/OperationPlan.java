@@ -150,11 +150,13 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
         if (steps.contains(OperationStep.BLOCKING_WRITES)) {
             warnings.add("After the switch, " + move.from() + " rejects writes and replication until: " + unblock);
         }
-        if (steps.contains(OperationStep.UNBLOCKING_TARGET)) {
+        var gates = Gates.answers(move);
+        boolean isBehind = gates.stream().anyMatch(gate -> gate.gate() == GateName.CATCH_UP && !gate.isYes());
+        if (isBehind && steps.contains(OperationStep.UNBLOCKING_TARGET)) {
             warnings.add(move.to()
                     + " has a write block of an earlier switch, so it cannot catch up. To remove it first: " + unblock);
         }
-        return new OperationPlan(move, start, Gates.answers(move), steps, warnings);
+        return new OperationPlan(move, start, gates, steps, warnings);
     }
 
     private static GateAnswer force(GateAnswer gate, OneTimeOrder order) {

@@ -271,6 +271,10 @@ public final class DecisionWorld {
         return decisions.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
+    OperationPlan plan(OneTimeOrder order) {
+        return OperationPlan.of(state, policy, order, (Instruction.Start) order.instruction(), now);
+    }
+
     OneTimeOrder switchTo(String service, String to, GateName... forced) {
         return operate(service,
                 incident -> new Instruction.Switch(incident, service, to, List.of(forced), Duration.ofMinutes(2)));

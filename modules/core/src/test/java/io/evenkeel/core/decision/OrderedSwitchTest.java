@@ -100,6 +100,18 @@ class OrderedSwitchTest {
     }
 
     @Test
+    void thePlanAsksToUnblockFirstOnlyIfTheBlockKeepsTheTargetBehind() {
+        moveToStandby();
+        world.hold("search");
+        var order = switchTo(PRIMARY);
+        assertThat(world.plan(order).warnings()).noneMatch(warning -> warning.contains("cannot catch up"));
+
+        world.later(600);
+        compare(1, 5_000);
+        assertThat(world.plan(order).warnings()).anyMatch(warning -> warning.contains("cannot catch up"));
+    }
+
+    @Test
     void anAutomaticFailbackRemovesTheBlockFirst() {
         moveToStandby();
         world.cluster(STANDBY, ClusterState.FAILED).proceedTo(OperationStep.AWAITING_CLIENTS);
