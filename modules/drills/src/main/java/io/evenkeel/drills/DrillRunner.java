@@ -179,6 +179,7 @@ public final class DrillRunner {
         var storedAt = record.change(run -> run.withUndo(fault instanceof Fault.Shell ? drill.fault() : null));
         measurement.faultBegins(storedAt, stages.reached().size());
         stages.restartClock();
+        stages.print("the times below count from the fault");
         stages.reach("fault: " + drill.fault(), target.toString());
         switch (fault) {
             case Fault.Shell shell -> {

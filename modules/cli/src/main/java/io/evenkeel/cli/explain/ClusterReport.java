@@ -22,7 +22,7 @@ record ClusterReport(PrintWriter out, Instant now) {
                 known -> out.println(why.cluster() + " is " + known.state() + " since " + known.since() + ", "
                         + ReportTimes.relative(known.since(), now)),
                 () -> out.println(why.cluster() + " has no state yet; by its probe results it is " + why.state()));
-        status.ifPresent(known -> line("because", known.reason()));
+        status.ifPresent(known -> line("at that time", known.reason()));
         status.map(ClusterStatus::searches)
                 .ifPresent(searches -> line("searches",
                         searches.describe() + "; at most " + why.policy().searches().maxBadPercent()

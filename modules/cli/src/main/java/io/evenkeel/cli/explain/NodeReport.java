@@ -25,7 +25,7 @@ record NodeReport(PrintWriter out, Instant now) {
                 known -> out.println(subject + " is " + known.state() + " since " + known.since() + ", "
                         + ReportTimes.relative(known.since(), now)),
                 () -> out.println(subject + " has no state yet; by its probe results it is " + why.state()));
-        status.ifPresent(known -> line("because", known.reason()));
+        status.ifPresent(known -> line("at that time", known.reason()));
         var cause = status.map(NodeStatus::cause).orElse(why.cause());
         if (!cause.reasons().isEmpty()) {
             line("failure", String.join(", ", cause.reasons().stream().map(Enum::name).toList())

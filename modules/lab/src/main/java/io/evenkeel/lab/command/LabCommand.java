@@ -102,8 +102,7 @@ public final class LabCommand implements Callable<Integer> {
                         node.serverPid().isPresent() ? node.serverPid().getAsLong() : "unknown")));
         out.println();
         out.println("  try: kill -9 one of these pids; curl " + addresses.primaryUrls().getFirst() + "/_cat/nodes;");
-        out.println(
-                "       in another terminal: eval \"$(./evenkeel lab env)\"; ./evenkeel hold primary --reason test");
+        out.println("       in another terminal: eval \"$(./evenkeel lab env)\"; ./evenkeel drill run switch-and-back");
         out.println("       aws --endpoint-url " + addresses.awsEndpointUrl()
                 + " --region us-east-1 autoscaling describe-auto-scaling-groups");
         out.println();

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -48,8 +49,11 @@ public final class ConfigFile {
         try {
             source = Files.readString(file, UTF_8);
         } catch (IOException unreadable) {
-            throw new ConfigException(List.of(file + ": can't be read: " + unreadable.getClass().getSimpleName() + " "
-                    + unreadable.getMessage() + ". Name another file with --config or EVENKEEL_CONFIG"));
+            String why = unreadable instanceof NoSuchFileException
+                    ? "there is no such file"
+                    : "can't be read: " + unreadable.getClass().getSimpleName() + " " + unreadable.getMessage();
+            throw new ConfigException(
+                    List.of(file + ": " + why + ". Name another file with --config or EVENKEEL_CONFIG"));
         }
         return parse(file.toString(), source, environment);
     }

@@ -288,7 +288,7 @@ class ConfigFileTest {
     @Test
     void aMissingFileSaysWhatToDo() {
         assertThatThrownBy(() -> ConfigFile.read(Path.of("no-such-file.yaml"))).isInstanceOf(ConfigException.class)
-                .hasMessageContainingAll("no-such-file.yaml", "--config");
+                .hasMessageContainingAll("no-such-file.yaml: there is no such file", "--config");
     }
 
     @Test
