@@ -105,7 +105,7 @@ public final class WatchCommand implements Callable<Integer> {
             throws InterruptedException {
         progress("Probing the nodes");
         var deadline = Instant.now().plus(FINDINGS_WITHIN);
-        var layouts = watched.stream().map(cluster -> cluster.readLayout(List.of(), clusters::variable)).toList();
+        var layouts = watched.stream().map(local::readLayout).toList();
         while (!signal.await(POLL)) {
             var findings = IntStream.range(0, watched.size())
                     .mapToObj(i -> local.examine(watched.get(i), layouts.get(i)))
@@ -161,7 +161,7 @@ public final class WatchCommand implements Callable<Integer> {
 
     private void examine(LocalEvenkeel local, List<NamedCluster> watched) throws InterruptedException {
         for (var cluster : watched) {
-            var layout = cluster.readLayout(local.nodeUrls(cluster), clusters::variable);
+            var layout = local.readLayout(cluster);
             if (layout.isPresent()) {
                 local.retireDeparted(cluster, layout.get());
             }

@@ -16,12 +16,16 @@ import io.evenkeel.dashboard.api.Tokens;
 import io.evenkeel.embedded.kafka.EmbeddedBroker;
 import io.evenkeel.embedded.registry.SchemaRegistry;
 import io.evenkeel.events.Topics;
+import io.evenkeel.events.json.Json;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.NotAcknowledgedException;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.probe.ProbeAgent;
 import io.evenkeel.probe.facts.ClusterLayout;
+import io.evenkeel.probe.http.Credentials;
+import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
 import io.evenkeel.server.api.ApiProcess;
 import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -37,6 +41,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -59,10 +64,13 @@ import org.slf4j.LoggerFactory;
 public final class LocalEvenkeel implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalEvenkeel.class);
+    private static final int OTHERS_ASKED = 2;
 
     private final ShutdownSignal signal;
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
     private final Map<String, Map<String, List<String>>> shown = new ConcurrentHashMap<>();
+    /** Those of the agent, by cluster. Only they know which nodes may get the login. */
+    private final Map<String, Credentials> credentials = new HashMap<>();
     private @Nullable Running running;
 
     record Running(EvenkeelConfig config, Pipeline pipeline, AdminSession session) {}
@@ -94,6 +102,7 @@ public final class LocalEvenkeel implements AutoCloseable {
         var serdes = started(new EventSerdes(config.registry().settings()));
         var topics = new Topics();
         var agent = AgentSetup.agent(config, config.vantages().getFirst(), null);
+        agent.clusters().forEach(cluster -> credentials.put(cluster.cluster().value(), cluster.credentials()));
         started(new ProbeAgent(agent, kafka, serdes, topics, started(Groups.of(config)))).start();
         for (var service : config.services()) {
             started(new AssumedTraffic(service,
@@ -154,11 +163,20 @@ public final class LocalEvenkeel implements AutoCloseable {
         }
     }
 
-    /** The URLs of the nodes that are UP. */
-    public List<String> nodeUrls(NamedCluster cluster) {
-        return nodesOf(cluster).filter(node -> node.state() == NodeState.UP)
+    /** Empty if the cluster does not answer now. Its URL may be that of a dead node, so others are asked next. */
+    public Optional<ClusterLayout> readLayout(NamedCluster cluster) {
+        var others = nodesOf(cluster).filter(node -> node.state() == NodeState.UP)
                 .flatMap(node -> Stream.ofNullable(node.target().url()))
-                .toList();
+                .limit(OTHERS_ASKED);
+        try (var http = new ProbeHttp(Objects.requireNonNull(credentials.get(cluster.id())), 0)) {
+            for (String url : Stream.concat(Stream.of(cluster.url().toString()), others).toList()) {
+                if (http.get(url, ClusterLayout.PATH, NamedCluster.TIMEOUT) instanceof ProbeResponse.Response answer
+                        && answer.status() == 200) {
+                    return Optional.of(ClusterLayout.of(Json.tree(answer.body())));
+                }
+            }
+            return Optional.empty();
+        }
     }
 
     private Stream<NodeStatus> nodesOf(NamedCluster cluster) {

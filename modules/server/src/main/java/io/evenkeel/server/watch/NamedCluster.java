@@ -3,7 +3,6 @@ package io.evenkeel.server.watch;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.events.login.AwsRefusal;
-import io.evenkeel.probe.facts.ClusterLayout;
 import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +32,7 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @
         @Nullable String name, boolean endpointOnly) {
 
     static final String CANARY = "evenkeel-canary";
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final int ASKED = 3;
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     public sealed interface Login {
         record None() implements Login {}
@@ -89,23 +85,6 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @
     /** Only after {@link #connect}. */
     String learnedName() {
         return Objects.requireNonNull(name);
-    }
-
-    /**
-     * Empty if the cluster does not answer now.
-     *
-     * @param nodeUrls are asked in turn if {@link #url} fails, because that may be one node
-     */
-    public Optional<ClusterLayout> readLayout(List<String> nodeUrls, Function<String, Optional<String>> environment) {
-        try (var http = open(environment)) {
-            for (String address : Stream.concat(Stream.of(url.toString()), nodeUrls.stream()).limit(ASKED).toList()) {
-                if (http.get(address, ClusterLayout.PATH, TIMEOUT) instanceof ProbeResponse.Response answer
-                        && answer.status() == 200) {
-                    return Optional.of(ClusterLayout.of(Json.tree(answer.body())));
-                }
-            }
-            return Optional.empty();
-        }
     }
 
     /** Goes through the configuration, so that it connects exactly as the agent will. */
