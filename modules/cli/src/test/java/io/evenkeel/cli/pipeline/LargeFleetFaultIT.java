@@ -72,10 +72,7 @@ final class LargeFleetFaultIT {
             CLUSTERS.forEach(cluster -> expect(agent, cluster));
             var serve =
                     bench.evenkeel("serve", List.of("serve", "--config", folder.resolve("bench/run.yaml").toString()));
-            try (var api = ApiClient.of(serve, token); var lines = api.lines("/api/v1/events")) {
-                var events = lines.filter(line -> line.startsWith("data: "))
-                        .map(line -> Json.tree(line.substring(6)))
-                        .iterator();
+            try (var api = ApiClient.of(serve, token)) {
                 // HEALTH drops a result that it reads before its target. An agent repeats its results too.
                 await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> {
                     CLUSTERS.forEach(cluster -> reportHealthy(agent, cluster));
@@ -85,12 +82,24 @@ final class LargeFleetFaultIT {
                             .untilAsserted(() -> assertThat(upNodes(api.get(200, "/api/v1/status")))
                                     .isEqualTo(CLUSTERS.size() * NODES));
                 });
-                var delays = new ArrayList<Long>();
-                for (var cluster : CLUSTERS.subList(0, CHANGES)) {
-                    delays.add(killNode(agent, cluster, events, api).toMillis());
-                }
-                System.out.println("milliseconds from a transition to the stream: " + delays);
+                killNodes(agent, api);
             }
+        }
+    }
+
+    /** Opens the stream only now, because the server ends one that is not read. */
+    private void killNodes(EventPublisher agent, ApiClient api) throws Exception {
+        try (var lines = api.lines("/api/v1/events")) {
+            var events = lines.filter(line -> line.startsWith("data: "))
+                    .map(line -> Json.tree(line.substring(6)))
+                    .filter(event -> event.toString().contains("cluster/"))
+                    .iterator();
+            assertThat(events.next().has("cluster/" + CLUSTERS.getLast())).as("the snapshot").isTrue();
+            var delays = new ArrayList<Long>();
+            for (var cluster : CLUSTERS.subList(0, CHANGES)) {
+                delays.add(killNode(agent, cluster, events, api).toMillis());
+            }
+            System.out.println("milliseconds from a transition to the stream: " + delays);
         }
     }
 
