@@ -20,10 +20,10 @@ class SimulationTest {
     private static final SimulationOptions BRIEF = new SimulationOptions(3, 0.5, SimulationOptions.LOST_PROBES);
 
     @Test
-    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes 30 s")
+    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes minutes")
     void everyRuleHoldsAndThereAreManyFaults() {
         var counted = Statistics.Count.NONE;
-        for (long seed = 8; seed < 16; seed++) {
+        for (long seed = 0; seed < 24; seed++) {
             var report = Simulation.run(seed, SHORT);
             assertThat(report.failureLines()).isEmpty();
             assertThat(report.clusterHours()).isBetween(11.99, 12.0);
