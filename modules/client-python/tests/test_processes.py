@@ -1,9 +1,11 @@
 """Processes that are forked, frozen or patched by gevent."""
 
 import multiprocessing
+import socket
 import ssl
 import subprocess
 import sys
+import threading
 import time
 from contextlib import ExitStack
 
@@ -12,7 +14,8 @@ import trustme
 from fake_service import LIMIT, PRIMARY, STANDBY
 
 import evenkeel_client
-from evenkeel_client import StaleAnswers, _clock, _metrics, source_of
+from evenkeel_client import Cluster, StaleAnswers, _clock, _metrics, source_of
+from evenkeel_client._threads import Threads
 
 
 def run_forked(work):
@@ -79,6 +82,56 @@ def test_a_forked_worker_keeps_the_stale_answers_but_not_their_lock(service, cli
     run_forked(work)
 
 
+@pytest.fixture
+def ca_certs(service):
+    authority = trustme.CA()
+    service.primary.tls = service.standby.tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+    authority.issue_cert(PRIMARY, STANDBY).configure_cert(service.primary.tls)
+    with authority.cert_pem.tempfile() as path:
+        yield path
+
+
+def test_a_forked_worker_finds_no_lock_of_a_handshake_held(service, ca_certs):
+    class SlowHandshake(ssl.SSLSocket):
+        """OpenSSL holds its lock for too short a time to aim a fork at it."""
+
+        def do_handshake(self):
+            with trust_store:
+                is_in_handshake.set()
+                time.sleep(0.1)
+                super().do_handshake()
+
+    def work():
+        assert not trust_store.locked()
+        assert client.search()["from"] == PRIMARY
+
+    trust_store, is_in_handshake = threading.Lock(), threading.Event()
+    tls = ssl.create_default_context(cafile=ca_certs)
+    tls.sslsocket_class = SlowHandshake
+    clusters = {ip: Cluster(f"https://{ip}:{service.port}", ssl_context=tls) for ip in (PRIMARY, STANDBY)}
+    with evenkeel_client.connect(f"http://{PRIMARY}:1", service="search", clusters=clusters, deadline=LIMIT) as client:
+        client.transport.node_pool.get().services.get()
+        assert is_in_handshake.wait(LIMIT)
+        run_forked(work)
+
+
+def test_a_step_that_gevent_patches_halfway_logs_no_error(monkeypatch, caplog):
+    def step():
+        if socket.socket is not Patched:
+            monkeypatch.setattr(socket, "socket", Patched)
+            raise TypeError("SSLSocket does not have a public constructor")
+        has_started_again.set()
+
+    class Patched(socket.socket):
+        pass
+
+    has_started_again = threading.Event()
+    Threads().repeat(step)
+
+    assert has_started_again.wait(LIMIT)
+    assert not caplog.records
+
+
 GEVENT = """
 import os, ssl, sys, warnings
 from gevent import joinall, monkey, spawn
@@ -101,17 +154,13 @@ print({search.get()["from"] for search in joinall([spawn(client.search) for _ in
 
 
 @pytest.mark.parametrize("order", ["patch-first", "fork-first", "no-fork"])
-def test_hanging_searches_fall_back_under_gevent(service, order):
-    authority = trustme.CA()
-    service.primary.tls = service.standby.tls = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
-    authority.issue_cert(PRIMARY, STANDBY).configure_cert(service.primary.tls)
+def test_hanging_searches_fall_back_under_gevent(service, ca_certs, order):
     service.primary.play("200 hang", probe="503")
     service.standby.mark = "200"
     script = f"PRIMARY, STANDBY = {PRIMARY, STANDBY}{GEVENT}"
 
-    with authority.cert_pem.tempfile() as ca_certs:
-        command = [sys.executable, "-c", script, str(service.port), ca_certs, order]
-        result = subprocess.run(command, capture_output=True, text=True, timeout=LIMIT)
+    command = [sys.executable, "-c", script, str(service.port), ca_certs, order]
+    result = subprocess.run(command, capture_output=True, text=True, timeout=LIMIT)
 
     assert result.stdout.strip() == str({STANDBY}), result.stderr
     assert "Traceback" not in result.stderr

@@ -4,6 +4,7 @@ urllib3's pool is of no use here: it waits without a deadline, and does not know
 """
 
 import gzip
+import os
 import socket
 import ssl
 import threading
@@ -11,12 +12,17 @@ import zlib
 from contextlib import suppress
 from http.client import HTTPConnection, HTTPException
 
-from urllib3.util import wait_for_read
+from urllib3.util import wait_for_read, wait_for_write
 
 from ._clock import clock
 from ._pool import CONNECT_TIMEOUT, Attempt, Pool
 from ._rules.requests import Outcome, Response
 from ._settings import Endpoint
+
+# During a handshake, OpenSSL locks the context's trust store. A child that was forked then would wait for it for ever.
+_NO_FORK = threading.RLock()
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(before=_NO_FORK.acquire, after_in_parent=_NO_FORK.release, after_in_child=_NO_FORK.release)
 
 
 class _Connection(HTTPConnection):
@@ -92,8 +98,7 @@ class BlockingPool(Pool):
         sock.connect((self._ip, self._endpoint.url.port))
         if tls := self._endpoint.tls:
             connection.sock = sock = _wrap(sock, tls, self._endpoint.server_name)
-            sock.settimeout(_timeout(attempt))
-            sock.do_handshake()
+            _handshake(sock, attempt)
 
     def _request(self, connection: _Connection, attempt: Attempt) -> Response:
         target, headers, body = self._encode(attempt.request)
@@ -135,6 +140,21 @@ def _wrap(sock: socket.socket, tls: ssl.SSLContext, name: str) -> ssl.SSLSocket:
         return tls.wrap_socket(sock, server_hostname=name, do_handshake_on_connect=False)
     # The context is older than gevent's monkey patching, so it cannot wrap gevent's sockets by itself.
     return ssl.SSLSocket(sock, server_hostname=name, do_handshake_on_connect=False, _context=tls)
+
+
+def _handshake(sock: ssl.SSLSocket, attempt: Attempt) -> None:
+    """In steps that never block, so that neither a fork nor another handshake waits for a slow server."""
+    sock.setblocking(False)
+    while True:
+        try:
+            with _NO_FORK:
+                return sock.do_handshake()
+        except ssl.SSLWantReadError:
+            is_ready = wait_for_read(sock, _timeout(attempt))
+        except ssl.SSLWantWriteError:
+            is_ready = wait_for_write(sock, _timeout(attempt))
+        if not is_ready:
+            raise TimeoutError("the TLS handshake timed out")
 
 
 def _timeout(attempt: Attempt) -> float:

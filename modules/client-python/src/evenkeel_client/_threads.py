@@ -1,8 +1,11 @@
 import _thread
 import logging
 import os
+import socket
 import time
 from collections.abc import Callable
+
+_log = logging.getLogger("evenkeel_client")
 
 
 class Threads:
@@ -10,6 +13,7 @@ class Threads:
 
     def __init__(self) -> None:
         self._pid = os.getpid()
+        self._socket_class = socket.socket
         self.is_stopped = False
 
     def repeat(self, step: Callable[[], float | None]) -> None:
@@ -21,7 +25,9 @@ class Threads:
                 try:
                     pause = step()
                 except Exception:  # All calls depend on these threads.
-                    logging.getLogger("evenkeel_client").exception("background work failed, and starts again in 1 s")
+                    # While gevent patches, socket and ssl do not fit each other.
+                    if socket.socket is self._socket_class:
+                        _log.exception("background work failed, and starts again in 1 s")
                     pause = 1
                 if pause is None:
                     return
