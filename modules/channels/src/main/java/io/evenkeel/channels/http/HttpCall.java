@@ -57,7 +57,7 @@ public final class HttpCall {
     URI uri() throws URISyntaxException {
         var uri = new URI(address.strip());
         boolean http = "http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme());
-        if (!http || uri.getHost() == null || uri.getUserInfo() != null) {
+        if (!http || uri.getHost() == null || uri.getUserInfo() != null || uri.getPort() > 65_535) {
             throw new URISyntaxException("address", "not an http or https URL with a host");
         }
         return uri;

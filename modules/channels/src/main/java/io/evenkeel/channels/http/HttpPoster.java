@@ -77,7 +77,7 @@ public final class HttpPoster implements AutoCloseable {
                     || answer.status() / 100 == 3;
             return temporary ? answer.retryLater() : interpret.apply(answer);
         } catch (URISyntaxException | IllegalArgumentException _) {
-            return later("the URL is not an http or https URL");
+            return later("the URL needs http or https, a host without a login, and a port up to 65535");
         } catch (TimeoutException _) {
             return later("no answer within " + callTimeout.toMillis() + " ms");
         } catch (ExecutionException e) {

@@ -34,7 +34,8 @@ final class Section {
     private static final Pattern FROM_ENVIRONMENT = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)(?::-([^}]*))?}");
 
     /** A login in a URL would end up in logs, topics and alerts. */
-    static final String URL_RULE = "must be an http:// or https:// address without user and password";
+    static final String URL_RULE =
+            "must be an http:// or https:// address without user and password, and with a port up to 65535";
 
     private final Complaints complaints;
     private final String path;
@@ -192,7 +193,7 @@ final class Section {
         try {
             var url = URI.create(text);
             String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
-            return url.getHost() != null && url.getUserInfo() == null
+            return url.getHost() != null && url.getUserInfo() == null && url.getPort() <= 65_535
                     && (scheme.equals("http") || scheme.equals("https")) ? Optional.of(url) : Optional.empty();
         } catch (IllegalArgumentException notAnAddress) {
             return Optional.empty();

@@ -51,4 +51,12 @@ final class NotifyUrlTest {
         assertThatThrownBy(() -> url.test(SHOP)).hasMessageContaining("did not accept")
                 .hasMessageNotContaining("s3cret");
     }
+
+    @ParameterizedTest
+    @CsvSource({"/integration/s3cret/enqueue", "/services/T01/B02/s3cret", "/hook?token=s3cret"})
+    void theErrorNamesAPortThatCannotExist(String path) {
+        var url = NotifyUrl.parse("http://127.0.0.1:99999" + path, _ -> Optional.empty());
+
+        assertThatThrownBy(() -> url.test(SHOP)).hasMessageContaining("65535").hasMessageNotContaining("s3cret");
+    }
 }
