@@ -165,18 +165,19 @@ public final class LocalEvenkeel implements AutoCloseable {
 
     /** Empty if the cluster does not answer now. Its URL may be that of a dead node, so others are asked next. */
     public Optional<ClusterLayout> readLayout(NamedCluster cluster) {
-        var others = nodesOf(cluster).filter(node -> node.state() == NodeState.UP)
-                .flatMap(node -> Stream.ofNullable(node.target().url()))
-                .limit(OTHERS_ASKED);
         try (var http = new ProbeHttp(Objects.requireNonNull(credentials.get(cluster.id())), 0)) {
-            for (String url : Stream.concat(Stream.of(cluster.url().toString()), others).toList()) {
-                if (http.get(url, ClusterLayout.PATH, NamedCluster.TIMEOUT) instanceof ProbeResponse.Response answer
-                        && answer.status() == 200) {
-                    return Optional.of(ClusterLayout.of(Json.tree(answer.body())));
-                }
-            }
-            return Optional.empty();
+            return readLayout(http, cluster.url().toString())
+                    .or(() -> nodesOf(cluster).filter(node -> node.state() == NodeState.UP)
+                            .flatMap(node -> Stream.ofNullable(node.target().url()))
+                            .limit(OTHERS_ASKED)
+                            .flatMap(url -> readLayout(http, url).stream())
+                            .findFirst());
         }
+    }
+
+    private static Optional<ClusterLayout> readLayout(ProbeHttp http, String url) {
+        return http.get(url, ClusterLayout.PATH, NamedCluster.TIMEOUT) instanceof ProbeResponse.Response answer
+                && answer.status() == 200 ? Optional.of(ClusterLayout.of(Json.tree(answer.body()))) : Optional.empty();
     }
 
     private Stream<NodeStatus> nodesOf(NamedCluster cluster) {
