@@ -29,10 +29,10 @@ class SimulationTest {
             assertThat(report.clusterHours()).isBetween(11.99, 12.0);
             counted = counted.plus(report.counted());
         }
-        assertThat(counted.downs()).isGreaterThan(50);
-        assertThat(counted.faileds()).isGreaterThan(2);
-        assertThat(counted.replacements()).isGreaterThan(3);
-        assertThat(counted.failovers()).isGreaterThan(0);
+        assertThat(counted.downs()).isGreaterThan(250);
+        assertThat(counted.faileds()).isGreaterThan(40);
+        assertThat(counted.replacements()).isGreaterThan(10);
+        assertThat(counted.failovers()).isGreaterThan(3);
         assertThat(counted.wrongActions()).isZero();
     }
 
