@@ -250,6 +250,7 @@ def the_last_picture_stays_while_kafka_is_away(page, active):
     expect(region(page, "Services")).to_contain_text(f"search is served by {active}")
     expect(region(page, "Services")).not_to_contain_text("READY")
     expect(region(page, "Services")).not_to_contain_text("could fail over now")
+    expect(region(page, "Services")).not_to_contain_text("gates passed")
     page.screenshot(path=SHOTS / "no-kafka-desktop.png", caret="initial")
     cause("Kafka returns")
     expect(headline).not_to_contain_text("UNKNOWN")

@@ -10,6 +10,8 @@ import { address, ago, ahead, badge, card, count, folded, forecast, link, search
 const FEW = 2;
 const NAMED_NODES = 3;
 
+const whileCurrent = (content) => (isStale() ? nothing : content);
+
 const zoneView = (zone) => html`
   <div>
     <p class="muted">${zone.name || 'no zone'}</p>
@@ -53,10 +55,10 @@ export function picture(service) {
     </div>
     <dl>
       <dt>Failover now</dt>
-      <dd>${forecast(failover.readiness)} ${failover.reason}
-        ${failover.notBefore && html`(may change ${ahead(failover.notBefore)})`}</dd>
+      <dd>${forecast(failover.readiness)} ${whileCurrent(html`${failover.reason}
+        ${failover.notBefore && html`(may change ${ahead(failover.notBefore)})`}`)}</dd>
       <dt>Search fallback</dt>
-      <dd>${forecast(fallback.availability)} to ${fallback.to}: ${fallback.reason}</dd>
+      <dd>${forecast(fallback.availability)} ${whileCurrent(`to ${fallback.to}: ${fallback.reason}`)}</dd>
       <dt>Last drill</dt>
       <dd>${lastDrill ? html`${badge(lastDrill.status)} ${lastDrill.name}, ${ago(lastDrill.startedAt)}` : 'never'}</dd>
     </dl>
@@ -76,5 +78,5 @@ export function services() {
   return every.length ? card('Services', html`
     <ul class="list">${repeat(shown, ({ status }) => status.name, (each) => html`<li>${picture(each)}</li>`)}</ul>
     ${folded(`${count(calm.length, 'service')} on a healthy primary`, calm, () => html`<ul class="list">${calm.map(line)}</ul>`)}`,
-  isStale() ? nothing : html`<span class="muted">${ready} of ${every.length} could fail over now</span>`) : nothing;
+  whileCurrent(html`<span class="muted">${ready} of ${every.length} could fail over now</span>`)) : nothing;
 }
