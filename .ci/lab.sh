@@ -37,6 +37,8 @@ check() { # what, wanted text, command...
 check 'the dashboard' '"services"' \
   curl -fs --retry 60 --retry-delay 1 --retry-all-errors -H "Authorization: Bearer ${EVENKEEL_DASHBOARD_URL#*token=}" "${EVENKEEL_DASHBOARD_URL%/ui/*}/api/v1/status"
 check 'lab status' 'the lab is running' ./evenkeel lab status
+check 'a command calls the simulated AWS, whatever its shell has' accepted \
+  env -u AWS_ACCESS_KEY_ID AWS_REGION=eu-west-1 ./evenkeel alerts send-test sns
 # Exit code 1 only means that an alert from the start of the lab still fires.
 check 'status' '^primary  *HEALTHY' sh -c './evenkeel status --all || [ $? = 1 ]'
 check 'the standby is readable' '"count":1' curl -fs "$SEARCH_STANDBY_URL/evenkeel-readable-$SEARCH_SERVICE/_count"

@@ -30,7 +30,9 @@ public final class ConfigOption {
      * @throws io.evenkeel.server.config.ConfigException with every complaint
      */
     public EvenkeelConfig read() {
-        return ConfigFile.read(file());
+        var config = ConfigFile.read(file());
+        config.drills().useSimulatedAws();
+        return config;
     }
 
     /** The vantage that {@code --vantage} names. */

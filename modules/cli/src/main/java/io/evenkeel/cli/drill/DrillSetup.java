@@ -49,7 +49,6 @@ final class DrillSetup implements AutoCloseable {
         }
         service = found.getFirst();
 
-        config.drills().useSimulatedAws();
     }
 
     Fault fault(Drill drill) {

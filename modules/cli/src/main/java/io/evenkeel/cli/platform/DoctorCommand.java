@@ -41,9 +41,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         long start = System.nanoTime();
-        var read = config.read();
-        read.drills().useSimulatedAws();
-        var results = new Doctor(read, before, timeout).check();
+        var results = new Doctor(config.read(), before, timeout).check();
         var seconds = (System.nanoTime() - start) / 1e9;
         if (output.isJson()) {
             output.printJson(results);

@@ -43,10 +43,14 @@ public record Drills(Set<ClusterId> clusters, SortedMap<String, Fault> faults, O
 
     /** In the lab, sends this process's calls to the simulated AWS, whatever credentials its shell has. */
     public void useSimulatedAws() {
-        simulatedAws.ifPresent(
-                endpoint -> Map
-                        .of("aws.endpointUrl", endpoint.toString(), "aws.region", "us-east-1", "aws.accessKeyId", "lab",
-                                "aws.secretAccessKey", "lab")
-                        .forEach(System::setProperty));
+        simulatedAws.map(URI::toString).ifPresent(endpoint -> {
+            System.setProperty("aws.endpointUrl", endpoint);
+            System.setProperty("aws.accessKeyId", "lab");
+            System.setProperty("aws.secretAccessKey", "lab");
+            // The lab gives its own processes this address, and the Region that they run in.
+            if (!endpoint.equals(System.getenv("AWS_ENDPOINT_URL")) || System.getenv("AWS_REGION") == null) {
+                System.setProperty("aws.region", "us-east-1");
+            }
+        });
     }
 }
