@@ -61,10 +61,7 @@ final class AgentResultsTest {
         })));
         nodes.put("unconnected", opened(new FullBacklog()).url());
         nodes.put("silent", raw(new RawServer(_ -> new CountDownLatch(1).await())));
-        nodes.put("plain", raw(new RawServer(connection -> {
-            connection.write("HTTP/1.1 400 Bad Request\r\n\r\n");
-            connection.readRequest();
-        })).replace("http://", "https://"));
+        nodes.put("plain", raw(RawServer.withoutTls()).replace("http://", "https://"));
         nodes.put("failing", raw(RawServer.answering(503, "")));
         nodes.put("other", node().local(200, local("another")).url());
         nodes.put("overloaded", raw(RawServer.answering(429, "")));

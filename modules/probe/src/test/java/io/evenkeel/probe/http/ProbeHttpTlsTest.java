@@ -80,8 +80,7 @@ final class ProbeHttpTlsTest {
 
     @Test
     void plainHttpWhereTlsIsExpectedIsATlsFailure() throws IOException {
-        try (var plain = new RawServer(connection -> connection.write("HTTP/1.1 400 Bad Request\r\n\r\n"));
-                var http = new ProbeHttp(Credentials.NONE, 1)) {
+        try (var plain = RawServer.withoutTls(); var http = new ProbeHttp(Credentials.NONE, 1)) {
             assertTls(http.get(URI.create("https://127.0.0.1:" + plain.port() + "/"), PATIENT));
         }
     }

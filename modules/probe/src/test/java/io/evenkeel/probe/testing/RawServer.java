@@ -67,6 +67,13 @@ public final class RawServer implements AutoCloseable {
             socket.getOutputStream().flush();
         }
 
+        private void refuse(String answer) throws IOException {
+            write(answer);
+            while (in.read() >= 0) {
+                // Otherwise the connection would be reset before the client reads the answer.
+            }
+        }
+
         /** Closes the connection normally. */
         public void end() throws IOException {
             socket.close();
@@ -130,12 +137,18 @@ public final class RawServer implements AutoCloseable {
     public static RawServer expectingTls(int port) {
         return new RawServer(port, connection -> {
             if (connection.in.read() == TLS_HANDSHAKE) {
-                connection.write(HANDSHAKE_FAILURE);
-                while (connection.in.read() >= 0) {
-                    // Otherwise the connection would be reset before the client reads the alert.
-                }
+                connection.refuse(HANDSHAKE_FAILURE);
             } else {
                 connection.readRequest();
+            }
+        });
+    }
+
+    /** Answers a TLS handshake in plain HTTP. Like a real server, it waits for the client's first byte. */
+    public static RawServer withoutTls() {
+        return new RawServer(connection -> {
+            if (connection.in.read() == TLS_HANDSHAKE) {
+                connection.refuse("HTTP/1.1 400 Bad Request\r\n\r\n");
             }
         });
     }
