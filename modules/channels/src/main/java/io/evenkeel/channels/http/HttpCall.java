@@ -53,14 +53,9 @@ public final class HttpCall {
         return secrets;
     }
 
-    /** @throws URISyntaxException if it is not an http or https URL; the message may contain the secret URL */
-    URI uri() throws URISyntaxException {
-        var uri = new URI(address.strip());
-        boolean http = "http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme());
-        if (!http || uri.getHost() == null || uri.getUserInfo() != null || uri.getPort() > 65_535) {
-            throw new URISyntaxException("address", "not an http or https URL with a host");
-        }
-        return uri;
+    /** May be a secret. */
+    String address() {
+        return address.strip();
     }
 
     @Override

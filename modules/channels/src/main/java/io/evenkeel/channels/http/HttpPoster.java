@@ -1,5 +1,7 @@
 package io.evenkeel.channels.http;
 
+import io.evenkeel.core.text.HttpUrl;
+import java.net.URI;
 import io.evenkeel.channels.Channel.Receipt;
 import io.evenkeel.channels.Redactor;
 import io.evenkeel.events.proxy.EnvironmentProxy;
@@ -71,13 +73,17 @@ public final class HttpPoster implements AutoCloseable {
         } catch (IllegalStateException e) {
             return new Receipt.RetryLater("no secret: " + e.getMessage(), Optional.empty());
         }
+        var url = HttpUrl.parse(call.address());
+        if (url.isEmpty()) {
+            return later("the URL " + HttpUrl.rule(call.address()));
+        }
         try {
-            var answer = exchange(call);
+            var answer = exchange(url.get(), call);
             boolean temporary = answer.status() == 429 || answer.status() == 408 || answer.status() >= 500
                     || answer.status() / 100 == 3;
             return temporary ? answer.retryLater() : interpret.apply(answer);
-        } catch (URISyntaxException | IllegalArgumentException _) {
-            return later("the URL needs http or https, a host without a login, and a port up to 65535");
+        } catch (IllegalArgumentException _) {
+            return later("a header has a name or a value that HTTP does not allow");
         } catch (TimeoutException _) {
             return later("no answer within " + callTimeout.toMillis() + " ms");
         } catch (ExecutionException e) {
@@ -88,9 +94,9 @@ public final class HttpPoster implements AutoCloseable {
         }
     }
 
-    private HttpAnswer exchange(HttpCall call)
-            throws URISyntaxException, InterruptedException, ExecutionException, TimeoutException {
-        var request = HttpRequest.newBuilder(call.uri()).header("User-Agent", "evenkeel");
+    private HttpAnswer exchange(URI url, HttpCall call)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        var request = HttpRequest.newBuilder(url).header("User-Agent", "evenkeel");
         call.headers().forEach(request::header);
         request.method(call.method(),
                 call.body().length == 0

@@ -1,5 +1,6 @@
 package io.evenkeel.cli.agent;
 
+import io.evenkeel.core.text.HttpUrl;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
 import io.evenkeel.probe.http.Credentials;
 import java.net.URI;
@@ -20,15 +21,13 @@ final class HealthOptions {
     private @Nullable String listen;
     @Option(names = "--local-node", paramLabel = "URL",
             description = "the node that /health reports on; default: http://localhost:9200")
-    private @Nullable URI localNode;
+    private @Nullable String localNode; // Not a URI, because picocli's error would print a password in it.
 
     Optional<URI> localNode() {
-        if (localNode != null && !localNode.toString().matches("https?://[^@/][^@]*")) {
-            // Not shown, since it may contain a password.
-            throw new ParameterException(spec.commandLine(),
-                    "--local-node must be an http:// or https:// address without user and password");
-        }
-        return Optional.ofNullable(localNode);
+        return Optional.ofNullable(localNode)
+                .map(text -> HttpUrl.parse(text)
+                        .orElseThrow(() -> new ParameterException(spec.commandLine(),
+                                "--local-node " + HttpUrl.rule(text))));
     }
 
     /** The host and the port apply unless {@code --health-listen} is given. */

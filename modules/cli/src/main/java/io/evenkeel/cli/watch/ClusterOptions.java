@@ -1,5 +1,6 @@
 package io.evenkeel.cli.watch;
 
+import io.evenkeel.core.text.HttpUrl;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.watch.NamedCluster;
 import java.net.URI;
@@ -82,7 +83,8 @@ final class ClusterOptions {
         if (!text.matches("https?://[\\w.:\\[\\]-]+(/[\\w./-]*)?")) {
             throw NamedCluster.refused("The address must look like https://HOST:9200, was '" + text + "'.");
         }
-        return URI.create(text.replaceFirst("/+$", ""));
+        return HttpUrl.parse(text.replaceFirst("/+$", ""))
+                .orElseThrow(() -> NamedCluster.refused("The address " + text + " " + HttpUrl.rule(text) + "."));
     }
 
     private NamedCluster.Login login(@Nullable String region, @Nullable Path key, String passwordVariable) {

@@ -152,6 +152,9 @@ final class WatchTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             es:9200                                                | must look like https://HOST:9200
+            http://[es                                             | must be an http:// or https:// address
+            http://es:65536                                        | 65535
+            http://es_1:9200                                       | underscore
             https://ann:secret@es:9200                             | must not contain a login
             http://127.0.0.1:1                                     | check the address and the port
             https://127.0.0.1:1 --ca-certificate /no/such.pem      | /no/such.pem

@@ -1,4 +1,4 @@
-/** Times, as they appear in texts for people. */
+/** Times, names and addresses, as people read and write them. */
 @NullMarked
 package io.evenkeel.core.text;
 

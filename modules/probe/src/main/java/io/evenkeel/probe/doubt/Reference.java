@@ -1,5 +1,6 @@
 package io.evenkeel.probe.doubt;
 
+import io.evenkeel.core.text.HttpUrl;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.ProbeHttp;
@@ -31,10 +32,13 @@ public final class Reference implements AutoCloseable {
      * @throws IllegalArgumentException when it is neither
      */
     public static URI address(String text) {
+        return HttpUrl.parse(text).orElseGet(() -> tcpAddress(text));
+    }
+
+    private static URI tcpAddress(String text) {
         var url = URI.create(text);
-        boolean web = "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());
-        boolean tcp = "tcp".equalsIgnoreCase(url.getScheme()) && url.getPort() > 0;
-        if (url.getHost() == null || url.getUserInfo() != null || !(web || tcp)) {
+        if (!"tcp".equalsIgnoreCase(url.getScheme()) || url.getUserInfo() != null || url.getPort() < 1
+                || url.getPort() > HttpUrl.MAX_PORT) {
             throw new IllegalArgumentException(
                     "must be http://host, https://host or tcp://host:port, was '" + text + "'");
         }

@@ -36,10 +36,7 @@ final class ReferenceTest {
 
     @Test
     void aWrongProtocolIsAResponse() throws IOException {
-        try (var server = new RawServer(connection -> {
-            connection.write("HTTP/1.1 400 Bad Request\r\n\r\n");
-            connection.readRequest();
-        })) {
+        try (var server = RawServer.withoutTls()) {
             assertThat(references.isReachable(URI.create("https://127.0.0.1:" + server.port()), PATIENT)).isTrue();
         }
     }
@@ -64,7 +61,8 @@ final class ReferenceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"127.0.0.1", "tcp://host", "ftp://host:21", "http://", "no url"})
+    @ValueSource(strings = {"127.0.0.1", "tcp://host", "ftp://host:21", "http://", "no url", "http://host:65536",
+            "tcp://host:65536"})
     void otherAddressesAreRejected(String text) {
         assertThatThrownBy(() -> Reference.address(text)).isInstanceOf(IllegalArgumentException.class);
         assertThat(Reference.address("tcp://10.0.0.2:53").getPort()).isEqualTo(53);

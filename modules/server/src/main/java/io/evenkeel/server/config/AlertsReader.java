@@ -1,5 +1,6 @@
 package io.evenkeel.server.config;
 
+import io.evenkeel.core.text.HttpUrl;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.notification.LinkTemplate;
 import io.evenkeel.core.notification.NotificationPolicy;
@@ -77,7 +78,7 @@ final class AlertsReader {
                                 + LinkTemplate.NAMES.stream()
                                         .map(known -> "{" + known + "}")
                                         .collect(Collectors.joining(", "))));
-        if (section.has("url") && (link.url().length() > MAX_LINK_URL || Section.toUrl(link.example()).isEmpty())) {
+        if (section.has("url") && (link.url().length() > MAX_LINK_URL || HttpUrl.parse(link.example()).isEmpty())) {
             section.complain("url",
                     "must be an http:// or https:// address of at most " + MAX_LINK_URL + " characters");
         }

@@ -1,5 +1,6 @@
 package io.evenkeel.server.config;
 
+import io.evenkeel.core.text.HttpUrl;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.AwsPlace;
@@ -238,9 +239,9 @@ final class ConfigReader {
     static List<URI> urls(Section section, String key) {
         var urls = new ArrayList<URI>();
         for (String text : section.texts(key)) {
-            Section.toUrl(text)
+            HttpUrl.parse(text)
                     .ifPresentOrElse(urls::add,
-                            () -> section.complain(key, "each " + Section.urlRule(text) + ", was '" + text + "'"));
+                            () -> section.complain(key, "each " + HttpUrl.rule(text) + ", was '" + text + "'"));
         }
         return urls;
     }

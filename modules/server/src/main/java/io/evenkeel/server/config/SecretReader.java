@@ -1,5 +1,6 @@
 package io.evenkeel.server.config;
 
+import io.evenkeel.core.text.HttpUrl;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.channels.aws.secrets.SecretsManager;
 import io.evenkeel.channels.secret.Secrets;
@@ -36,10 +37,10 @@ final class SecretReader {
         if (section.isMapping(key)) {
             return present(section, key);
         }
-        var url = Section.toUrl(section.text(key));
+        String text = section.text(key);
+        var url = HttpUrl.parse(text);
         if (section.has(key) && url.isEmpty()) {
-            // Not shown, since it may contain a token.
-            section.complain(key, "must be an http:// or https:// address");
+            section.complain(key, HttpUrl.rule(text));
         }
         return Secrets.known("the configuration", url.map(URI::toString).orElse(""));
     }

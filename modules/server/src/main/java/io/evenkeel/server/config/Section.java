@@ -1,5 +1,6 @@
 package io.evenkeel.server.config;
 
+import io.evenkeel.core.text.HttpUrl;
 import io.evenkeel.core.time.Durations;
 import java.net.URI;
 import java.time.Duration;
@@ -32,10 +33,6 @@ import org.yaml.snakeyaml.nodes.Tag;
 final class Section {
 
     private static final Pattern FROM_ENVIRONMENT = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)(?::-([^}]*))?}");
-
-    /** A login in a URL would end up in logs, topics and alerts. */
-    static final String URL_RULE =
-            "must be an http:// or https:// address without user and password, and with a port up to 65535";
 
     private final Complaints complaints;
     private final String path;
@@ -179,25 +176,7 @@ final class Section {
         if (!has(key)) {
             complaints.add(node, at(key), "is missing");
         }
-        return parsed(key, URI.create("http://missing"), urlRule(written(key)), Section::toUrl);
-    }
-
-    /** Java's HTTP clients and TLS refuse host names with an underscore. */
-    static String urlRule(String text) {
-        return text.matches("(?i)https?://[^/@$]*_[^/@]*(/.*)?")
-                ? "must not have an underscore in its host name. Use the IP address, or an alias without one"
-                : URL_RULE;
-    }
-
-    static Optional<URI> toUrl(String text) {
-        try {
-            var url = URI.create(text);
-            String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
-            return url.getHost() != null && url.getUserInfo() == null && url.getPort() <= 65_535
-                    && (scheme.equals("http") || scheme.equals("https")) ? Optional.of(url) : Optional.empty();
-        } catch (IllegalArgumentException notAnAddress) {
-            return Optional.empty();
-        }
+        return parsed(key, URI.create("http://missing"), HttpUrl.rule(written(key)), HttpUrl::parse);
     }
 
     /**

@@ -324,6 +324,13 @@ class ConfigFileTest {
                 .hasMessageContaining("both user and password");
     }
 
+    /** Probes refuse a scheme in upper case. */
+    @Test
+    void theSchemeOfAUrlMayBeInUpperCase() {
+        var cluster = parse(SMALLEST.replace("http://es-1", "HTTP://es-1")).clusters().getFirst();
+        assertThat(cluster.seeds().getFirst().toString()).startsWith("http://es-1");
+    }
+
     /** A URL with a login would show up in logs, topics and alerts. */
     @Test
     void aUrlWithALoginIsRefusedAndNotPrinted() {
