@@ -68,12 +68,12 @@ public final class Recovery {
         this.publisher = publisher;
     }
 
-    /** Keeps Evenkeel in dry run until a person arms it. */
+    /** Keeps Evenkeel in dry run until a person confirms the orders. */
     public void disarm(String evidence) {
         LOG.atWarn()
                 .addKeyValue("reason", evidence)
                 .addKeyValue("next", CommandLine.of(Remedy.CONFIRM_ORDERS))
-                .log("orders may have been lost, dry run until a person arms");
+                .log("orders may have been lost, dry run until a person confirms them");
         publish(topics.standingOrders(), StandingOrder.afterLoss(evidence, fleet.now()));
     }
 
