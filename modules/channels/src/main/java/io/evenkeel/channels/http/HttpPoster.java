@@ -1,6 +1,6 @@
 package io.evenkeel.channels.http;
 
-import io.evenkeel.core.text.HttpUrl;
+import io.evenkeel.events.url.HttpUrl;
 import java.net.URI;
 import io.evenkeel.channels.Channel.Receipt;
 import io.evenkeel.channels.Redactor;

@@ -1,6 +1,6 @@
 package io.evenkeel.cli.agent;
 
-import io.evenkeel.core.text.HttpUrl;
+import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
 import io.evenkeel.probe.http.Credentials;
 import java.net.URI;

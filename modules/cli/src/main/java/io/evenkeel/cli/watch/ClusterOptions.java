@@ -1,6 +1,6 @@
 package io.evenkeel.cli.watch;
 
-import io.evenkeel.core.text.HttpUrl;
+import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.watch.NamedCluster;
 import java.net.URI;

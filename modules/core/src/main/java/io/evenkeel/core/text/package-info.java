@@ -1,4 +1,4 @@
-/** Times, names and addresses, as people read and write them. */
+/** Times, as they appear in texts for people. */
 @NullMarked
 package io.evenkeel.core.text;
 

@@ -1,6 +1,6 @@
 package io.evenkeel.probe.doubt;
 
-import io.evenkeel.core.text.HttpUrl;
+import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.ProbeHttp;

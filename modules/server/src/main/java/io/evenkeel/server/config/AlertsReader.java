@@ -1,6 +1,6 @@
 package io.evenkeel.server.config;
 
-import io.evenkeel.core.text.HttpUrl;
+import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.notification.LinkTemplate;
 import io.evenkeel.core.notification.NotificationPolicy;

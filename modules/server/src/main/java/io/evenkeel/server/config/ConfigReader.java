@@ -1,6 +1,6 @@
 package io.evenkeel.server.config;
 
-import io.evenkeel.core.text.HttpUrl;
+import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.AwsPlace;

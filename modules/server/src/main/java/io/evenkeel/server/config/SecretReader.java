@@ -1,6 +1,6 @@
 package io.evenkeel.server.config;
 
-import io.evenkeel.core.text.HttpUrl;
+import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.channels.aws.secrets.SecretsManager;
 import io.evenkeel.channels.secret.Secrets;

@@ -1,4 +1,4 @@
-package io.evenkeel.core.text;
+package io.evenkeel.events.url;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.evenkeel.core.text;
+package io.evenkeel.events.url;
 
 import java.net.URI;
 import java.net.URISyntaxException;
