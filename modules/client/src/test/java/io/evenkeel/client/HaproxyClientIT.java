@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.stream.Stream;
 import io.evenkeel.testkit.aws.PublishedZone;
 import io.evenkeel.testkit.aws.PublishedZones;
 import io.evenkeel.testkit.dns.DnsServer;
@@ -247,6 +248,27 @@ final class HaproxyClientIT implements PublishedZones {
     }
 
     @Test
+    void waitingSearchesKeepToTheLimitOfConnectionsAndAllMoveAtASwitch() throws Exception {
+        primary.status = SecuredCluster.NO_ANSWER;
+        primary.markStatus = 404;
+        standby.markStatus = 404;
+        var variables = new HashMap<>(FAILING_PROBES);
+        variables.put("SEARCH_CONNECTIONS", "2");
+        try (var proxy = start(variables)) {
+            awaitLog(proxy, "backend primary has no server");
+            var searches =
+                    Stream.generate(() -> http.sendAsync(proxy.request(SEARCH, "{}").build(), BodyHandlers.ofString()))
+                            .limit(10)
+                            .toList();
+            await().during(Duration.ofSeconds(1)).atMost(TwoClusters.LIMIT).until(() -> primary.calls.size() == 2);
+
+            addresses = List.of(standby.address);
+
+            assertThat(searches).extracting(search -> search.get().body()).containsOnly("standby");
+        }
+    }
+
+    @Test
     void aClusterThatIsTooFarForTheProbeKeepsItsSearches() throws Exception {
         primary.status = 200;
         primary.markDelay = Duration.ofMillis(600);
@@ -292,8 +314,20 @@ final class HaproxyClientIT implements PublishedZones {
     @Test
     void searchesShareConnectionsAndWritesDoNot() throws Exception {
         primary.status = 200;
-        assertThat(connectionsForTenCalls(SEARCH)).isLessThan(5);
-        assertThat(connectionsForTenCalls(WRITE)).isEqualTo(10);
+        assertThat(connectionsForTenCalls(shared, SEARCH)).isLessThan(5);
+        assertThat(connectionsForTenCalls(shared, WRITE)).isEqualTo(10);
+    }
+
+    /** A handshake for each search would keep a busy cluster too slow for the probes. */
+    @Test
+    void searchesAlsoShareConnectionsWhileTheProbesFail() throws Exception {
+        primary.status = 200;
+        standby.markStatus = 404;
+        try (var proxy = start(FAILING_PROBES)) {
+            awaitLog(proxy, "backend primary has no server");
+
+            assertThat(connectionsForTenCalls(proxy, SEARCH)).isBetween(1L, 4L);
+        }
     }
 
     @ParameterizedTest
@@ -359,10 +393,10 @@ final class HaproxyClientIT implements PublishedZones {
         assertThat(standby.calls).isEmpty();
     }
 
-    private long connectionsForTenCalls(String call) throws Exception {
+    private long connectionsForTenCalls(Proxy proxy, String call) throws Exception {
         primary.calls.clear();
         for (int n = 0; n < 10; n++) {
-            send(shared.request(call, "{}"));
+            send(proxy.request(call, "{}"));
         }
         return primary.calls.stream().map(SecuredCluster.Call::clientPort).distinct().count();
     }
