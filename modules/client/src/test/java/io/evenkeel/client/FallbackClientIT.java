@@ -34,23 +34,29 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * One table of faults for all clients, on fake nodes. The clients run side by side, and each sends 100 searches and 5
- * writes a second. The tests print what each one saw. They need .ci/install.sh.
+ * One table of faults for all clients, on fake nodes. Each client sends 100 searches and 5 writes a second. Tests of
+ * the pause run one client at a time, because four can starve two cores. The tests print what each one saw. They need
+ * .ci/install.sh.
  */
 final class FallbackClientIT implements PublishedZones {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
-    /** The goal is 2 s. But here four clients and three nodes make their TLS handshakes on the same cores. */
+    /** The goal is 2 s. But here the client and three nodes make their TLS handshakes on the same cores. */
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
     private static final Duration MARK_EXPIRES_AFTER = Duration.ofSeconds(5);
     private static final Duration BETWEEN_SEARCHES = Duration.ofMillis(10);
     private static final int SEARCHES_PER_WRITE = 20;
+    private static final List<String> SCHEMES = List.of("http", "https");
 
     private static ServerCertificate certificate;
 
-    private final Map<String, Application> applications = new LinkedHashMap<>();
+    private final Map<Client, Application> applications = new LinkedHashMap<>();
     private final List<AutoCloseable> servers = new ArrayList<>();
     private List<FaultServer> primary;
     private FaultServer standby;
+
+    enum Client {
+        JAVA, PYTHON, PYTHON_ASYNC, HAPROXY
+    }
 
     enum Fault {
         KILLED, HANGING, DROPPED_PACKETS, STATUS_503, ONE_OF_TWO_ADDRESSES_HANGING;
@@ -84,26 +90,40 @@ final class FallbackClientIT implements PublishedZones {
     }
 
     static Stream<Arguments> table() {
+        return Stream.of(Fault.values()).flatMap(FallbackClientIT::rows);
+    }
+
+    static Stream<Arguments> faultsOfOneAddress() {
+        return rows(Fault.ONE_OF_TWO_ADDRESSES_HANGING);
+    }
+
+    static Stream<Arguments> faultsOfAllAddresses() {
         return Stream.of(Fault.values())
-                .flatMap(fault -> Stream.of("http", "https").map(scheme -> Arguments.of(fault, scheme)));
+                .filter(fault -> fault != Fault.ONE_OF_TWO_ADDRESSES_HANGING)
+                .flatMap(fault -> SCHEMES.stream().map(scheme -> Arguments.of(fault, scheme)));
+    }
+
+    private static Stream<Arguments> rows(Fault fault) {
+        return SCHEMES.stream()
+                .flatMap(scheme -> Stream.of(Client.values()).map(client -> Arguments.of(fault, scheme, client)));
     }
 
     /** Leaves the pause to the long tests, which have the machine to themselves. */
     @Test
     void noSearchFailsWhenThePrimaryDies() throws Exception {
-        start("http", true);
+        start("http", true, Client.values());
 
         var seen = searchThrough(Fault.KILLED, Duration.ofSeconds(2));
 
-        seen.forEach((client, searches) -> assertThat(errors(searches)).as(client).isEmpty());
+        seen.forEach((client, searches) -> assertThat(errors(searches)).as(client.name()).isEmpty());
         assertThat(standby.requests).isNotEmpty().allMatch(request -> request.contains("/_search"));
     }
 
     @Tag("long")
-    @ParameterizedTest(name = "{0} over {1}")
+    @ParameterizedTest(name = "{0} over {1}, {2}")
     @MethodSource("table")
-    void withTheMarkNoSearchFailsOrWaitsForLong(Fault fault, String scheme) throws Exception {
-        start(scheme, true);
+    void withTheMarkNoSearchFailsOrWaitsForLong(Fault fault, String scheme, Client client) throws Exception {
+        start(scheme, true, client);
 
         assertAllAnswered(searchThrough(fault, Duration.ofSeconds(6)));
         assertThat(standby.requests).allMatch(request -> request.contains("/_search"));
@@ -111,24 +131,30 @@ final class FallbackClientIT implements PublishedZones {
 
     @Tag("long")
     @ParameterizedTest(name = "{0} over {1}")
-    @MethodSource("table")
+    @MethodSource("faultsOfAllAddresses")
     void withoutTheMarkNothingReachesTheStandby(Fault fault, String scheme) throws Exception {
-        start(scheme, false);
+        start(scheme, false, Client.values());
 
         var seen = searchThrough(fault, Duration.ofSeconds(3));
 
         assertThat(standby.requests).isEmpty();
-        if (fault == Fault.ONE_OF_TWO_ADDRESSES_HANGING) {
-            assertAllAnswered(seen);
-        } else {
-            seen.forEach((client, searches) -> assertThat(searches.getLast().error()).as(client).isNotNull());
-        }
+        seen.forEach((client, searches) -> assertThat(searches.getLast().error()).as(client.name()).isNotNull());
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "{0} over {1}, {2}")
+    @MethodSource("faultsOfOneAddress")
+    void withoutTheMarkTheOtherAddressAnswers(Fault fault, String scheme, Client client) throws Exception {
+        start(scheme, false, client);
+
+        assertAllAnswered(searchThrough(fault, Duration.ofSeconds(3)));
+        assertThat(standby.requests).isEmpty();
     }
 
     @Tag("long")
     @Test
     void theFallbackEndsSoonAfterTheMarkIsRemoved() throws Exception {
-        start("http", true);
+        start("http", true, Client.values());
         searchThrough(Fault.KILLED, Duration.ofSeconds(2));
 
         var seen = search(MARK_EXPIRES_AFTER.plusSeconds(2), () -> standby.mark = "404");
@@ -137,14 +163,14 @@ final class FallbackClientIT implements PublishedZones {
             var last = searches.stream().filter(Search::isFallback).map(Search::end).max(Comparator.naturalOrder());
             System.out.printf("%-16s last fallback %d ms after the mark was removed%n", client,
                     last.orElseThrow().toMillis());
-            assertThat(last.orElseThrow()).as(client).isLessThan(MARK_EXPIRES_AFTER);
+            assertThat(last.orElseThrow()).as(client.name()).isLessThan(MARK_EXPIRES_AFTER);
         });
     }
 
-    private static void assertAllAnswered(Map<String, List<Search>> seen) {
+    private static void assertAllAnswered(Map<Client, List<Search>> seen) {
         assertSoftly(softly -> seen.forEach((client, searches) -> {
-            softly.assertThat(errors(searches)).as(client).isEmpty();
-            softly.assertThat(slowest(searches)).as(client).isLessThan(LONGEST_PAUSE);
+            softly.assertThat(errors(searches)).as(client.name()).isEmpty();
+            softly.assertThat(slowest(searches)).as(client.name()).isLessThan(LONGEST_PAUSE);
         }));
     }
 
@@ -164,7 +190,7 @@ final class FallbackClientIT implements PublishedZones {
                 .orElseThrow();
     }
 
-    private void start(String scheme, boolean isMarked) throws Exception {
+    private void start(String scheme, boolean isMarked, Client... clients) throws Exception {
         boolean hasTls = scheme.equals("https");
         var sockets = hasTls ? certificate.context().getServerSocketFactory() : ServerSocketFactory.getDefault();
         standby = new FaultServer(sockets, 2, 0);
@@ -183,10 +209,14 @@ final class FallbackClientIT implements PublishedZones {
             variables.put(prefix + "_HOST", name + ".load.test");
             variables.put(prefix + "_URL", scheme + "://" + name + ".load.test:" + port);
         });
-        applications.put("Java", new Application.InJava(variables, dns.address(), trust.build(), DEADLINE));
-        applications.put("Python", new Application.InPython(variables, "blocking"));
-        applications.put("Python, async", new Application.InPython(variables, "async"));
-        applications.put("HAProxy", new Application.BehindHaproxy(variables));
+        for (var client : clients) {
+            applications.put(client, switch (client) {
+                case JAVA -> new Application.InJava(variables, dns.address(), trust.build(), DEADLINE);
+                case PYTHON -> new Application.InPython(variables, "blocking");
+                case PYTHON_ASYNC -> new Application.InPython(variables, "async");
+                case HAPROXY -> new Application.BehindHaproxy(variables);
+            });
+        }
         for (var application : applications.values()) {
             await().atMost(FakeService.LIMIT)
                     .ignoreExceptions()
@@ -194,7 +224,7 @@ final class FallbackClientIT implements PublishedZones {
         }
     }
 
-    private Map<String, List<Search>> searchThrough(Fault fault, Duration time) throws Exception {
+    private Map<Client, List<Search>> searchThrough(Fault fault, Duration time) throws Exception {
         // A client may fall back while the cores are busy with its start. It would then not have to find the fault.
         await().atMost(FakeService.LIMIT)
                 .until(() -> search(Duration.ofSeconds(2), () -> null).values()
@@ -214,8 +244,8 @@ final class FallbackClientIT implements PublishedZones {
     }
 
     /** Sends calls at a fixed rate, however long each one takes, and makes the change while they are in flight. */
-    private Map<String, List<Search>> search(Duration time, Callable<?> change) throws Exception {
-        var pending = new LinkedHashMap<String, List<CompletableFuture<Search>>>();
+    private Map<Client, List<Search>> search(Duration time, Callable<?> change) throws Exception {
+        var pending = new LinkedHashMap<Client, List<CompletableFuture<Search>>>();
         long zero = System.nanoTime();
         for (int round = 0; round < time.dividedBy(BETWEEN_SEARCHES); round++) {
             Thread.sleep(BETWEEN_SEARCHES.multipliedBy(round).minus(since(zero)));
@@ -234,7 +264,7 @@ final class FallbackClientIT implements PublishedZones {
                 change.call();
             }
         }
-        var seen = new LinkedHashMap<String, List<Search>>();
+        var seen = new LinkedHashMap<Client, List<Search>>();
         pending.forEach((client, searches) -> seen.put(client,
                 searches.stream().map(search -> search.orTimeout(1, TimeUnit.MINUTES).join()).toList()));
         return seen;
