@@ -36,7 +36,7 @@ final class WatchTest {
     /** Both copies of "near" are in zone a, and the second copy of "alone" has not started. */
     private static final ClusterLayout LAYOUT = ClusterLayout.of(Json
             .tree("""
-                    {"nodes": {"d1": {"name": "i-0abc"}, "d2": {"name": "d2"}, "d3": {"attributes": {"instance_id": "i-1"}}},
+                    {"nodes": {"d1": {"name": "d1"}, "d2": {"name": "d2"}, "d3": {"name": "d3"}},
                      "metadata": {"cluster_coordination": {"last_committed_config": ["m1", "m2", "m3"]}},
                      "routing_table": {"indices": {
                        "near": {"shards": {"0": [{"state": "STARTED", "node": "d1"}, {"state": "RELOCATING", "node": "d2"}]}},
@@ -103,10 +103,16 @@ final class WatchTest {
     }
 
     @Test
-    void onlyADataNodeOnAKnownInstanceWithoutALastCopyIsReplaceable() {
+    void aMasterGetsNoAdviceThatCannotMakeItReplaceable() {
+        assertThat(findings(TARGETS, Optional.of(LAYOUT)).nodes().getFirst().obstacles())
+                .containsExactly("master-eligible nodes are never replaced automatically");
+    }
+
+    @Test
+    void onlyADataNodeWithoutALastCopyIsReplaceable() {
         assertThat(findings(TARGETS, Optional.of(LAYOUT)).nodes()).filteredOn(node -> node.obstacles().isEmpty())
                 .extracting(Findings.Node::name)
-                .containsExactly("d1");
+                .containsExactly("d1", "d2");
     }
 
     @Test

@@ -19,16 +19,15 @@ import java.util.stream.Collectors;
  *
  * @param voters ids of the nodes in the voting configuration
  * @param shards ids of the nodes with a started copy, by {@code index[shard]}
- * @param onKnownInstance ids of the nodes that say which EC2 instance they run on
  * @param nodes ids of all nodes
  * @param left ids of the nodes whose shard copies have not been rebuilt since they left. They may have returned
  */
-public record ClusterLayout(Set<String> voters, SortedMap<String, Set<String>> shards, Set<String> onKnownInstance,
-        Set<String> nodes, Set<String> left) {
+public record ClusterLayout(Set<String> voters, SortedMap<String, Set<String>> shards, Set<String> nodes,
+        Set<String> left) {
 
     /** Needs only the cluster privilege {@code monitor}. */
     public static final String PATH = "/_cluster/state/nodes,metadata,routing_table?local=true&filter_path="
-            + "nodes.*.name,nodes.*.attributes," + "metadata.cluster_coordination.last_committed_config,"
+            + "nodes.*.name,metadata.cluster_coordination.last_committed_config,"
             + "routing_table.indices.*.shards.*.state,routing_table.indices.*.shards.*.node,"
             + "routing_table.indices.*.shards.*.unassigned_info.details";
 
@@ -57,23 +56,12 @@ public record ClusterLayout(Set<String> voters, SortedMap<String, Set<String>> s
                         .valueStream()
                         .map(JsonNode::asText)
                         .collect(Collectors.toSet()),
-                shards,
-                state.path("nodes")
-                        .propertyStream()
-                        .filter(node -> namesInstance(node.getValue()))
-                        .map(Map.Entry::getKey)
-                        .collect(Collectors.toSet()),
-                state.path("nodes").propertyStream().map(Map.Entry::getKey).collect(Collectors.toSet()), left);
+                shards, state.path("nodes").propertyStream().map(Map.Entry::getKey).collect(Collectors.toSet()), left);
     }
 
     /** Whether the cluster lists this node, counts its vote, or still lacks its shard copies. */
     public boolean needs(String id) {
         return nodes.contains(id) || voters.contains(id) || left.contains(id);
-    }
-
-    private static boolean namesInstance(JsonNode node) {
-        return node.path("attributes").has(DiscoverySettings.INSTANCE_ATTRIBUTE)
-                || node.path("name").asText().matches("i-[0-9a-f]+");
     }
 
     /**

@@ -112,11 +112,12 @@ public record Findings(String id, String clusterName, ClusterState state, String
         if (!target.isWatched()) {
             obstacles.add("it cannot be probed: " + target.member().problem());
         }
+        if (target.whyNeverReplaced().isPresent()) {
+            return obstacles;
+        }
         String id = target.member().id();
         if (id == null || layout.filter(known -> known.nodes().contains(id)).isEmpty()) {
             obstacles.add("not checked, because the cluster does not list it now");
-        } else if (!layout.orElseThrow().onKnownInstance().contains(id)) {
-            obstacles.add("its EC2 instance is unknown: set node.attr.instance_id in its configuration");
         }
         if (layout.filter(known -> id != null && !known.lastCopies(Set.of(id)).isEmpty()).isPresent()) {
             obstacles.add("it has the last copy of a shard: each index needs a replica that is assigned");

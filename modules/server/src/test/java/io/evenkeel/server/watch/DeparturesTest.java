@@ -21,7 +21,7 @@ final class DeparturesTest {
 
     private static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
     private static final ClusterLayout LAYOUT =
-            new ClusterLayout(Set.of("votes"), new TreeMap<>(), Set.of(), Set.of("listed"), Set.of("has-shards"));
+            new ClusterLayout(Set.of("votes"), new TreeMap<>(), Set.of("listed"), Set.of("has-shards"));
 
     @ParameterizedTest
     @CsvSource(textBlock = """
