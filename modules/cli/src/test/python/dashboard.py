@@ -222,6 +222,7 @@ def markup_in_a_reason_stays_text(page):
     expect(region(page, "Standing orders")).to_contain_text(MARKUP)
     order(page.get_by_role("banner"), "Stop everything", MARKUP)
     expect(page.get_by_role("main")).to_contain_text(f"ann holds everything: {MARKUP}")
+    expect(page.locator(".headline.good")).to_have_count(0)
     order(page.get_by_role("main"), "Release", "false alarm")
     expect(region(page, "Last hour")).to_contain_text("ann released the hold on everything")
 

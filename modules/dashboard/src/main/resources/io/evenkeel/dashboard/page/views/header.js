@@ -1,6 +1,7 @@
 import { holdEverything, release } from '../actions.js';
 import { html, nothing } from '../lit.js';
 import { age, all, isOld, needsAttention, now, state } from '../state.js';
+import { isUnprotected } from './services.js';
 import { signOut } from './sign-in.js';
 import { ago, clock, count, tone } from './widgets.js';
 
@@ -36,6 +37,7 @@ function verdict(summary) {
   if (isOld()) return ['neutral', 'UNKNOWN: this page is out of date'];
   if (state.problem) return ['neutral', 'UNKNOWN: this page gets no updates'];
   const { verdict: word, text } = summary.headline;
+  if (word === 'OK' && (findHoldOfEverything() || all('service').some(isUnprotected))) return ['warn', text];
   if (word !== 'NEEDS_ATTENTION') return [tone(word), text];
   const urgent = state.parts.alerts.some((alert) => needsAttention(alert) && alert.severity === 'PAGE')
     || all('service').some(({ status }) => tone(status.state) === 'bad');

@@ -5,6 +5,7 @@ import { badge, card, date, empty, length, loaded, report, table } from './widge
 const SHOWN = 5;
 const DAY_SECONDS = 86_400;
 const HEADINGS = ['Began (UTC)', 'What', 'By', 'Outage', 'Details'];
+const DRILL_NOTE = html`<p class="muted">The outage of a drill is its recovery time, and includes failed writes. Other rows count only searches.</p>`;
 
 /** Rounds down, so that no outage becomes 100 %. */
 const percent = ({ measuredSeconds, outageSeconds }) => Math.floor(1e5 * (1 - outageSeconds / measuredSeconds)) / 1e3;
@@ -58,8 +59,9 @@ export const entriesOf = (subject) =>
 /** The incidents, moves and drills of a cluster, of a service, or of the whole fleet. */
 export function history(subject, limit = Infinity) {
   const entries = entriesOf(subject);
+  const shown = entries.slice(0, limit);
   const list = () => (entries.length
-    ? table('Past events', HEADINGS, entries.slice(0, limit).map(cells), 'past')
+    ? html`${table('Past events', HEADINGS, shown.map(cells), 'past')}${shown.some(({ kind }) => kind === 'DRILL') ? DRILL_NOTE : nothing}`
     : empty('No incident, switch or drill in the last 30 days. A warning appears here when it has lasted for some minutes.'));
   return card('History', loaded(list, state.history), entries.length > limit ? html`<a href="#/history">All ${entries.length}</a>` : nothing);
 }

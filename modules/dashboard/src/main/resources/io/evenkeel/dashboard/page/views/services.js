@@ -10,6 +10,8 @@ import { address, ago, ahead, badge, card, count, folded, forecast, link, search
 const FEW = 2;
 const NAMED_NODES = 3;
 
+export const isUnprotected = ({ status }) => ['BLOCKED', 'AT_RISK'].includes(status.failover.readiness);
+
 const whileCurrent = (content) => (isStale() ? nothing : content);
 
 const zoneView = (zone) => html`
@@ -67,8 +69,7 @@ export function picture(service) {
 
 export function services() {
   const every = all('service');
-  const isCalm = ({ status }) => status.onPrimary && status.state === 'HEALTHY'
-    && !['BLOCKED', 'AT_RISK'].includes(status.failover.readiness);
+  const isCalm = (each) => each.status.onPrimary && each.status.state === 'HEALTHY' && !isUnprotected(each);
   const calm = every.length > FEW ? every.filter(isCalm) : [];
   const shown = every.filter((each) => !calm.includes(each));
   const ready = every.filter(({ status }) => ['READY', 'AT_RISK', 'UNCHECKED'].includes(status.failover.readiness)).length;
