@@ -139,8 +139,9 @@ public final class DrillRunner {
         int nodes = now.cluster(target.cluster()).nodes().size();
         causeFault();
         awaitRecovery(nodes);
-        await("the clients are served again", () -> DrillClients.whyNotServed(awaited(), drill.observe())
-                .or(() -> measurement.whyNotObserved(drill.observe())));
+        await("the clients have been served for " + Durations.text(drill.observe()),
+                () -> DrillClients.whyNotServed(awaited(), drill.observe())
+                        .or(() -> measurement.whyNotObserved(drill.observe())));
         var readBackAt = Instant.now();
         clients.readBack(client -> client.plan().judged() || client.whyNotServed(POLL).isEmpty());
         measurement.recovered();
