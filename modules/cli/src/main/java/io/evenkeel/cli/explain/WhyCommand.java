@@ -1,5 +1,6 @@
 package io.evenkeel.cli.explain;
 
+import java.time.temporal.ChronoUnit;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.History;
@@ -296,7 +297,7 @@ public final class WhyCommand implements Callable<Integer> {
 
     private void footer(Optional<String> state, String replayed, Instant from, long records) {
         var out = spec.commandLine().getOut();
-        out.println("based on " + records + " records since " + from);
+        out.println("based on " + records + " records since " + from.truncatedTo(ChronoUnit.SECONDS));
         state.filter(known -> !known.equals(replayed))
                 .ifPresent(known -> out
                         .println("The records in this window result in " + replayed + ", but the current state is "

@@ -110,7 +110,12 @@ final class OperationRun {
     private void print(OperationPlan plan) {
         var out = text();
         new GateTable(plan.gates()).print(out, Instant.now());
-        out.printf("%nSTEPS%n");
+        out.println();
+        // Steps that cannot start would read as if they had run.
+        if (!dryRun && plan.blocking().filter(gate -> !plan.canForce(gate.gate())).isPresent()) {
+            return;
+        }
+        out.println("STEPS");
         for (int i = 0; i < plan.steps().size(); i++) {
             out.printf("  %d. %s%n", i + 1, plan.steps().get(i).text());
         }

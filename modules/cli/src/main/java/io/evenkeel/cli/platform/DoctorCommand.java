@@ -53,9 +53,10 @@ public final class DoctorCommand implements Callable<Integer> {
 
     private void print(Map<String, List<Finding>> results, double seconds) {
         var out = spec.commandLine().getOut();
+        int width = results.keySet().stream().mapToInt(String::length).max().orElse(0);
         results.forEach((group, findings) -> {
             var wrong = findings.stream().filter(finding -> finding.level() != Level.OK).toList();
-            out.printf("%-4s  %-16s %s%n", word(findings), group,
+            out.printf("%-4s  %s  %s%n", word(findings), group + " ".repeat(width - group.length()),
                     wrong.isEmpty()
                             ? findings.size() + (findings.size() == 1 ? " check" : " checks") + details(findings)
                             : wrong.size() + " of " + findings.size());

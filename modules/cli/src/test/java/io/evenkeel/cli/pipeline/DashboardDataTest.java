@@ -97,6 +97,14 @@ final class DashboardDataTest {
     }
 
     @Test
+    void aSwitchThatCannotStartShowsItsStepsOnlyInADryRun() {
+        assertThat(pipeline.call(1, "switch search --to primary --reason r"))
+                .contains("traffic already goes to primary")
+                .doesNotContain("STEPS", "After the switch");
+        assertThat(pipeline.call(1, "switch search --to primary --reason r --dry-run")).contains("STEPS");
+    }
+
+    @Test
     void aCalmClusterIsMeasuredButNotWhileThePipelineIsDown() {
         pipeline.pass(ClusterStatus.REPEATED_EVERY);
         pipeline.pause();

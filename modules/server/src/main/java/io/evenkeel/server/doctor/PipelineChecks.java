@@ -49,7 +49,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
             var firstTick = session.fleet().newestInputAt();
             // Each process has one stream thread, and so one member.
             var members = members(admin, topics.prefix() + "health");
-            var hosts = members.stream().map(MemberDescription::host).distinct().toList();
+            var hosts = members.stream().map(member -> member.host().replaceFirst("^/", "")).distinct().toList();
             findings.add(Finding.failed("no 'evenkeel run' is running", START).when(members.isEmpty()));
             findings.add(Finding.warning(
                     "only one 'evenkeel run' is running, on " + String.join("", hosts) + ": if it dies, nothing acts",

@@ -34,7 +34,7 @@ final class BlastRadiusGates {
                 .brake()
                 .map(freeze -> notYet(GateName.BRAKE, "the brake has tripped: " + freeze.cause().finding())
                         .endedBy(new Remedy.Resume(freeze.orderSubject())))
-                .orElseGet(() -> yes(GateName.BRAKE, "none"));
+                .orElseGet(() -> yes(GateName.BRAKE, "the brake has not tripped"));
     }
 
     static GateAnswer zone(GateContext.NodeAction context) {
@@ -57,7 +57,7 @@ final class BlastRadiusGates {
                         freeze.numbers() + " since " + freeze.since()
                                 + (freeze.isCalm() ? ", fewer since " + freeze.calmSince() : ""))
                         .endedBy(new Remedy.Resume(freeze.orderSubject())))
-                .orElseGet(() -> yes(GateName.STORM, "none"));
+                .orElseGet(() -> yes(GateName.STORM, "no storm stops replacements"));
     }
 
     static GateAnswer clusterState(GateContext.NodeAction context) {
@@ -93,7 +93,7 @@ final class BlastRadiusGates {
         return replacements(context).filter(other -> other.cluster().equals(context.clusterId()))
                 .findFirst()
                 .map(other -> blockedBy(other, context))
-                .orElseGet(() -> yes(GateName.IN_FLIGHT, "none"));
+                .orElseGet(() -> yes(GateName.IN_FLIGHT, "no other node of the cluster is being replaced"));
     }
 
     private static GateAnswer blockedBy(Operation.Replacement other, GateContext.NodeAction context) {

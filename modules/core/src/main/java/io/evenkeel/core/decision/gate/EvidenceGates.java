@@ -170,6 +170,6 @@ final class EvidenceGates {
                 .map(isolation -> no(GateName.RULE_ERROR,
                         "a rule of Evenkeel failed for " + isolation.cluster() + ": " + isolation.error())
                         .endedBy(isolation.remedy()))
-                .orElseGet(() -> yes(GateName.RULE_ERROR, "none"));
+                .orElseGet(() -> yes(GateName.RULE_ERROR, "no rule has failed"));
     }
 }

@@ -70,7 +70,7 @@ record FactGates(ClusterFacts known, FactUse use, String node, @Nullable String 
                 .map(entry -> notYet(GateName.FOREIGN_OPERATION,
                         entry.getKey() + " has a shutdown registered in Elasticsearch: " + entry.getValue().type()
                                 + ", " + entry.getValue().reason()))
-                .orElseGet(() -> yes(GateName.FOREIGN_OPERATION, "none"));
+                .orElseGet(() -> yes(GateName.FOREIGN_OPERATION, "no shutdown is registered"));
     }
 
     private static GateAnswer groupAtRest(ClusterFacts facts, String name) {
@@ -89,7 +89,7 @@ record FactGates(ClusterFacts known, FactUse use, String node, @Nullable String 
                 .findFirst()
                 .map(entry -> notYet(GateName.FOREIGN_OPERATION,
                         entry.getKey() + " has an instance refresh: " + entry.getValue().instanceRefresh()))
-                .orElseGet(() -> yes(GateName.FOREIGN_OPERATION, "none"));
+                .orElseGet(() -> yes(GateName.FOREIGN_OPERATION, "no shutdown or instance refresh is in progress"));
     }
 
     /** AWS would end the whole machine, so nothing else may run on it. */

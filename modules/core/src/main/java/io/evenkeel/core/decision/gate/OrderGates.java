@@ -25,7 +25,7 @@ final class OrderGates {
     static GateAnswer hold(OrdersInForce orders, List<String> subjects) {
         var holds = orders.holding(subjects);
         if (holds.isEmpty()) {
-            return GateAnswer.yes(GateName.HOLD, "none");
+            return GateAnswer.yes(GateName.HOLD, "no hold applies");
         }
         String numbers = described(holds, "holds", orders.now());
         return holds.getFirst()
@@ -42,7 +42,7 @@ final class OrderGates {
     static GateAnswer disarm(OrdersInForce orders, Action action, List<String> subjects) {
         var disarms = orders.disarming(action, subjects);
         return disarms.isEmpty()
-                ? GateAnswer.yes(GateName.DISARM, "none")
+                ? GateAnswer.yes(GateName.DISARM, "no order disarms this action")
                 : GateAnswer.no(GateName.DISARM, described(disarms, "has disarmed", orders.now()))
                         .endedBy(remedies(disarms));
     }
