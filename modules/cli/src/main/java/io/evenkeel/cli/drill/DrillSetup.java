@@ -48,7 +48,6 @@ final class DrillSetup implements AutoCloseable {
                             .collect(Collectors.joining(", ")));
         }
         service = found.getFirst();
-
     }
 
     Fault fault(Drill drill) {
