@@ -1,7 +1,5 @@
 package io.evenkeel.channels.http;
 
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,12 @@
 package io.evenkeel.channels.http;
 
-import io.evenkeel.events.url.HttpUrl;
-import java.net.URI;
 import io.evenkeel.channels.Channel.Receipt;
 import io.evenkeel.channels.Redactor;
 import io.evenkeel.events.proxy.EnvironmentProxy;
+import io.evenkeel.events.url.HttpUrl;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.URISyntaxException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;

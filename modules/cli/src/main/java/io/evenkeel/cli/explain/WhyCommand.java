@@ -1,6 +1,5 @@
 package io.evenkeel.cli.explain;
 
-import java.time.temporal.ChronoUnit;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.History;
@@ -35,6 +34,7 @@ import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.topology.replay.ClusterReplay;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.evenkeel.probe.doubt;
 
-import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.core.probe.FailureReason;
+import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;

@@ -2,7 +2,6 @@ package io.evenkeel.probe.facts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.health.event.Voters;
-import io.evenkeel.probe.discovery.DiscoverySettings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

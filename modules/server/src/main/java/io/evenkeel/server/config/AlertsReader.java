@@ -1,9 +1,9 @@
 package io.evenkeel.server.config;
 
-import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.notification.LinkTemplate;
 import io.evenkeel.core.notification.NotificationPolicy;
+import io.evenkeel.events.url.HttpUrl;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.evenkeel.server.config;
 
-import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.AwsPlace;
@@ -16,6 +15,7 @@ import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.registry.RegistrySettings;
+import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.probe.doubt.Reference;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;

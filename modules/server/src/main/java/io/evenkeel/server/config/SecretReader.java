@@ -1,9 +1,9 @@
 package io.evenkeel.server.config;
 
-import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.channels.aws.secrets.SecretsManager;
 import io.evenkeel.channels.secret.Secrets;
+import io.evenkeel.events.url.HttpUrl;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.evenkeel.server.config;
 
-import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.core.time.Durations;
+import io.evenkeel.events.url.HttpUrl;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
