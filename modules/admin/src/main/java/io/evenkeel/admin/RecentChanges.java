@@ -2,6 +2,7 @@ package io.evenkeel.admin;
 
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.OperationProgress;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +51,8 @@ final class RecentChanges {
     /** A set, because a read that has failed is repeated. */
     private final SortedSet<Change> changes =
             new TreeSet<>(Comparator.comparing(Change::at).reversed().thenComparing(Change::text));
+    /** Nodes whose return must be listed. After a restart they come from JOINING, as new nodes do. */
+    private final Set<NodeId> away = new HashSet<>();
     private @Nullable Instant readAt;
 
     RecentChanges(Topics topics, EventLog log, InstantSource clock) {
@@ -61,7 +65,7 @@ final class RecentChanges {
         var now = clock.instant();
         if (readAt == null || Duration.between(readAt, now).abs().compareTo(READ_INTERVAL) >= 0) {
             List.of(topics.nodeTransitions(), topics.clusterTransitions(), topics.failoverTransitions(),
-                    topics.decisions()).forEach(topic -> read(topic, RecentChanges::describeEvent));
+                    topics.decisions()).forEach(topic -> read(topic, this::describeEvent));
             read(topics.standingOrders(), RecentChanges::describeOrder);
             read(topics.oneTimeOrders(), RecentChanges::describeNote);
             read(topics.policies(), this::describePolicy);
@@ -87,9 +91,9 @@ final class RecentChanges {
                 .filter(text -> changes.stream().map(Change::text).noneMatch(text::equals));
     }
 
-    private static Optional<String> describeEvent(LogRecord<?> record) {
+    private Optional<String> describeEvent(LogRecord<?> record) {
         return record.event().flatMap(event -> switch (event) {
-            case NodeTransition node when isNotable(node) -> Optional.of(node.node() + " became " + node.to());
+            case NodeTransition node -> describeNode(node);
             case ClusterTransition cluster when !cluster.isUpdate() ->
                 Optional.of(cluster.cluster() + " became " + cluster.to());
             case FailoverTransition move when !move.isSwitching() ->
@@ -100,10 +104,17 @@ final class RecentChanges {
         });
     }
 
-    private static boolean isNotable(NodeTransition node) {
-        return node.to() == NodeState.UP
-                ? node.from() != NodeState.JOINING && node.from() != NodeState.SUSPECT
-                : !PASSING.contains(node.to());
+    private Optional<String> describeNode(NodeTransition node) {
+        if (PASSING.contains(node.to())) {
+            return Optional.empty();
+        }
+        boolean wasAway = away.remove(node.node());
+        if (node.to() != NodeState.UP && node.to() != NodeState.RETIRED) {
+            away.add(node.node());
+        }
+        boolean isRoutine = node.to() == NodeState.UP && !wasAway
+                && (node.from() == NodeState.JOINING || node.from() == NodeState.SUSPECT);
+        return isRoutine ? Optional.empty() : Optional.of(node.node() + " became " + node.to());
     }
 
     private static Optional<String> describeNote(LogRecord<OneTimeOrder> record) {
