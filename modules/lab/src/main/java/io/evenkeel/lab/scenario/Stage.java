@@ -1,5 +1,6 @@
 package io.evenkeel.lab.scenario;
 
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.drills.stage.StageRunner;
 import io.evenkeel.lab.Lab;
@@ -12,6 +13,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -75,10 +77,21 @@ public final class Stage {
             throws InterruptedException {
         var seen = lab.events()
                 .await(type, fault, fits, limit)
-                .orElseThrow(() -> new StageFailure(name + ": did not happen within " + limit.toSeconds() + " s"));
+                .orElseThrow(() -> new StageFailure(
+                        name + ": did not happen within " + limit.toSeconds() + " s" + describeLastVerdicts()));
         T event = type.cast(seen.event());
         reach(name, detail.apply(event));
         return event;
+    }
+
+    /** A line for each subject, because most stages fail when a gate does not pass. */
+    private String describeLastVerdicts() {
+        var lines = new TreeMap<String, String>();
+        for (var each : all(ActionVerdict.class, _ -> true)) {
+            lines.put(each.subject(),
+                    "\n  last verdict on %s: %s, %s".formatted(each.subject(), each.verdict(), each.reason()));
+        }
+        return String.join("", lines.values());
     }
 
     void await(String name, BooleanSupplier condition, Duration limit) throws InterruptedException {

@@ -72,7 +72,7 @@ final class LabClientIT {
     @BeforeAll
     static void startLab() {
         lab = Lab.start(new LabOptions(LabFolder.create(), OwnCommandLine.words(), LabDnsStrategy.HEALTH_CHECK,
-                LabLayout.ONE_REGION, Engine.ELASTICSEARCH_9, false, false, System.out::println, _ -> {}));
+                LabLayout.ONE_REGION, Engine.ELASTICSEARCH_9, false, false, System.out::println, System.out::println));
     }
 
     @BeforeEach
@@ -202,7 +202,6 @@ final class LabClientIT {
         Browser.play("lab", lab.addresses().dashboardUrl().replaceFirst("/ui/.*", ""), folder,
                 Map.of("a node dies", node::kill9, "the node returns", lab::restore, "Kafka dies", lab.broker()::kill9,
                         "Kafka returns", lab.broker()::start));
-
     }
 
     private URI startHaproxy() throws IOException {
