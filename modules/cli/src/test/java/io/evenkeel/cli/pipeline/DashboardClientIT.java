@@ -9,7 +9,6 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult;
@@ -19,7 +18,8 @@ import io.evenkeel.core.probe.SearchSample;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
-import io.evenkeel.events.kafka.TopicReader;
+import io.evenkeel.probe.discovery.TargetBook;
+import io.evenkeel.probe.discovery.TargetTopic;
 import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.testkit.process.FreePorts;
 import java.io.IOException;
@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +58,7 @@ final class DashboardClientIT {
                 var elasticsearch = new InstanceNodes();
                 var agent = new EventPublisher(bench.kafka(), "test", bench.serdes().serializer())) {
             bench.startBroker();
+            bench.repeatDiscovery();
             var run = startPipeline(bench, elasticsearch.seed());
             var serve =
                     bench.evenkeel("serve", List.of("serve", "--config", folder.resolve("bench/run.yaml").toString()));
@@ -102,12 +102,11 @@ final class DashboardClientIT {
 
     /** The seed lists one node. The test then gives that node a zone, and adds eleven. */
     private static void awaitDiscovery(PipelineBench bench) {
-        var keys = ConcurrentHashMap.<String>newKeySet();
-        try (var _ = TopicReader.fromBeginning(bench.kafka(), "test", bench.serdes().deserializer())
-                .follow(TOPICS.targets(), entry -> keys.add(entry.key()))
-                .start()) {
+        var book = new TargetBook();
+        try (var _ = new TargetTopic(bench.kafka(), bench.serdes(), TOPICS, "test-targets", book)) {
             await().atMost(LIMIT)
-                    .until(() -> CLUSTERS.stream().allMatch(id -> keys.containsAll(List.of(id, id + "/master"))));
+                    .untilAsserted(() -> assertThat(CLUSTERS).allSatisfy(
+                            id -> assertThat(book.nodes(new ClusterId(id))).anyMatch(NodeTarget::isWatched)));
         }
     }
 
@@ -116,7 +115,6 @@ final class DashboardClientIT {
     }
 
     private void reportHealthy(EventPublisher agent, ClusterId cluster) {
-        send(agent, TOPICS.targets(), new HealthInput.ClusterExpected(cluster, List.of(VANTAGE)));
         String region = cluster.value().endsWith("west") ? "us-west-2" : "us-east-1";
         for (int i = 0; i < 12; i++) {
             String role = i < 9 ? "data" : "master";

@@ -130,6 +130,7 @@ final class ManagedDomainClientIT {
         var topics = new Topics(SharedKafka.topicPrefix());
         try (var bench = new PipelineBench(folder.resolve("bench"), topics, List.of());
                 var dns = DnsServer.start(bench.aws().publishedZones(), 0)) {
+            bench.repeatDiscovery();
             String config = start(bench, dns);
             await().atMost(LIMIT).untilAsserted(() -> call(0, "can-failover", "--config", config));
             queueOneWrite(topics);

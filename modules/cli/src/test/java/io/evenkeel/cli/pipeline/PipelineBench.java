@@ -56,6 +56,7 @@ final class PipelineBench implements AutoCloseable {
     private final EventPublisher publisher;
     private final List<String> clusters;
     private final int metricsPort = FreePorts.find();
+    private String discoveryInterval = "1h";
 
     /**
      * Uses the broker that all tests share.
@@ -105,6 +106,14 @@ final class PipelineBench implements AutoCloseable {
         serdes = new EventSerdes(
                 Map.of("schema.registry.url", registry.url().toString(), "auto.register.schemas", "true"));
         publisher = new EventPublisher(kafka, "test", serdes.serializer());
+    }
+
+    /**
+     * For a test that needs what discovery finds, because any round can time out. Otherwise discovery runs only once,
+     * so that it does not change the targets that a test publishes.
+     */
+    void repeatDiscovery() {
+        discoveryInterval = "2s";
     }
 
     void startBroker() {
@@ -259,7 +268,6 @@ final class PipelineBench implements AutoCloseable {
         return printed.toString();
     }
 
-    /** Discovery runs only at the start, so that it leaves the targets alone that a test publishes. */
     private String configuration(String vantages, String clusterItems, String decision) {
         return """
                 kafka: {bootstrapServers: "%s", topicPrefix: "%s", replicationFactor: 1, stateFolder: %s}
@@ -268,11 +276,11 @@ final class PipelineBench implements AutoCloseable {
                 clusters:
                 %s
                 %s
-                discoveryInterval: 1h
+                discoveryInterval: %s
                 actions: {home: %s}
                 metrics: {port: %d}
                 """.formatted(kafka.bootstrapServers(), topics.prefix(), processes.folder().resolve("state"),
-                registry.url(), vantages, clusterItems, decision, processes.folder(), metricsPort);
+                registry.url(), vantages, clusterItems, decision, discoveryInterval, processes.folder(), metricsPort);
     }
 
     private static String cluster(String id) {
