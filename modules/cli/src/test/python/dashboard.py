@@ -252,6 +252,8 @@ def the_last_picture_stays_while_kafka_is_away(page, active):
     expect(region(page, "Services")).not_to_contain_text("READY")
     expect(region(page, "Services")).not_to_contain_text("could fail over now")
     expect(region(page, "Services")).not_to_contain_text("gates passed")
+    expect(page.get_by_role("main")).not_to_contain_text("No incident needs attention")
+    expect(page.get_by_role("main")).not_to_contain_text("No action is running")
     page.screenshot(path=SHOTS / "no-kafka-desktop.png", caret="initial")
     cause("Kafka returns")
     expect(headline).not_to_contain_text("UNKNOWN")
@@ -308,6 +310,7 @@ def lab_story(page):
     expect(region(page, "Needs you")).to_contain_text("primary/master-3")
     inspect(page, "lab-trouble", ("desktop", "light"))
     cause("the node returns")
+    expect(region(page, "Last hour").get_by_text("primary/master-3 became").first).to_contain_text("became UP")
     for verb, active in ("Switch", "standby"), ("Switch back", "primary"):
         order(services, verb, "planned maintenance", "search")
         expect(region(page, "Timeline")).to_contain_text(f"clients reach {active}")

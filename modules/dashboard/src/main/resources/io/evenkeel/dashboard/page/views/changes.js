@@ -1,6 +1,6 @@
 import { html } from '../lit.js';
 import { state } from '../state.js';
-import { ago, card, empty, folded } from './widgets.js';
+import { ago, card, folded, none } from './widgets.js';
 
 const SHOWN = 7;
 
@@ -10,5 +10,5 @@ export function changes() {
   const items = state.parts.changes;
   return card('Last hour', items.length
     ? html`${list(items.slice(0, SHOWN))}${folded(`${items.length - SHOWN} more`, items.slice(SHOWN), list)}`
-    : empty('Nothing has changed.'));
+    : none('Nothing has changed.'));
 }

@@ -5,7 +5,7 @@ import { badge, card, date, empty, length, loaded, report, table } from './widge
 const SHOWN = 5;
 const DAY_SECONDS = 86_400;
 const HEADINGS = ['Began (UTC)', 'What', 'By', 'Outage', 'Details'];
-const DRILL_NOTE = html`<p class="muted">The outage of a drill is its recovery time, and includes failed writes. Other rows count only searches.</p>`;
+const DRILL_NOTE = html`<p class="muted">The outage of a drill is its recovery time, rounded up. It includes failed writes. Other rows count only searches.</p>`;
 
 /** Rounds down, so that no outage becomes 100 %. */
 const percent = ({ measuredSeconds, outageSeconds }) => Math.floor(1e5 * (1 - outageSeconds / measuredSeconds)) / 1e3;

@@ -1,7 +1,7 @@
 import { acknowledge, approve, hold, silence } from '../actions.js';
 import { html, nothing, repeat } from '../lit.js';
 import { needsAttention, state, update } from '../state.js';
-import { address, ago, badge, card, count, empty, folded, link } from './widgets.js';
+import { address, ago, badge, card, count, folded, link, none } from './widgets.js';
 
 const subjectOf = (incident) => incident.slice(0, incident.lastIndexOf('@'));
 
@@ -50,6 +50,6 @@ export function incidents() {
     ${open.length ? html`
       <ul class="list" @pointerenter=${pin} @pointerleave=${() => update({ pinnedIncidents: null })}>
         ${repeat(open.toSorted((a, b) => isNew(a) - isNew(b)), (alert) => alert.incident, item)}
-      </ul>` : empty('No incident needs attention.')}
+      </ul>` : none('No incident needs attention.')}
     ${folded(`${count(quiet.length, 'alert')} suppressed or for information`, quiet, quietList)}`);
 }

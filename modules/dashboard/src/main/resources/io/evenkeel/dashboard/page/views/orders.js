@@ -1,7 +1,7 @@
 import { release, resume } from '../actions.js';
 import { html, nothing, repeat } from '../lit.js';
 import { state } from '../state.js';
-import { ahead, badge, card, count, empty, folded } from './widgets.js';
+import { ahead, badge, card, count, folded, none } from './widgets.js';
 
 const item = (order) => html`
   <li>
@@ -19,7 +19,7 @@ export function orders() {
   const arming = state.parts.orders.filter(({ kind }) => kind === 'ARM');
   const others = state.parts.orders.filter(({ kind }) => kind !== 'ARM');
   return card('Standing orders', html`
-    ${others.length ? list(others) : empty('No hold or silence.')}
+    ${others.length ? list(others) : none('No hold or silence.')}
     ${folded(`${count(arming.length, 'order')} to arm`, arming, list)}`);
 }
 

@@ -19,6 +19,9 @@ export const address = (kind, name) => `#/${kind}/${encodeURIComponent(name)}`;
 export const link = (kind, name, text = name) => html`<a href=${address(kind, name)}>${text}</a>`;
 export const count = (number, noun) => `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
 export const empty = (text) => html`<p class="muted">${text}</p>`;
+
+/** Says that a list is empty. Old data cannot prove that. */
+export const none = (text) => empty(isStale() ? 'Unknown: the data is out of date.' : text);
 export const warning = (text) => (text ? html`<p class="callout warn" role="alert">${text}</p>` : nothing);
 
 export const card = (title, body, aside) =>
