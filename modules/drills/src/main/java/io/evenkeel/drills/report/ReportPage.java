@@ -99,9 +99,10 @@ public record ReportPage(Report report) {
                 client -> List.of(escape(client.name()), client.kind().label(), client.writes().acknowledged(),
                         client.writes().failed(), client.writes().describeLost(), client.writes().doubled(),
                         client.writes().late()));
-        return section("Success rate of the clients", join(report.clients(),
-                client -> "<h3>" + escape(client.name()) + "</h3>" + new SuccessChart(client.seconds()).svg())
-                + "<p class=\"legend\"><i class=\"served\"></i>served <i class=\"stale\"></i>served, with a stale answer <i class=\"unwritten\"></i>only the write failed <i class=\"failed\"></i>the search failed</p>")
+        return section("Success rate of the clients",
+                join(report.clients(),
+                        client -> "<h3>" + escape(client.name()) + "</h3>" + new SuccessChart(client.seconds()).svg())
+                        + SuccessChart.LEGEND)
                 + section("What the clients saw", outages + writes
                         + """
                                 <p class="muted">Each client sends five searches and five numbered writes a second. An outage lasts from a failed call until the next one that works. \

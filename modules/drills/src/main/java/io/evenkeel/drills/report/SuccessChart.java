@@ -6,8 +6,16 @@ import java.util.function.ToIntFunction;
 /** The share of a client's rounds that were served in each second, as SVG. */
 record SuccessChart(List<ClientFigures.Second> seconds) {
 
-    private static final int LEFT = 44;
-    private static final int WIDTH = 740;
+    static final String LEGEND = """
+            <p class="legend">
+            <span><i class="served"></i>served</span>
+            <span><i class="stale"></i>served, with a stale answer</span>
+            <span><i class="unwritten"></i>only the write failed</span>
+            <span><i class="failed"></i>the search failed</span>
+            </p>""";
+
+    private static final int LEFT = 72;
+    private static final int WIDTH = 704;
     private static final int TOP = 8;
     private static final int HEIGHT = 72;
     private static final List<Integer> STEPS = List.of(5, 10, 30, 60, 120, 300, 600, 1_800);
@@ -16,7 +24,7 @@ record SuccessChart(List<ClientFigures.Second> seconds) {
         if (seconds.isEmpty()) {
             return "";
         }
-        return "<svg viewBox=\"0 0 800 104\" role=\"img\" aria-label=\"Share of the calls that were served in each second\">"
+        return "<svg viewBox=\"0 0 800 110\" role=\"img\" aria-label=\"Share of the calls that were served in each second\">"
                 + area("failed", ClientFigures.Second::rounds) + area("unwritten", ClientFigures.Second::answered)
                 + area("stale", ClientFigures.Second::served)
                 + area("served", second -> Math.max(0, second.served() - second.stale())) + axes() + "</svg>\n";
@@ -40,7 +48,7 @@ record SuccessChart(List<ClientFigures.Second> seconds) {
                 new StringBuilder(label(LEFT - 6, TOP + 8, "end", "100%") + label(LEFT - 6, TOP + HEIGHT, "end", "0%"));
         int step = STEPS.stream().filter(each -> span() / each < 10).findFirst().orElse(3_600);
         for (long at = 0; at <= seconds.getLast().at(); at += step) {
-            axes.append(label(x(at), TOP + HEIGHT + 17, "middle", at == 0 ? "fault" : at + " s"));
+            axes.append(label(x(at), TOP + HEIGHT + 23, "middle", at == 0 ? "fault" : at + " s"));
         }
         return axes + "<path class=\"fault\" d=\"M" + x(0) + " 0V" + (TOP + HEIGHT + 4) + "\"/>";
     }
