@@ -48,8 +48,9 @@ final class ClusterScenarios {
             throws InterruptedException {
         try (var applications = new Applications(stage)) {
             applications.awaitServed();
-            stage.require("the primary is still active. A busy machine can make it fail by itself",
-                    () -> !stage.resolved().contains(stage.lab().standby().spec().host()));
+            stage.require("no failover before the fault. On a busy machine, set EVENKEEL_LAB_SLOW=true",
+                    () -> stage.noneSinceFault(ActionVerdict.class, verdict -> verdict.actsOnFault(Action.FAIL_OVER))
+                            && !stage.resolved().contains(stage.lab().standby().spec().host()));
             stage.fault(name, () -> stage.lab().primaryNodes().parallelStream().forEach(fault));
             awaitFailover(stage);
             PeopleNotified.awaitPaged(stage);

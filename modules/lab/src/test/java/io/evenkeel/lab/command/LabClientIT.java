@@ -10,15 +10,11 @@ import io.evenkeel.client.FailoverClient;
 import io.evenkeel.client.NameResolver;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.Lab;
-import io.evenkeel.lab.LabDnsStrategy;
-import io.evenkeel.lab.LabFolder;
-import io.evenkeel.lab.LabLayout;
-import io.evenkeel.lab.LabOptions;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.lab.scenario.Scenario;
 import io.evenkeel.lab.scenario.Stage;
+import io.evenkeel.lab.scenario.TestLab;
 import io.evenkeel.testkit.dns.LabResolver;
-import io.evenkeel.testkit.elasticsearch.Engine;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.testkit.process.ChildProcess;
@@ -71,8 +67,7 @@ final class LabClientIT {
 
     @BeforeAll
     static void startLab() {
-        lab = Lab.start(new LabOptions(LabFolder.create(), OwnCommandLine.words(), LabDnsStrategy.HEALTH_CHECK,
-                LabLayout.ONE_REGION, Engine.ELASTICSEARCH_9, false, false, System.out::println, System.out::println));
+        lab = TestLab.start(OwnCommandLine.words());
     }
 
     @BeforeEach
@@ -196,7 +191,6 @@ final class LabClientIT {
         var drill = lab.command(List.of("drill", "run", "terminate-instance", "--yes", "--wait", "3m", "--file",
                 folder.resolve("report.html").toString()));
         assertThat(drill.exitCode()).as(drill.output()).isZero();
-        lab.startDashboard();
         var node = lab.masters().getLast();
 
         Browser.play("lab", lab.addresses().dashboardUrl().replaceFirst("/ui/.*", ""), folder,

@@ -10,12 +10,12 @@ import io.evenkeel.testkit.elasticsearch.Engine;
 import java.util.List;
 
 /** Starts a lab with its dashboard in the process of a test. */
-final class TestLab {
+public final class TestLab {
 
     private TestLab() {}
 
     /** @param evenkeel the command that starts Evenkeel */
-    static Lab start(List<String> evenkeel) {
+    public static Lab start(List<String> evenkeel) {
         var lab = Lab.start(new LabOptions(LabFolder.create(), evenkeel, LabDnsStrategy.HEALTH_CHECK,
                 LabLayout.ONE_REGION, Engine.ELASTICSEARCH_9, false, false, System.out::println, System.out::println));
         lab.keepLogs();
