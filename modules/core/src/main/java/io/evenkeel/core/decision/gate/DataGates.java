@@ -45,7 +45,6 @@ final class DataGates {
                 .values()
                 .stream()
                 .filter(fault -> fault.action() == Action.FAIL_OVER && fault.cluster().equals(move.from()))
-
                 .map(Fault::firstFailureAt)
                 .max(Comparator.naturalOrder())
                 .orElse(move.now());
