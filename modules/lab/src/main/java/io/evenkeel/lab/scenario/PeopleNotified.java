@@ -26,8 +26,10 @@ final class PeopleNotified {
                 .stream()
                 .anyMatch(message -> message.startsWith("[resolved]") && message.contains(LabPlan.PRIMARY.value())),
                 TOLD_WITHIN);
-        stage.require("the pager got one incident, named after what has failed", () -> triggered(stage).size() == 1
-                && triggered(stage).stream().allMatch(incident -> incident.startsWith(subject + "@")));
+        stage.require("the pager got one incident", () -> triggered(stage).size() == 1);
+        // An incident has the name of its first alert. When a cluster dies, the alert of a master can be the first.
+        stage.require("it is named after what has failed", () -> triggered(stage).stream()
+                .allMatch(incident -> incident.startsWith(subject + "@") || incident.startsWith(subject + "/")));
         stage.require("it was resolved once, at the end",
                 () -> about(stage).stream().filter(PeopleNotified::endsIncident).count() == 1
                         && about(stage).getLast().action().equals("resolve"));
