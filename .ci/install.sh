@@ -12,7 +12,10 @@ step() { # title, command...
 }
 
 # On JDK 25, Maven needs no new process for each compilation.
-maven() { JAVA_HOME=$(./evenkeel --java-home) mvn -B -ntp "$@"; }
+maven() {
+  local start=$EPOCHSECONDS
+  JAVA_HOME=$(./evenkeel --java-home) mvn -B -ntp "$@" && python3 .ci/tests_ran.py "$start" "$@"
+}
 # One module after the other, because each module runs two classes at a time.
 slow_tests() {
   # A module that runs no test would report the failure of an earlier call again.
