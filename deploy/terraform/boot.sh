@@ -21,7 +21,8 @@ standby=(search-standby-{master-us-west-2{a,b},data})
 processes=(evenkeel-{run-us-west-2a,agent-us-east-1a,agent-us-west-2a,writer-us-west-2c,serve-us-west-2a})
 
 stack() { "$here/stack" "$@"; }
-problems() { { stack wait --minutes 0 --output json || true; } | jq 'with_entries(.key |= split(" ")[0])'; }
+# stack also fails while a machine has a problem. If it has crashed, there is no input, and jq fails.
+problems() { { stack wait --minutes 0 --output json || true; } | jq -n 'input | with_entries(.key |= split(" ")[0])'; }
 are_ready() { problems | jq -c '$ARGS.positional[] as $name | select(.[$name] != []) | [$name, .[$name]]' --args "$@" | diff - /dev/null; }
 says() { problems | jq -r --arg name "$1" '.[$name][]' | tee /dev/stderr | grep -- "$2" >/dev/null; }
 started() { on "$1" systemctl show --value -p ExecMainStartTimestampMonotonic "$(cut -d- -f1,2 <<<"$1")"; }
@@ -119,7 +120,7 @@ test_repairs() {
 }
 
 test_changes() {
-  local run=${processes[0]} before
+  local run=${processes[0]} before after
   before=$(for name in "${processes[@]}"; do started "$name"; done)
   change 'decision = { actAfter = "soon" }'
   eventually says "$run" 'old files stay in force.*decision.actAfter: must be a duration'
@@ -141,7 +142,8 @@ test_changes() {
   change 'decision = { actAfter = "7m" }'
   eventually are_ready "${processes[@]}"
   for name in "${processes[@]}"; do quietly on "$name" grep 7m /etc/evenkeel/evenkeel.yaml; done
-  quietly sort -cn <(for name in "${processes[@]}"; do started "$name"; done)
+  after=$(for name in "${processes[@]}"; do started "$name" || exit; done)
+  quietly sort -cnu <<<"$after"
   passed "a good file has restarted one process after the other"
 }
 
