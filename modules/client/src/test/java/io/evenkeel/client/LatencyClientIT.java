@@ -21,11 +21,18 @@ final class LatencyClientIT {
         double ratio() {
             return (double) ours / official;
         }
+
+        /**
+         * The goal of the libraries is 1.1. HAProxy adds a hop, and was measured at 1.3. Both limits leave room for the
+         * noise of a shared machine.
+         */
+        double limit() {
+            return client.equals("HAProxy") ? 1.6 : 1.25;
+        }
     }
 
-    /** The goal is 1.1. The limit leaves room for the noise of a shared machine. */
     @Test
-    void ourLibrariesAreAboutAsFastAsTheOfficialClients() throws Exception {
+    void ourClientsAreAboutAsFastAsTheOfficialOnes() throws Exception {
         var latencies = new ArrayList<Latency>();
         try (var clusters = new TwoClusters()) {
             String proxy = clusters.startHaproxy(TwoClusters.BOTH_HOSTS);
@@ -41,9 +48,7 @@ final class LatencyClientIT {
 
         latencies.forEach(latency -> System.out.printf("%-14s official %.2f ms, ours %.2f ms: %.2f times%n",
                 latency.client(), latency.official() / 1e6, latency.ours() / 1e6, latency.ratio()));
-        assertThat(latencies).filteredOn(latency -> !latency.client().equals("HAProxy"))
-                .hasSize(3)
-                .allMatch(latency -> latency.ratio() < 1.25);
+        assertThat(latencies).hasSize(4).allMatch(latency -> latency.ratio() < latency.limit());
     }
 
     private static Latency measureJava(TwoClusters clusters) throws IOException {
