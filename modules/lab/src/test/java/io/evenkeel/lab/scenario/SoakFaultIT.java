@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -35,9 +34,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 final class SoakFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(4);
-    /** A fault loads classes, and fills the buffer pools of Kafka: run varies between 60 and 72 MiB. */
-    private static final double TOLERATED_GROWTH = 1.2;
-    private static final int COMPARED_ROUNDS = 3;
     private static final Pattern LIVE_BYTES = Pattern.compile("Total +\\d+ +(\\d+)");
 
     private final Random random = new Random(Long.parseLong(System.getProperty("soak.seed")));
@@ -55,7 +51,7 @@ final class SoakFaultIT {
         try (var products = new ProductClient(lab); var application = Applications.withEvenkeel(lab.addresses())) {
             var writes = new SteadyWrites(products, 5);
             try (writes) {
-                while (Instant.now().isBefore(begin.plus(length))) {
+                for (int round = 0; round < HeapGrowth.LEAST_ROUNDS || Instant.now().isBefore(begin.plus(length)); round++) {
                     playRound(Instant.now().isAfter(begin.plus(length.dividedBy(2))));
                     stage.await("the application is served",
                             () -> application.whyNotServed(Duration.ofSeconds(2)).isEmpty(), LIMIT);
@@ -113,9 +109,7 @@ final class SoakFaultIT {
 
     private void checkMemory(String process, List<Long> mebibytes) {
         stage.print("live heap of " + process + " after each round, in MiB: " + mebibytes);
-        int rounds = Math.min(COMPARED_ROUNDS, Math.ceilDiv(mebibytes.size(), 2));
-        assertThat(Collections.min(mebibytes.reversed().subList(0, rounds))).as(process)
-                .isLessThan(Math.round(TOLERATED_GROWTH * Collections.max(mebibytes.subList(0, rounds))));
+        HeapGrowth.assertLevel(process, mebibytes);
     }
 
     /** The histogram collects the garbage first. */
