@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
@@ -36,51 +37,48 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * This version and the baseline must read each other's records and state. The files in
- * {@code src/test/resources/baseline} are what this test wrote to {@code target/baseline} at the commit in
- * {@code .ci/baseline}. Do not edit them.
+ * This version and the baseline must read each other's records and state. {@code .ci/baseline} writes the files in
+ * {@code src/test/resources/baseline}. Do not edit them.
  */
 final class BaselineTest {
 
+    /**
+     * Stored cases and optional members that only one of the two versions knows, and that neither writes, such as
+     * {@code NodeState.DRAINING}. Empty this list when the baseline moves: the next version may then write them.
+     */
+    private static final Set<String> UNWRITTEN = Set.of();
+    private static final String ADVICE = "see 'Change a stored format' in CONTRIBUTING.md";
+
+    /** {@code .ci/baseline} copies these files. */
+    @Test
+    void thisVersionCanBeDescribed() throws Exception {
+        var folder = Files.createDirectories(Path.of("target/baseline"));
+        for (var part : Map.of("schemas", schemas(), "stored-types", storedTypes(), "topics", topics()).entrySet()) {
+            assertThat(part.getValue()).isNotEmpty();
+            Files.writeString(folder.resolve(part.getKey() + ".json"), Json.pretty(part.getValue()) + "\n");
+        }
+    }
+
     @Test
     void eachSchemaReadsThatOfTheBaselineAndIsReadByIt() throws IOException {
-        var present = new TreeMap<String, String>();
-        try (var registry = RegistryClient.of(Map.of("schema.registry.url", "http://127.0.0.1:1"))) {
-            for (String text : new SchemaRegistration(registry, new Topics(), false).schemas().values()) {
-                var tree = Json.tree(text);
-                removeDocs(tree);
-                present.put(tree.path("name").asText(), tree.toString());
-            }
-        }
-        Map<String, String> baseline = exchange("schemas", present);
+        var present = schemas();
+        Map<String, String> baseline = baseline("schemas");
 
-        assertThat(present.keySet()).containsAll(baseline.keySet());
+        assertThat(present.keySet()).as(ADVICE).containsAll(baseline.keySet());
         baseline.forEach((name, before) -> {
-            assertThat(conflicts(present.get(name), before)).as("reading %s of the baseline", name).isEmpty();
-            assertThat(conflicts(before, present.get(name))).as("the baseline reading %s", name).isEmpty();
+            assertThat(conflicts(present.get(name), before)).as("reading %s of the baseline: %s", name, ADVICE).isEmpty();
+            assertThat(conflicts(before, present.get(name))).as("the baseline reading %s: %s", name, ADVICE).isEmpty();
         });
     }
 
     @Test
-    void storedStateGetsOnlyOptionalMembers() throws Exception {
-        var types = new StoredTypes().addStore("health", new ClusterHealth(new ClusterId("primary")).tables())
-                .addStore("decision", new DecisionState(_ -> 0).tables())
-                .addStore("alert", new AlertState(_ -> 0).tables())
-                .addStore("notification", new NotificationState().tables());
-        List.of(CheckpointRecord.class, Tick.PolicyPointer.class,
-                Class.forName("io.evenkeel.topology.policy.PolicyJson$Content"),
-                Class.forName("io.evenkeel.topology.position.Position")).forEach(types::add);
-
-        assertThat(StoredTypes.conflicts(exchange("stored-types", types.members()), types.members())).isEmpty();
+    void bothVersionsReadTheStoredStateOfTheOther() throws Exception {
+        assertThat(StoredTypes.conflicts(baseline("stored-types"), storedTypes(), UNWRITTEN)).as(ADVICE).isEmpty();
     }
 
     @Test
     void topicsKeepTheirNamesPartitionsAndTypes() throws IOException {
-        var present = new TreeMap<String, String>();
-        Changelogs.withTopics(new Topics())
-                .forEach(topic -> present.put(topic.name(), topic.partitions() + " " + topic.type().getSimpleName()));
-
-        assertThat(present).containsAllEntriesOf(exchange("topics", present));
+        assertThat(topics()).as(ADVICE).containsAllEntriesOf(baseline("topics"));
     }
 
     @Test
@@ -89,15 +87,60 @@ final class BaselineTest {
                 .isEqualTo(GateName.UNKNOWN);
     }
 
+    /** The class Row is renamed in each case, which alone is no conflict. */
     @ParameterizedTest
-    @CsvSource({"added, String?, 0", "added, String, 1", "NEW, constant, 1", "count, int, 0", "count, String, 1",
-            "count, int?, 1"})
-    void aChangeThatOneSideCannotReadIsAConflict(String member, String type, int conflicts) {
-        var before = Map.of("count", "int");
-        var now = new HashMap<>(before);
-        now.put(member, type);
+    @CsvSource(textBlock = """
+            # member, its new type, conflicts, conflicts if it is listed as unwritten
+            count, int,           0, 0
+            count, String,        1, 1
+            count, int?,          1, 1
+            count,              , 1, 1
+            added, String?,       0, 0
+            added, String,        1, 1
+            note,               , 1, 0
+            NEW,   case constant, 1, 0
+            OLD,                , 1, 0
+            """)
+    void aChangeThatOneSideCannotReadIsAConflict(String member, String type, int conflicts, int ifUnwritten) {
+        var row = Map.of("count", "int", "note", "String?", "OLD", "case constant");
+        var changed = new HashMap<>(row);
+        changed.compute(member, (_, _) -> type);
+        var before = Map.of("stored", Map.of("table", "List[Row]?"), "Row", row);
+        var now = Map.of("stored", Map.of("table", "List[Line]?"), "Line", changed);
 
-        assertThat(StoredTypes.conflicts(Map.of("Row", before), Map.of("Row", now))).hasSize(conflicts);
+        assertThat(StoredTypes.conflicts(before, now, Set.of())).hasSize(conflicts);
+        assertThat(StoredTypes.conflicts(before, now, Set.of("Line." + member))).hasSize(ifUnwritten);
+    }
+
+    private static Map<String, String> schemas() throws IOException {
+        var schemas = new TreeMap<String, String>();
+        try (var registry = RegistryClient.of(Map.of("schema.registry.url", "http://127.0.0.1:1"))) {
+            for (String text : new SchemaRegistration(registry, new Topics(), false).schemas().values()) {
+                var tree = Json.tree(text);
+                removeDocs(tree);
+                schemas.put(tree.path("name").asText(), tree.toString());
+            }
+        }
+        return schemas;
+    }
+
+    private static Map<String, Map<String, String>> storedTypes() throws ClassNotFoundException {
+        return new StoredTypes().addStore("health", new ClusterHealth(new ClusterId("primary")).tables())
+                .addStore("decision", new DecisionState(_ -> 0).tables())
+                .addStore("alert", new AlertState(_ -> 0).tables())
+                .addStore("notification", new NotificationState().tables())
+                .add("checkpoint", CheckpointRecord.class)
+                .add("tick", Tick.PolicyPointer.class)
+                .add("policy", Class.forName("io.evenkeel.topology.policy.PolicyJson$Content"))
+                .add("position", Class.forName("io.evenkeel.topology.position.Position"))
+                .members();
+    }
+
+    private static Map<String, String> topics() {
+        var topics = new TreeMap<String, String>();
+        Changelogs.withTopics(new Topics())
+                .forEach(topic -> topics.put(topic.name(), topic.partitions() + " " + topic.type().getSimpleName()));
+        return topics;
     }
 
     private static void removeDocs(JsonNode node) {
@@ -114,10 +157,7 @@ final class BaselineTest {
                 .getIncompatibilities();
     }
 
-    /** Writes the present description, and returns that of the baseline. */
-    private static <T> Map<String, T> exchange(String name, Map<String, T> present) throws IOException {
-        Files.writeString(Files.createDirectories(Path.of("target/baseline")).resolve(name + ".json"),
-                Json.pretty(present) + "\n");
+    private static <T> Map<String, T> baseline(String name) throws IOException {
         return new ObjectMapper().readValue(Path.of("src/test/resources/baseline", name + ".json").toFile(),
                 new TypeReference<>() {
                 });
