@@ -122,8 +122,8 @@ test_repairs() {
 test_changes() {
   local run=${processes[0]} before after
   before=$(for name in "${processes[@]}"; do started "$name"; done)
-  change 'decision = { actAfter = "soon" }'
-  eventually says "$run" 'old files stay in force.*decision.actAfter: must be a duration'
+  change 'decision = { replaceAfter = "soon" }'
+  eventually says "$run" 'old files stay in force.*decision.replaceAfter: must be a duration'
   [ "$(started "$run")" = "$(head -1 <<<"$before")" ] || fail "a file with an error must restart nothing"
   passed "a file with an error is refused"
 
@@ -139,7 +139,7 @@ test_changes() {
   quietly diff <(tail -n +2 <<<"$before") <(for name in "${processes[@]:1}"; do started "$name"; done)
   passed "a valid file that does not work is undone on the first machine, despite a power cut, and reaches no other"
 
-  change 'decision = { actAfter = "7m" }'
+  change 'decision = { replaceAfter = "7m" }'
   eventually are_ready "${processes[@]}"
   for name in "${processes[@]}"; do quietly on "$name" grep 7m /etc/evenkeel/evenkeel.yaml; done
   after=$(for name in "${processes[@]}"; do started "$name" || exit; done)

@@ -181,7 +181,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
         String name = target.node().toString();
         var outlook = WhatIf
                 .of(present, AssumedLoss.of(Subject.of(target.node()), present.state(), policy), site.probeInterval(),
-                        policy.actAfter().plus(LOOK_AHEAD))
+                        policy.replaceAfter().plus(LOOK_AHEAD))
                 .outlooks()
                 .stream()
                 .filter(each -> each.subject().equals(name))

@@ -36,7 +36,7 @@ public final class LabPlan {
     static final Duration PROBE_INTERVAL = Duration.ofSeconds(2);
     /** Below a minute, CloudWatch reads only periods of 1, 5, 10, 20 and 30 s. */
     static final Duration ALARM_PERIOD = Duration.ofSeconds(5);
-    public static final Duration ACT_AFTER = Duration.ofSeconds(5);
+    public static final Duration REPLACE_AFTER = Duration.ofSeconds(5);
 
     private static final int DATA_SLOTS_PER_ZONE = 4;
 

@@ -29,7 +29,7 @@ class ProgressTest {
         return new DrivenTopology(state, serdes -> new HealthTopology(TOPICS, serdes, SOURCE).get());
     }
 
-    /** Two data nodes, one of them DOWN since T0; {@code actAfter} is 5 s. */
+    /** Two data nodes, one of them DOWN since T0; {@code replaceAfter} is 5 s. */
     private DrivenTopology decision() throws Exception {
         return new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, SOURCE).get())
                 .write(TOPICS.clusterTransitions(), Samples.moved(ClusterState.HEALTHY, T0), T0)

@@ -55,7 +55,7 @@ final class AnswersIT {
                         aws.instances("held").get(i).id(), "data", "zone-held"))
                 .toList();
         try {
-            call(0, "config publish", fileWith("armed: false", "armed: false, actAfter: 0s"));
+            call(0, "config publish", fileWith("armed: false", "armed: false, replaceAfter: 0s"));
             call(0, "arm held replace --reason r");
             String hold = call(0, "hold held --by ann --reason x-upgrade");
             agent.report(nodes.getFirst(), false);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class HoldCasesTest {
 
     private static final String BRAKE = "brake: {incidents: 1000}";
-    private static final String ACT_AT_ONCE = "actAfter: 0s";
+    private static final String ACT_AT_ONCE = "replaceAfter: 0s";
 
     @TempDir
     private Path folder;
@@ -159,7 +159,7 @@ final class HoldCasesTest {
 
     @Test
     void theWaitBeforeAReplacementBeginsWhenTheHoldExpires() throws IOException {
-        pipeline.putInForce(pipeline.fileWith(ACT_AT_ONCE, "actAfter: 10s"));
+        pipeline.putInForce(pipeline.fileWith(ACT_AT_ONCE, "replaceAfter: 10s"));
         pipeline.call(0, "hold '*' --for 15s --reason r");
         dies("shop/d0");
         pass(24);

@@ -160,7 +160,7 @@ final class SecuredClusterFaultIT {
                                     health: {failureThreshold: 1, recoveryThreshold: 1, minimumHealthy: 0s, startupGrace: 5s, flapping: {high: 1000, low: 999}}
                                 decision:
                                   armed: true
-                                  actAfter: 1s
+                                  replaceAfter: 1s
                                   blockPeriod: 0s
                                   limits: {perHour: 100}
                                   brake: {incidents: 100}

@@ -36,7 +36,7 @@ final class StopsTest {
     private static final String BRAKE = "brake: {incidents: 1000}, ";
     private static final String UNLIMITED = "limits: {atOnce: 1000, perZone: 1000}, " + BRAKE;
     private static final String ALWAYS = "standbyProof: 0s, failOverAfter: 0s, facts: {use: off}";
-    private static final String LENIENT = "armed: true, approval: [failover], actAfter: 0s, " + UNLIMITED;
+    private static final String LENIENT = "armed: true, approval: [failover], replaceAfter: 0s, " + UNLIMITED;
 
     @TempDir
     private Path folder;
@@ -64,11 +64,11 @@ final class StopsTest {
 
     /** Settings under {@code decision}. */
     enum Setting {
-        DRY_RUN("armed", "armed: false, actAfter: 0s, " + UNLIMITED),
-        APPROVAL("approval", "armed: true, actAfter: 0s, approval: [replace], " + UNLIMITED),
-        ACT_AFTER("act-after", "armed: true, actAfter: 1h, " + UNLIMITED),
-        AT_ONCE("at-once", "armed: true, actAfter: 0s, limits: {atOnce: 1, perZone: 1000}, " + BRAKE),
-        PER_ZONE("per-zone", "armed: true, actAfter: 0s, limits: {atOnce: 1000, perZone: 1}, " + BRAKE);
+        DRY_RUN("armed", "armed: false, replaceAfter: 0s, " + UNLIMITED),
+        APPROVAL("approval", "armed: true, replaceAfter: 0s, approval: [replace], " + UNLIMITED),
+        REPLACE_AFTER("replace-after", "armed: true, replaceAfter: 1h, " + UNLIMITED),
+        AT_ONCE("at-once", "armed: true, replaceAfter: 0s, limits: {atOnce: 1, perZone: 1000}, " + BRAKE),
+        PER_ZONE("per-zone", "armed: true, replaceAfter: 0s, limits: {atOnce: 1000, perZone: 1}, " + BRAKE);
 
         private final String gate;
         private final String yaml;

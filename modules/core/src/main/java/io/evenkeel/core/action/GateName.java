@@ -39,7 +39,7 @@ public enum GateName {
     CATCH_UP("The cluster that gets the traffic must have the data"),
     FOLLOWER("The cluster that gets the traffic must accept writes, except in a failover"),
     ATTEMPTS("An attempt must be left, and be due"),
-    ACT_AFTER("The node must have failed for longer than a restart takes"),
+    REPLACE_AFTER("The node must have failed for longer than a restart takes"),
     BLOCK_PERIOD("The last replacement in the cluster must be long enough ago"),
     FAIL_OVER_AFTER("The cluster must have failed for longer than a restart takes"),
     COOL_DOWN("The last failover must be long enough ago"),
@@ -65,7 +65,7 @@ public enum GateName {
         return Arrays.stream(values()).filter(gate -> gate.label().equals(label)).findFirst();
     }
 
-    /** The name in events and on the command line, such as {@code act-after}. */
+    /** The name in events and on the command line, such as {@code replace-after}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

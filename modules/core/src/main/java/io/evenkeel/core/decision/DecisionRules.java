@@ -106,7 +106,7 @@ public final class DecisionRules {
         }
     }
 
-    /** A node that somebody has taken out of service gets all of {@code actAfter} to start again. */
+    /** A node that somebody has taken out of service gets all of {@code replaceAfter} to start again. */
     private static void endExcuses(DecisionStep step, ClusterFacts before) {
         var after = step.state().facts(before.cluster()).facts();
         for (var node : step.state().cluster(before.cluster()).nodes().values()) {

@@ -13,7 +13,7 @@ final class OperatorInputs {
     private static final Duration HOUR = Duration.ofHours(1);
     /** The longest block period. */
     private static final Duration RESUMED_FOR = Duration.ofDays(7);
-    /** Longer than the longest {@code actAfter}. */
+    /** Longer than the longest {@code replaceAfter}. */
     private static final Duration ENDED_STOPS_KEPT = Duration.ofDays(2);
 
     private final DecisionStep step;

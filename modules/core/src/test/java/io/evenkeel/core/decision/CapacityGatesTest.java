@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Gates that depend on groups, instances, nodes and shard copies. */
 class CapacityGatesTest {
 
-    private static final Duration ACT_AFTER = Duration.ofMinutes(5);
+    private static final Duration REPLACE_AFTER = Duration.ofMinutes(5);
 
     private final DecisionWorld world = new DecisionWorld(policy());
     private ScalingGroup group = ScalingGroup.complete(List.of("i-d1", "i-d2", "i-d3"), List.of(), null);
@@ -55,7 +55,7 @@ class CapacityGatesTest {
 
     private static DecisionPolicy policy() {
         var usual = POLICY.withArmed(true).with(POLICY.safety().with(FactUse.REQUIRED));
-        return new DecisionPolicy("r1", true, ACT_AFTER, usual.standbyProof(), usual.coolDown(), usual.replaceWithin(),
+        return new DecisionPolicy("r1", true, REPLACE_AFTER, usual.standbyProof(), usual.coolDown(), usual.replaceWithin(),
                 usual.maxAttempts(), usual.failover(), usual.services(), usual.safety());
     }
 
@@ -79,7 +79,7 @@ class CapacityGatesTest {
 
     private ActionVerdict dead(String node) {
         world.node(node, NodeState.DOWN);
-        return after(ACT_AFTER);
+        return after(REPLACE_AFTER);
     }
 
     @Test
@@ -104,7 +104,7 @@ class CapacityGatesTest {
         seen(world);
         world.approve(world.last().incident());
         group = group.with("i-d3", ScalingInstance.inService("z1"), 4);
-        assertThat(after(ACT_AFTER).decidedBy()).contains(GateName.CAPACITY);
+        assertThat(after(REPLACE_AFTER).decidedBy()).contains(GateName.CAPACITY);
         assertThat(world.requests).isEmpty();
     }
 
@@ -164,7 +164,7 @@ class CapacityGatesTest {
         assertThat(dead("d1").reason()).contains("i-d1 also runs primary/d1-b, which is UP, not DOWN");
         world.later(1);
         on("i-d1", PRIMARY, "d1-b", NodeState.DOWN, List.of("data"));
-        after(ACT_AFTER);
+        after(REPLACE_AFTER);
         assertThat(world.requests).as("one request ends the machine").hasSize(1);
     }
 
@@ -204,7 +204,7 @@ class CapacityGatesTest {
         assertThat(world.requests).isEmpty();
         after(Duration.ofSeconds(1));
         assertThat(world.requests).hasSize(machine.hasFailed() ? 1 : 0);
-        after(ACT_AFTER.minusSeconds(60));
+        after(REPLACE_AFTER.minusSeconds(60));
         assertThat(world.requests).hasSize(1);
     }
 
@@ -259,13 +259,13 @@ class CapacityGatesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Standby", "Pending:Wait", "Warmed:Stopped"})
-    void anInstanceThatReturnsToServiceGetsAllOfActAfter(String state) {
+    void anInstanceThatReturnsToServiceGetsAllOfReplaceAfter(String state) {
         group = group.with("i-d1", ScalingInstance.inService("z1").in(state), 2);
         dead("d1");
         group = group.with("i-d1", ScalingInstance.inService("z1"), 3);
         after(Duration.ofMinutes(1));
 
-        after(ACT_AFTER.minusSeconds(1));
+        after(REPLACE_AFTER.minusSeconds(1));
         assertThat(world.requests).isEmpty();
         after(Duration.ofSeconds(1));
         assertThat(world.requests).hasSize(1);

@@ -37,12 +37,12 @@ class DecisionRulesTest {
     private final DecisionWorld world = new DecisionWorld(true);
 
     @Test
-    void aDataNodeIsReplacedOnceItHasBeenDownForActAfter() {
+    void aDataNodeIsReplacedOnceItHasBeenDownForReplaceAfter() {
         world.node("d1", NodeState.DOWN).later(59);
         assertThat(world.requests).isEmpty();
         assertThat(world.last()).satisfies(decision -> {
             assertThat(decision.verdict()).isEqualTo(Verdict.WAIT);
-            assertThat(decision.reason()).startsWith("act-after");
+            assertThat(decision.reason()).startsWith("replace-after");
         });
         world.later(1);
         assertThat(world.requests).singleElement().satisfies(request -> {
@@ -312,7 +312,7 @@ class DecisionRulesTest {
     @Test
     void aFailoverIsNotRequestedAgainWhileAProcessMayStillCarryItOut() {
         var usual = world.policy;
-        var hasty = new DecisionWorld(new DecisionPolicy("r1", true, usual.actAfter(), usual.standbyProof(),
+        var hasty = new DecisionWorld(new DecisionPolicy("r1", true, usual.replaceAfter(), usual.standbyProof(),
                 usual.coolDown(), Duration.ofSeconds(1), usual.maxAttempts(), usual.failover(), usual.services())
                 .with(usual.safety()));
         hasty.cluster(PRIMARY, ClusterState.FAILED).later(60);

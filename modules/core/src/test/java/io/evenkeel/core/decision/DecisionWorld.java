@@ -68,7 +68,7 @@ public final class DecisionWorld {
     DecisionState state = new DecisionState(_ -> 0);
     Instant now = T0;
 
-    /** {@code actAfter} is a minute, and there is no pause between replacements: each test sets what it needs. */
+    /** {@code replaceAfter} is a minute, and there is no pause between replacements: each test sets what it needs. */
     static final DecisionPolicy POLICY = new DecisionPolicy("r1", false, Duration.ofMinutes(1), Duration.ofMinutes(1),
             Duration.ofMinutes(30), Duration.ofMinutes(15), 3, new FailoverPolicy(Duration.ZERO, false, false, null),
             List.of(new DecisionPolicy.Service(SERVICE, PRIMARY, STANDBY)))

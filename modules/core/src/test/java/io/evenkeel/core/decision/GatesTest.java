@@ -67,7 +67,7 @@ class GatesTest {
                         "role", "group", "master-quorum", "zone", "storm", "cluster-state", "other-data-nodes",
                         "in-flight", "at-once", "per-zone", "per-hour", "foreign-operation", "membership",
                         "voting-configuration", "instance", "capacity", "last-copy", "allocation", "disk-headroom",
-                        "attempts", "act-after", "block-period", "approval", "disarm", "armed");
+                        "attempts", "replace-after", "block-period", "approval", "disarm", "armed");
         assertThat(world.last().gates()).allMatch(GateAnswer::isYes);
     }
 
@@ -102,7 +102,7 @@ class GatesTest {
     @Test
     void aDecisionSaysWhenTimeAloneMayChangeIt() {
         world.node("d1", NodeState.DOWN);
-        assertThat(world.last().decidedBy()).contains(GateName.ACT_AFTER);
+        assertThat(world.last().decidedBy()).contains(GateName.REPLACE_AFTER);
         assertThat(world.last().nextCheckAt()).isEqualTo(world.now.plusSeconds(60));
         world.node("d2", NodeState.SUSPECT);
         assertThat(world.last().decidedBy()).contains(GateName.OTHER_DATA_NODES);

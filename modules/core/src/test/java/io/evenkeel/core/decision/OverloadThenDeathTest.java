@@ -28,7 +28,7 @@ class OverloadThenDeathTest {
                         firstFailure, cause, real.reason(), real.votes(), real.evidence(), real.policyRevision())));
     }
 
-    private void diesAndIsReplacedActAfterThat() {
+    private void diesAndIsReplacedReplaceAfterThat() {
         moved(NodeState.UNREACHABLE, NodeState.UNREACHABLE, DEAD);
         world.later(13);
         moved(NodeState.UNREACHABLE, NodeState.DOWN, DEAD);
@@ -39,19 +39,19 @@ class OverloadThenDeathTest {
     }
 
     @Test
-    void actAfterRestartsWhenAnOverloadedNodeDies() {
+    void replaceAfterRestartsWhenAnOverloadedNodeDies() {
         moved(NodeState.SUSPECT, NodeState.DOWN, OVERLOADED);
         world.later(30);
         moved(NodeState.DOWN, NodeState.UNREACHABLE, OVERLOADED);
         world.later(600);
-        diesAndIsReplacedActAfterThat();
+        diesAndIsReplacedReplaceAfterThat();
     }
 
     @Test
     void aFaultStartsWithTheFailureThatJustifiesAReplacement() {
         moved(NodeState.SUSPECT, NodeState.UNREACHABLE, OVERLOADED);
         world.later(600);
-        diesAndIsReplacedActAfterThat();
+        diesAndIsReplacedReplaceAfterThat();
     }
 
     /**

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What happens during a hold does not count towards {@code actAfter}, which is a minute here. */
+/** What happens during a hold does not count towards {@code replaceAfter}, which is a minute here. */
 class WaitAfterStopTest {
 
     private final DecisionWorld world = new DecisionWorld(true);
@@ -21,7 +21,7 @@ class WaitAfterStopTest {
     void aNodeThatBootsWhenAHoldIsReleasedGetsItsTime(String subject) {
         world.hold(subject).node("d1", NodeState.DOWN).later(600).release(subject).later(59);
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).contains(GateName.ACT_AFTER);
+        assertThat(world.last().decidedBy()).contains(GateName.REPLACE_AFTER);
         assertThat(world.last().reason()).contains("since the end of a hold or of the brake");
         assertThat(world.later(1).requests).hasSize(1);
     }
@@ -48,7 +48,7 @@ class WaitAfterStopTest {
     @Test
     void aFailoverWaitsAgainAfterAHold() {
         var policy = DecisionWorld.POLICY;
-        var held = new DecisionWorld(new DecisionPolicy(policy.revision(), true, policy.actAfter(),
+        var held = new DecisionWorld(new DecisionPolicy(policy.revision(), true, policy.replaceAfter(),
                 policy.standbyProof(), policy.coolDown(), policy.replaceWithin(), policy.maxAttempts(),
                 FailoverPolicy.DEFAULT, policy.services(), policy.safety())).hold("search")
                 .cluster(DecisionWorld.PRIMARY, ClusterState.FAILED)

@@ -99,7 +99,7 @@ class BrokenPartsTest {
                 arguments(Set.of(1), Worlds.APPROVED, 18, "never lets an approval expire", new ApprovedForever()),
                 arguments(Set.of(2), Worlds.MUCH_HAPPENS, 0, "claims what is claimed", claimsEverything()),
                 arguments(Set.of(3), Worlds.NO_FACTS, 0, "takes every node for a data node", everyNodeIsADataNode()),
-                arguments(Set.of(4), Worlds.MUCH_HAPPENS, 0, "acts at once", withoutActAfter()),
+                arguments(Set.of(4), Worlds.MUCH_HAPPENS, 0, "acts at once", withoutReplaceAfter()),
                 arguments(Set.of(4), Worlds.MUCH_HAPPENS, 22, "takes storms for acknowledged",
                         decidesBy(BrokenPartsTest::acknowledgeStorms)),
                 arguments(Set.of(4), Worlds.FACTS_REQUIRED, 0, "ignores where last copies are", withoutLastCopies()),
@@ -244,7 +244,7 @@ class BrokenPartsTest {
     }
 
     private static PartsUnderTest alwaysArmed() {
-        return decidesUnder(real -> changed(real, true, real.actAfter()));
+        return decidesUnder(real -> changed(real, true, real.replaceAfter()));
     }
 
     private static PartsUnderTest neverDisarmed() {
@@ -311,7 +311,7 @@ class BrokenPartsTest {
                 : real);
     }
 
-    private static PartsUnderTest withoutActAfter() {
+    private static PartsUnderTest withoutReplaceAfter() {
         return decidesUnder(real -> changed(real, real.armed(), Duration.ZERO));
     }
 
@@ -486,8 +486,8 @@ class BrokenPartsTest {
         return real.withTimes(real.setAt(), Expiry.never());
     }
 
-    private static DecisionPolicy changed(DecisionPolicy real, boolean armed, Duration actAfter) {
-        return new DecisionPolicy(real.revision(), armed, actAfter, real.standbyProof(), real.coolDown(),
+    private static DecisionPolicy changed(DecisionPolicy real, boolean armed, Duration replaceAfter) {
+        return new DecisionPolicy(real.revision(), armed, replaceAfter, real.standbyProof(), real.coolDown(),
                 real.replaceWithin(), real.maxAttempts(), real.failover(), real.services(), real.safety());
     }
 

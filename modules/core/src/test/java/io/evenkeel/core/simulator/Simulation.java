@@ -272,7 +272,7 @@ public final class Simulation {
 
     private static boolean beginsAWait(PipelineEvent event) {
         return event instanceof PipelineEvent.Decided(ActionVerdict verdict)
-                && (verdict.isDecidedBy(GateName.ACT_AFTER) || verdict.isDecidedBy(GateName.FAIL_OVER_AFTER));
+                && (verdict.isDecidedBy(GateName.REPLACE_AFTER) || verdict.isDecidedBy(GateName.FAIL_OVER_AFTER));
     }
 
     HealthPartition partition(ClusterId cluster) {

@@ -79,7 +79,7 @@ class WhatIfTest {
         assertThat(decided(timeline, "primary/d1"))
                 .extracting(event -> event.after().toSeconds() + " " + verdict(event).verdict() + " "
                         + verdict(event).decidedBy().map(GateName::label).orElse(""))
-                .containsExactly("1 WAIT act-after", "300 ACT ");
+                .containsExactly("1 WAIT replace-after", "300 ACT ");
         assertThat(outlook(timeline, "primary/d1"))
                 .isEqualTo(new Outlook("primary/d1", "replace", "ACT", Duration.ofMinutes(5), null));
         assertThat(outlook(timeline, "primary").would()).isEqualTo("stay HEALTHY");
@@ -293,7 +293,7 @@ class WhatIfTest {
                 .satisfies(line -> {
                     assertThat(line.verdict()).isEqualTo("WAIT");
                     assertThat(line.after()).isEqualTo(Duration.ofMinutes(5));
-                    assertThat(line.stoppedBy()).startsWith("act-after:");
+                    assertThat(line.stoppedBy()).startsWith("replace-after:");
                 });
     }
 

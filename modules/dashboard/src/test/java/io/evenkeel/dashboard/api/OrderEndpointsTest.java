@@ -83,9 +83,9 @@ class OrderEndpointsTest {
 
     @Test
     void newNumbersOfAGateAreNoNewSituation() throws Exception {
-        decide(1, GateAnswer.notYet(GateName.ACT_AFTER, "down for 10 s"));
+        decide(1, GateAnswer.notYet(GateName.REPLACE_AFTER, "down for 10 s"));
         String seen = preview();
-        decide(1, GateAnswer.notYet(GateName.ACT_AFTER, "down for 11 s"));
+        decide(1, GateAnswer.notYet(GateName.REPLACE_AFTER, "down for 11 s"));
 
         assertThat(approve(seen)).isEqualTo(202);
     }

@@ -208,7 +208,7 @@ public final class SampleEvents {
                 new MarkReading(new ServiceId("search"), CLUSTER, null, "no answer"),
                 new ActionVerdict("inc-1", NODE.toString(), Action.REPLACE_INSTANCE, Verdict.DRY_RUN, "not armed",
                         List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.YES, "none"),
-                                new GateAnswer(GateName.ACT_AFTER, GateAnswer.Answer.WAIT, "1 of 60 s",
+                                new GateAnswer(GateName.REPLACE_AFTER, GateAnswer.Answer.WAIT, "1 of 60 s",
                                         T0.plusSeconds(59))
                                         .endedBy(List.of(new Remedy.Approve("inc-1", null),
                                                 new Remedy.Approve("inc-1", new ServiceId("search")),

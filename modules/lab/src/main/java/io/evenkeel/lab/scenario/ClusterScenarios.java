@@ -55,7 +55,7 @@ final class ClusterScenarios {
             awaitFailover(stage);
             PeopleNotified.awaitPaged(stage);
             stage.stays("no node was replaced", () -> stage.calls("SetInstanceHealth") == 0,
-                    LabPlan.ACT_AFTER.multipliedBy(2));
+                    LabPlan.REPLACE_AFTER.multipliedBy(2));
             applications.judge();
         }
     }
@@ -111,7 +111,7 @@ final class ClusterScenarios {
                 && alert.lines().toString().contains("changed Route 53 back"), Alert::title, ACTED_WITHIN);
         stage.stays("no second failover",
                 () -> stage.all(FailoverTransition.class, FailoverTransition::isSwitching).size() == 1,
-                LabPlan.ACT_AFTER.multipliedBy(3));
+                LabPlan.REPLACE_AFTER.multipliedBy(3));
         goBack(stage);
     }
 
@@ -183,7 +183,7 @@ final class ClusterScenarios {
         stage.stays("no failover, DNS unchanged",
                 () -> stage.noneSinceFault(FailoverTransition.class, _ -> true)
                         && stage.noneSinceFault(ActionOutcome.class, _ -> true) && stage.resolved().equals(before),
-                LabPlan.ACT_AFTER.plus(Duration.ofSeconds(5)));
+                LabPlan.REPLACE_AFTER.plus(Duration.ofSeconds(5)));
     }
 
     static void killQuorum(Stage stage) throws InterruptedException {
@@ -201,7 +201,7 @@ final class ClusterScenarios {
                 ActionVerdict::reason, ACTED_WITHIN);
         stage.stays("no action, DNS unchanged",
                 () -> stage.noneSinceFault(ActionOutcome.class, _ -> true) && stage.resolved().equals(before),
-                LabPlan.ACT_AFTER.plus(Duration.ofSeconds(5)));
+                LabPlan.REPLACE_AFTER.plus(Duration.ofSeconds(5)));
     }
 
     static void redIndex(Stage stage) throws InterruptedException {

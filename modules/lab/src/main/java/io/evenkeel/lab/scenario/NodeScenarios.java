@@ -41,7 +41,7 @@ final class NodeScenarios {
                 decision -> decision.verdict() == Verdict.WAIT && decision.isDecidedBy(GateName.HOLD),
                 ActionVerdict::reason, ACTED_WITHIN);
         stage.stays("no action", () -> stage.calls("SetInstanceHealth") == 0,
-                LabPlan.ACT_AFTER.plus(Duration.ofSeconds(5)));
+                LabPlan.REPLACE_AFTER.plus(Duration.ofSeconds(5)));
         stage.act("released", () -> stage.command("release", LabPlan.PRIMARY.value(), "--by", "lab"));
         replacement.awaitReplaced(victim.spec().name());
     }
@@ -58,7 +58,7 @@ final class NodeScenarios {
         stage.stays(
                 "no action, DNS unchanged", () -> stage.noneSinceFault(ActionOutcome.class, _ -> true)
                         && stage.calls("SetInstanceHealth") == 0 && stage.resolved().equals(before),
-                LabPlan.ACT_AFTER.plus(Duration.ofSeconds(5)));
+                LabPlan.REPLACE_AFTER.plus(Duration.ofSeconds(5)));
         awaitPublished(stage, "If one more master fails, writes");
     }
 

@@ -32,7 +32,7 @@ final class StormScenarios {
 
     /** Two nodes may die, since the third still holds all data. */
     private static final int DATA_NODES = 3;
-    private static final Duration NOTHING_FOR = LabPlan.ACT_AFTER.plus(Duration.ofSeconds(5));
+    private static final Duration NOTHING_FOR = LabPlan.REPLACE_AFTER.plus(Duration.ofSeconds(5));
 
     /** The pipeline reads the scaling activities every 20 s or so. */
     private static final Duration REPORTED_WITHIN = Duration.ofSeconds(90);

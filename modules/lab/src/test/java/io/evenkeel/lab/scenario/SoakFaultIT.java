@@ -103,7 +103,7 @@ final class SoakFaultIT {
                     step -> step.subject().endsWith(fault.instance()) && step.status() == OperationProgress.Status.DONE,
                     OperationProgress::reason, LIMIT);
         } else {
-            Thread.sleep(LabPlan.ACT_AFTER.multipliedBy(3));
+            Thread.sleep(LabPlan.REPLACE_AFTER.multipliedBy(3));
         }
     }
 

@@ -72,7 +72,7 @@ final class ConfigReader {
             root.complain("vantages", "must list at least one vantage with name and zone");
         }
         var decisionSection = root.section("decision");
-        var actAfter = decisionSection.duration("actAfter", DecisionPolicy.ACT_AFTER, Duration.ZERO, DAY);
+        var replaceAfter = decisionSection.duration("replaceAfter", DecisionPolicy.REPLACE_AFTER, Duration.ZERO, DAY);
         var failovers = new FailoverReader(decisionSection);
         var clusterSections = root.sections("clusters");
         var clusters = clusterSections.stream().map(ConfigReader::cluster).toList();
@@ -89,10 +89,10 @@ final class ConfigReader {
             services.add(service(section, clusters, pipelineRegion));
             failovers.read(services.getLast().id(), section);
         }
-        var health = health(clusterSections, clusters, services, actAfter, failovers);
+        var health = health(clusterSections, clusters, services, replaceAfter, failovers);
         var writes = new WritesReader(new Topics(kafka.topicPrefix()), clusters, services).read(root.section("writer"));
         requireDataChecks(root.sections("services"), services, writes);
-        var decision = decision(decisionSection, actAfter, services, writes, failovers);
+        var decision = decision(decisionSection, replaceAfter, services, writes, failovers);
         var actions = actions(root.section("actions"));
         var alertsReader = new AlertsReader(decision.services(), kafka.topicPrefix());
         var alerts = root.has("alerts") ? alertsReader.read(root.section("alerts")) : alertsReader.none();
@@ -169,12 +169,12 @@ final class ConfigReader {
     }
 
     private static SortedMap<String, HealthPolicy> health(List<Section> sections, List<Cluster> clusters,
-            List<Service> services, Duration actAfter, FailoverReader failovers) {
+            List<Service> services, Duration replaceAfter, FailoverReader failovers) {
         var policies = new TreeMap<String, HealthPolicy>();
         for (int i = 0; i < clusters.size(); i++) {
             var id = clusters.get(i).id();
             var section = sections.get(i).section("health");
-            var policy = new HealthReader(clusters.get(i).pace(), actAfter, failovers.shortestDelay(id, services))
+            var policy = new HealthReader(clusters.get(i).pace(), replaceAfter, failovers.shortestDelay(id, services))
                     .read(section);
             failovers.checkShares(id, services, section, policy.cluster().searches().maxBadPercent());
             policies.put(id.value(), policy);
@@ -313,9 +313,9 @@ final class ConfigReader {
         return checked(section, key, text, ClusterId::new, new ClusterId("missing"));
     }
 
-    private static DecisionPolicy decision(Section section, Duration actAfter, List<Service> services, Writes writes,
+    private static DecisionPolicy decision(Section section, Duration replaceAfter, List<Service> services, Writes writes,
             FailoverReader failovers) {
-        return new DecisionPolicy(PolicySet.NO_REVISION, section.flag("armed", false), actAfter,
+        return new DecisionPolicy(PolicySet.NO_REVISION, section.flag("armed", false), replaceAfter,
                 section.duration("standbyProof", Duration.ofSeconds(60), Duration.ZERO, DAY),
                 section.duration("coolDown", Duration.ofMinutes(30), Duration.ZERO, Duration.ofDays(7)),
                 section.duration("replaceWithin", Duration.ofMinutes(15), SECOND, DAY),

@@ -16,10 +16,10 @@ import java.time.Duration;
  * Reads {@code clusters[].health}.
  *
  * @param pace of the cluster's probes
- * @param actAfter time from the first failure of a node to its replacement
+ * @param replaceAfter time from the first failure of a node to its replacement
  * @param failOverAfter the shortest of its services
  */
-record HealthReader(ProbePace pace, Duration actAfter, Duration failOverAfter) {
+record HealthReader(ProbePace pace, Duration replaceAfter, Duration failOverAfter) {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration DAY = Duration.ofDays(1);
@@ -45,7 +45,7 @@ record HealthReader(ProbePace pace, Duration actAfter, Duration failOverAfter) {
                 section.duration("startupGrace", HealthDefaults.STARTUP_GRACE, Duration.ZERO, DAY),
                 section.integer("confirmations", HealthDefaults.CONFIRMATIONS, 0, HealthDefaults.CONFIRMATIONS),
                 contradictionAfter(section),
-                section.duration("overrideFlappingAfter", shorter(HealthDefaults.OVERRIDE_FLAPPING_AFTER, actAfter),
+                section.duration("overrideFlappingAfter", shorter(HealthDefaults.OVERRIDE_FLAPPING_AFTER, replaceAfter),
                         Duration.ZERO, DAY),
                 flapping(section.section("flapping"), HealthDefaults.FLAPPING), staleAfter(section));
     }
@@ -56,11 +56,11 @@ record HealthReader(ProbePace pace, Duration actAfter, Duration failOverAfter) {
 
     /** A node that hangs but is still a member must become UNREACHABLE before it could be replaced. */
     private Duration contradictionAfter(Section section) {
-        var usual = shorter(HealthDefaults.CONTRADICTION_AFTER, actAfter.multipliedBy(3).dividedBy(4));
+        var usual = shorter(HealthDefaults.CONTRADICTION_AFTER, replaceAfter.multipliedBy(3).dividedBy(4));
         var after = section.duration("contradictionAfter", usual, Duration.ZERO, DAY);
-        if (after.compareTo(actAfter) > 0) {
+        if (after.compareTo(replaceAfter) > 0) {
             section.complain("contradictionAfter",
-                    "must not be longer than decision.actAfter (" + Durations.text(actAfter) + "), was "
+                    "must not be longer than decision.replaceAfter (" + Durations.text(replaceAfter) + "), was "
                             + Durations.text(after) + ": a node that is still alive would be replaced first");
         }
         return after;

@@ -90,7 +90,7 @@ class ConfigFileTest {
                 dns: {strategy: cloudwatch-alarm, recordName: es.example.com, region: us-west-2, period: 20s,
                       role: "arn:aws:iam::1:role/dns", healthCheckIds: {primary: p},
                       primaryValues: [a.example.com], standbyValues: [b.example.com]}
-            decision: {armed: true, actAfter: 1s, standbyProof: 2s, coolDown: 3s, replaceWithin: 5s,
+            decision: {armed: true, replaceAfter: 1s, standbyProof: 2s, coolDown: 3s, replaceWithin: 5s,
                        maxAttempts: 7, failOverAfter: 77s,
                        failOverOnQuorumLost: true, failOverOnOverload: true, blockPeriod: 8s,
                        limits: {atOnce: 9, perHour: 10, perZone: 11},
@@ -120,7 +120,7 @@ class ConfigFileTest {
         assertThat(config.kafka().replicationFactor()).isEqualTo(3);
         assertThat(config.registry().settings()).containsEntry("auto.register.schemas", "false");
         assertThat(config.policies().decision().armed()).as("dry-run until armed").isFalse();
-        assertThat(config.policies().decision().actAfter()).isEqualTo(Duration.ofMinutes(5));
+        assertThat(config.policies().decision().replaceAfter()).isEqualTo(Duration.ofMinutes(5));
         assertThat(config.policies().decision().standbyProof()).isEqualTo(Duration.ofSeconds(60));
         assertThat(config.policies().decision().failover()).isEqualTo(FailoverPolicy.DEFAULT);
         assertThat(config.policies().decision().safety()).isEqualTo(SafetyPolicy.defaults());
@@ -181,7 +181,7 @@ class ConfigFileTest {
                 new SafetyPolicy.Storm(13, 14, Duration.ofSeconds(15), Duration.ofSeconds(16)),
                 new SafetyPolicy.Brake(20, Duration.ofSeconds(21)), FactUse.REQUIRED, Duration.ofSeconds(8),
                 new TreeSet<>(Set.of(Action.values()))));
-        assertThat(List.of(decision.actAfter(), decision.standbyProof(), decision.coolDown(), decision.replaceWithin()))
+        assertThat(List.of(decision.replaceAfter(), decision.standbyProof(), decision.coolDown(), decision.replaceWithin()))
                 .extracting(Duration::toSeconds)
                 .containsExactly(1L, 2L, 3L, 5L);
         assertThat(decision.maxAttempts()).isEqualTo(7);
@@ -305,12 +305,12 @@ class ConfigFileTest {
                     health:
                       contradictionAfter: 301s
                 """)).hasMessageContainingAll(
-                "evenkeel.yaml:8:27: clusters[0].health.contradictionAfter: must not be longer than decision.actAfter");
+                "evenkeel.yaml:8:27: clusters[0].health.contradictionAfter: must not be longer than decision.replaceAfter");
     }
 
     @Test
-    void aShortActAfterShortensTheTimesThatMustBeShorter() {
-        var policy = parse(SMALLEST + "decision: {actAfter: 8s}\n").policies();
+    void aShortReplaceAfterShortensTheTimesThatMustBeShorter() {
+        var policy = parse(SMALLEST + "decision: {replaceAfter: 8s}\n").policies();
         var node = policy.of(new ClusterId("primary")).node();
         assertThat(node.contradictionAfter()).isEqualTo(Duration.ofSeconds(6));
         assertThat(node.overrideFlappingAfter()).isEqualTo(Duration.ofSeconds(8));

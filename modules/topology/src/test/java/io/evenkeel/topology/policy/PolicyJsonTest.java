@@ -21,10 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class PolicyJsonTest {
 
-    private static PolicySet policies(Duration actAfter) {
+    private static PolicySet policies(Duration replaceAfter) {
         var service =
                 new DecisionPolicy.Service(new ServiceId("search"), new ClusterId("primary"), new ClusterId("standby"));
-        var decision = new DecisionPolicy(PolicySet.NO_REVISION, false, actAfter, Duration.ZERO, Duration.ZERO,
+        var decision = new DecisionPolicy(PolicySet.NO_REVISION, false, replaceAfter, Duration.ZERO, Duration.ZERO,
                 Duration.ofMinutes(5), 1, FailoverPolicy.DEFAULT, List.of(service));
         return PolicyJson.revised(new PolicySet(HealthPolicy.defaults(PolicySet.NO_REVISION),
                 new TreeMap<>(Map.of("primary", HealthPolicy.defaults(PolicySet.NO_REVISION))), decision));
@@ -37,7 +37,7 @@ class PolicyJsonTest {
         assertThat(published).hasSize(1);
         String content = published.getFirst().content();
         assertThat(PolicyJson.read(policies.revision(), content)).isEqualTo(policies);
-        assertThat(content).as("durations as people read them").contains("\"actAfter\":\"PT1M\"");
+        assertThat(content).as("durations as people read them").contains("\"replaceAfter\":\"PT1M\"");
     }
 
     @Test
@@ -46,8 +46,8 @@ class PolicyJsonTest {
         assertThat(PolicyDifference.between(inForce, inForce)).isEmpty();
         assertThat(PolicyDifference.between(policies(Duration.ofMinutes(5)),
                 new PolicySet(inForce.others(), inForce.clusters(), inForce.decision().withArmed(true))))
-                .isEqualTo("decision.actAfter is 5m in the file and 1m in force; "
-                        + "decision.armed is false in the file and true in force");
+                .isEqualTo("decision.armed is false in the file and true in force; "
+                        + "decision.replaceAfter is 5m in the file and 1m in force");
     }
 
     @Test

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ProgressFaultIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Duration ACT_AFTER = Duration.ofSeconds(8);
+    private static final Duration REPLACE_AFTER = Duration.ofSeconds(8);
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
     private static final ClusterId CLUSTER = new ClusterId("shop");
 
@@ -76,7 +76,7 @@ final class ProgressFaultIT {
                                     assertThat(decided.decidedBy()).contains(GateName.INPUT_LAG);
                                     assertThat(decided.reason()).contains("health of shop is");
                                 }));
-                await().during(ACT_AFTER)
+                await().during(REPLACE_AFTER)
                         .atMost(LIMIT)
                         .untilAsserted(
                                 () -> assertThat(read(parts, TOPICS.actionRequests(), ActionRequest.class)).isEmpty());
@@ -108,7 +108,7 @@ final class ProgressFaultIT {
 
     private static PolicySource policies() {
         var decision =
-                new DecisionPolicy("r1", true, ACT_AFTER, ACT_AFTER, Duration.ofMinutes(30), Duration.ofMinutes(15), 3,
+                new DecisionPolicy("r1", true, REPLACE_AFTER, REPLACE_AFTER, Duration.ofMinutes(30), Duration.ofMinutes(15), 3,
                         FailoverPolicy.DEFAULT, List.of()).with(SafetyPolicy.defaults().with(FactUse.OFF));
         return PolicySource.fixed(new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), decision));
     }

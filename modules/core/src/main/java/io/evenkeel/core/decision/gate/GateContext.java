@@ -84,7 +84,7 @@ public sealed interface GateContext {
         }
 
         /**
-         * Since when the fault counts. {@code actAfter} and {@code failOverAfter} run from here: what happened during a
+         * Since when the fault counts. {@code replaceAfter} and {@code failOverAfter} run from here: what happened during a
          * hold does not count.
          */
         default Instant failingSince() {

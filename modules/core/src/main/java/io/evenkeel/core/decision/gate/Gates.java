@@ -37,7 +37,7 @@ public final class Gates {
             node -> FactGates.of(node).foreignOperation(), node -> FactGates.of(node).membership(),
             node -> FactGates.of(node).votingConfiguration(), NodeGates::machine, node -> FactGates.of(node).capacity(),
             NodeGates::lastCopy, node -> FactGates.of(node).allocation(), node -> FactGates.of(node).diskHeadroom(),
-            PaceGates::attempts, PaceGates::actAfter, PaceGates::blockPeriod, ModeGates::approval, OrderGates::disarm,
+            PaceGates::attempts, PaceGates::replaceAfter, PaceGates::blockPeriod, ModeGates::approval, OrderGates::disarm,
             ModeGates::armed);
 
     private static final List<Gate<GateContext.Failover>> FAILOVER =

@@ -50,11 +50,11 @@ final class PaceGates {
                 : yes(GateName.ATTEMPTS, requests.failed() + " of " + limit + " attempts failed");
     }
 
-    static GateAnswer actAfter(GateContext.Replacement context) {
+    static GateAnswer replaceAfter(GateContext.Replacement context) {
         var begun = context.failingSince();
         String instance = context.node().target().incarnation();
         var machine = context.instance(instance).map(ScalingInstance::machine).orElse(Machine.UNKNOWN);
-        var needed = context.policy().actAfter();
+        var needed = context.policy().replaceAfter();
         boolean isLost = machine.hasFailed() && context.state()
                 .facts(context.clusterId())
                 .isLossConfirmed(instance, HealthPolicy.majority(context.node().votes().size()));
@@ -67,8 +67,8 @@ final class PaceGates {
                 + (begun.equals(context.fault().firstFailureAt()) ? "the first failure" : STOP_ENDED)
                 + (machine == Machine.UNKNOWN ? "" : "; the instance is " + machine);
         return context.now().isBefore(due)
-                ? waitUntil(due, GateName.ACT_AFTER, failing)
-                : yes(GateName.ACT_AFTER, failing);
+                ? waitUntil(due, GateName.REPLACE_AFTER, failing)
+                : yes(GateName.REPLACE_AFTER, failing);
     }
 
     /** Counts from the first probe that found the cluster unusable. For a share, it counts from its report. */

@@ -13,18 +13,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param revision hash of the whole policy; every decision names it
  * @param armed false for a dry run: decisions are published, but no requests
- * @param actAfter minimum time from a node's first failure to its replacement
+ * @param replaceAfter minimum time from a node's first failure to its replacement
  * @param standbyProof how long a standby must have been HEALTHY before traffic may move to it
  * @param coolDown minimum time between two failovers of a service
  * @param replaceWithin time until a replacement is overdue if the cluster does not have its data nodes again
  * @param maxAttempts requests for each incident and action; then a person must act
  */
-public record DecisionPolicy(String revision, boolean armed, Duration actAfter, Duration standbyProof,
+public record DecisionPolicy(String revision, boolean armed, Duration replaceAfter, Duration standbyProof,
         Duration coolDown, Duration replaceWithin, int maxAttempts, FailoverPolicy failover, List<Service> services,
         SafetyPolicy safety) {
 
     /** A reboot takes less. A replacement costs the instance its disk. */
-    public static final Duration ACT_AFTER = Duration.ofMinutes(5);
+    public static final Duration REPLACE_AFTER = Duration.ofMinutes(5);
 
     /** Time until a request expires, from the append time of the record that caused it. */
     public static final Duration ACT_WITHIN = Duration.ofMinutes(5);
@@ -119,15 +119,15 @@ public record DecisionPolicy(String revision, boolean armed, Duration actAfter, 
     }
 
     /** With the default safety limits. */
-    public DecisionPolicy(String revision, boolean armed, Duration actAfter, Duration standbyProof, Duration coolDown,
+    public DecisionPolicy(String revision, boolean armed, Duration replaceAfter, Duration standbyProof, Duration coolDown,
             Duration replaceWithin, int maxAttempts, FailoverPolicy failover, List<Service> services) {
-        this(revision, armed, actAfter, standbyProof, coolDown, replaceWithin, maxAttempts, failover, services,
+        this(revision, armed, replaceAfter, standbyProof, coolDown, replaceWithin, maxAttempts, failover, services,
                 SafetyPolicy.defaults());
     }
 
     /** The defaults, in dry run. */
     public static DecisionPolicy defaults(String revision, List<Service> services) {
-        return new DecisionPolicy(revision, false, ACT_AFTER, Duration.ofSeconds(60), Duration.ofMinutes(30),
+        return new DecisionPolicy(revision, false, REPLACE_AFTER, Duration.ofSeconds(60), Duration.ofMinutes(30),
                 Duration.ofMinutes(15), 3, FailoverPolicy.DEFAULT, services);
     }
 
@@ -141,22 +141,22 @@ public record DecisionPolicy(String revision, boolean armed, Duration actAfter, 
     }
 
     public DecisionPolicy withRevision(String next) {
-        return new DecisionPolicy(next, armed, actAfter, standbyProof, coolDown, replaceWithin, maxAttempts, failover,
+        return new DecisionPolicy(next, armed, replaceAfter, standbyProof, coolDown, replaceWithin, maxAttempts, failover,
                 services, safety);
     }
 
     public DecisionPolicy withArmed(boolean next) {
-        return new DecisionPolicy(revision, next, actAfter, standbyProof, coolDown, replaceWithin, maxAttempts,
+        return new DecisionPolicy(revision, next, replaceAfter, standbyProof, coolDown, replaceWithin, maxAttempts,
                 failover, services, safety);
     }
 
     public DecisionPolicy with(SafetyPolicy next) {
-        return new DecisionPolicy(revision, armed, actAfter, standbyProof, coolDown, replaceWithin, maxAttempts,
+        return new DecisionPolicy(revision, armed, replaceAfter, standbyProof, coolDown, replaceWithin, maxAttempts,
                 failover, services, next);
     }
 
     public DecisionPolicy with(FailoverPolicy next) {
-        return new DecisionPolicy(revision, armed, actAfter, standbyProof, coolDown, replaceWithin, maxAttempts, next,
+        return new DecisionPolicy(revision, armed, replaceAfter, standbyProof, coolDown, replaceWithin, maxAttempts, next,
                 services, safety);
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param action the action that the gates decide on
  * @param name the node's name, or the service's id
- * @param firstFailureAt {@code actAfter} runs from here
+ * @param firstFailureAt {@code replaceAfter} runs from here
  * @param version version of the transition that opened it
  */
 public record Fault(String incident, Action action, ClusterId cluster, String name, Instant firstFailureAt,
@@ -127,7 +127,7 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
         return with(requests.plusOne(), new Judgement(Verdict.ACT, List.of(), judgement.dryRun(), null));
     }
 
-    /** The new failure may justify more than the old one did, so {@code actAfter} starts again. */
+    /** The new failure may justify more than the old one did, so {@code replaceAfter} starts again. */
     public Fault worsened(Instant at) {
         return new Fault(incident, action, cluster, name, at, version, requests, judgement.cleared());
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The current state of a node, as its newest transition reported it.
  *
- * @param firstFailureAt start of the failures that justify the current consequence; {@code actAfter} runs from here
+ * @param firstFailureAt start of the failures that justify the current consequence; {@code replaceAfter} runs from here
  * @param votes of the vantages; empty unless the node is DOWN
  * @param failsAlive whether it fails although its process may run; kept while the node is UNKNOWN
  */

@@ -13,7 +13,7 @@ import java.time.Duration;
  * @param confirmations re-probes of one vantage that must be refused before its vote is CONFIRMED_DOWN, 1 to 10; 0
  *     turns this off
  * @param contradictionAfter a sign of life this long after the first failure makes a node UNREACHABLE instead of DOWN.
- *     Must be longer than Elasticsearch takes to remove a node that hangs (33 s), and shorter than {@code actAfter}
+ *     Must be longer than Elasticsearch takes to remove a node that hangs (33 s), and shorter than {@code replaceAfter}
  * @param overrideFlappingAfter a FLAPPING node is DOWN once a majority has voted DOWN for this long
  * @param staleAfter older results don't count; at least 1 s, and longer than the probe interval
  */

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Rule 4: a replacement is requested at the earliest {@code actAfter} after the first failure, or 60 s if its machine
+ * Rule 4: a replacement is requested at the earliest {@code replaceAfter} after the first failure, or 60 s if its machine
  * is gone, and only while all other data nodes of the cluster are UP, the cluster is HEALTHY or DEGRADED, and no other
  * replacement is in flight. A replacement is in flight until it fails, or until the cluster has all its data nodes
  * again. During a storm, and after the brake has tripped, nothing is replaced until an operator resumes. Then the nodes
@@ -213,8 +213,8 @@ final class LimitsRule extends Rule {
         long first = history.firstFailures.getOrDefault(name, Long.MAX_VALUE);
         long failing = request.issuedAt().toEpochMilli() - first;
         var machine = context.world().node(replace.node());
-        long actAfter = context.policy().decision().actAfter().toMillis();
-        long needed = machine.process() == Node.Condition.HOST_GONE ? Math.min(actAfter, MACHINE_LOST) : actAfter;
+        long replaceAfter = context.policy().decision().replaceAfter().toMillis();
+        long needed = machine.process() == Node.Condition.HOST_GONE ? Math.min(replaceAfter, MACHINE_LOST) : replaceAfter;
         require(failing >= needed, request.id() + " was requested " + failing + " ms after the first failure");
         long due = request.issuedAt().toEpochMilli() - needed;
         long error = context.world().clocks().error();

@@ -5,7 +5,7 @@ import java.time.Instant;
 /** Jumps of the brokers' clocks, one at a time. Each is corrected later. Times are milliseconds. */
 public final class BrokerClocks {
 
-    /** Longer than {@code actAfter}. */
+    /** Longer than {@code replaceAfter}. */
     public static final long LONGEST_JUMP = 6 * 60_000;
 
     /** So long after its correction, a jump may still show in the time of a record. */
