@@ -82,9 +82,9 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                   metrics: {port: 0}
                 decision:
                   armed: true%s
-                  coolDown: 1m
+                  failOverCoolDown: 1m
                   replaceWithin: 5m
-                  blockPeriod: 0s
+                  replaceCoolDown: 0s
                   limits: {perHour: 100}
                   brake: {incidents: 100}
                   storm: {coolDown: 5s}

@@ -161,7 +161,7 @@ final class SecuredClusterFaultIT {
                                 decision:
                                   armed: true
                                   replaceAfter: 1s
-                                  blockPeriod: 0s
+                                  replaceCoolDown: 0s
                                   limits: {perHour: 100}
                                   brake: {incidents: 100}
                                   facts: {use: "off"}

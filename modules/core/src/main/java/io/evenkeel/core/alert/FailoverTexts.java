@@ -61,7 +61,7 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List
         if (hasMoved(first) && use.otherState() == ClusterState.HEALTHY) {
             sentence += ". Move it back to " + use.other();
             lines.add(use.other() + " works, but lacks the data that came after the failover");
-        } else if (first.gate() == GateName.COOL_DOWN) {
+        } else if (first.gate() == GateName.FAIL_OVER_COOL_DOWN) {
             lines.add("Cool-down: " + first.detail());
         } else if (first.gate() == GateName.WITNESS) {
             sentence = "Evenkeel does NOT move traffic: " + first.detail();
@@ -99,7 +99,7 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List
                     + (use.otherState() == ClusterState.HEALTHY
                             ? "not healthy for long enough"
                             : use.otherState().toString());
-            case COOL_DOWN -> "the last failover was too recent";
+            case FAIL_OVER_COOL_DOWN -> "the last failover was too recent";
             case APPROVAL -> "it waits for your approval";
             case ARMED -> "Evenkeel is in dry run for " + use.service();
             default -> block.detail();

@@ -11,7 +11,7 @@ import java.time.Duration;
 final class OperatorInputs {
 
     private static final Duration HOUR = Duration.ofHours(1);
-    /** The longest block period. */
+    /** The longest cool-down after a replacement. */
     private static final Duration RESUMED_FOR = Duration.ofDays(7);
     /** Longer than the longest {@code replaceAfter}. */
     private static final Duration ENDED_STOPS_KEPT = Duration.ofDays(2);
@@ -95,9 +95,9 @@ final class OperatorInputs {
     /** Recent actions are kept for the longest period that any gate counts them over. */
     private Duration longestMemory() {
         var safety = step.policy().safety();
-        var longest = safety.brake().window().compareTo(safety.blockPeriod()) > 0
+        var longest = safety.brake().window().compareTo(safety.replaceCoolDown()) > 0
                 ? safety.brake().window()
-                : safety.blockPeriod();
+                : safety.replaceCoolDown();
         return longest.compareTo(HOUR) > 0 ? longest : HOUR;
     }
 }

@@ -46,14 +46,14 @@ public record OwnStops(DecisionState state, DecisionPolicy policy, Instant now) 
                 .anyMatch(each -> Subject.of(each.cluster()).equals(subject) && each.progress().isPastDeadline(now))) {
             stops.add("an overdue replacement");
         }
-        if (isInBlockPeriod(subject)) {
+        if (isInReplaceCoolDown(subject)) {
             stops.add("a recent replacement");
         }
         return stops;
     }
 
-    private boolean isInBlockPeriod(Subject cluster) {
-        var since = state.clock().gaps().before(now, policy.safety().blockPeriod());
+    private boolean isInReplaceCoolDown(Subject cluster) {
+        var since = state.clock().gaps().before(now, policy.safety().replaceCoolDown());
         var from = state.resumption(cluster).map(OneTimeOrder::givenAt).filter(since::isBefore).orElse(since);
         return state.recentActions()
                 .values()

@@ -313,7 +313,7 @@ class DecisionRulesTest {
     void aFailoverIsNotRequestedAgainWhileAProcessMayStillCarryItOut() {
         var usual = world.policy;
         var hasty = new DecisionWorld(new DecisionPolicy("r1", true, usual.replaceAfter(), usual.standbyProof(),
-                usual.coolDown(), Duration.ofSeconds(1), usual.maxAttempts(), usual.failover(), usual.services())
+                usual.failOverCoolDown(), Duration.ofSeconds(1), usual.maxAttempts(), usual.failover(), usual.services())
                 .with(usual.safety()));
         hasty.cluster(PRIMARY, ClusterState.FAILED).later(60);
         assertThat(hasty.requests).hasSize(1);

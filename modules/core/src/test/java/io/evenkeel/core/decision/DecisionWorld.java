@@ -73,7 +73,7 @@ public final class DecisionWorld {
             Duration.ofMinutes(30), Duration.ofMinutes(15), 3, new FailoverPolicy(Duration.ZERO, false, false, null),
             List.of(new DecisionPolicy.Service(SERVICE, PRIMARY, STANDBY)))
             .with(SafetyPolicy.defaults()
-                    .withBlockPeriod(Duration.ZERO)
+                    .withReplaceCoolDown(Duration.ZERO)
                     .with(FactUse.OPTIONAL)
                     .with(new SafetyPolicy.Limits(3, 100, 3))
                     .with(new SafetyPolicy.Brake(100, Duration.ofMinutes(10))));

@@ -47,7 +47,7 @@ class GatesHistoryTest {
             .with(new SafetyPolicy.Limits(2, 4, 1))
             .with(new SafetyPolicy.Brake(3, Duration.ofMinutes(30)))
             .with(FactUse.REQUIRED)
-            .withBlockPeriod(Duration.ofMinutes(2))
+            .withReplaceCoolDown(Duration.ofMinutes(2))
             .withApproval(Set.of(Action.REPLACE_INSTANCE));
     private static final List<ClusterId> CLUSTERS = List.of(PRIMARY, STANDBY);
     private static final NodeState[] STATES = {NodeState.UP, NodeState.UP, NodeState.UP, NodeState.UP, NodeState.DOWN,

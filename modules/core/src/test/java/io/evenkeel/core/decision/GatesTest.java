@@ -67,7 +67,7 @@ class GatesTest {
                         "role", "group", "master-quorum", "zone", "storm", "cluster-state", "other-data-nodes",
                         "in-flight", "at-once", "per-zone", "per-hour", "foreign-operation", "membership",
                         "voting-configuration", "instance", "capacity", "last-copy", "allocation", "disk-headroom",
-                        "attempts", "replace-after", "block-period", "approval", "disarm", "armed");
+                        "attempts", "replace-after", "replace-cool-down", "approval", "disarm", "armed");
         assertThat(world.last().gates()).allMatch(GateAnswer::isYes);
     }
 
@@ -76,7 +76,7 @@ class GatesTest {
         world.cluster(PRIMARY, ClusterState.FAILED);
         assertThat(world.last().gates()).extracting(answer -> answer.gate().label())
                 .containsExactly("rule-error", "hold", "evidence", "votes", "witness", "input-lag", "active-cluster",
-                        "standby", "catch-up", "follower", "attempts", "fail-over-after", "cool-down", "approval",
+                        "standby", "catch-up", "follower", "attempts", "fail-over-after", "fail-over-cool-down", "approval",
                         "disarm", "armed");
     }
 
@@ -201,7 +201,7 @@ class GatesTest {
                 world.now, false, null));
         world.cluster(PRIMARY, ClusterState.FAILED).later(1_799);
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().decidedBy()).contains(GateName.COOL_DOWN);
+        assertThat(world.last().decidedBy()).contains(GateName.FAIL_OVER_COOL_DOWN);
         world.later(1);
         assertThat(world.requests).hasSize(1);
     }
@@ -307,16 +307,16 @@ class GatesTest {
     }
 
     @Test
-    void replacementsInAClusterAreBlockPeriodApartUnlessAPersonResumes() {
-        var blocked = with(safety().withBlockPeriod(Duration.ofMinutes(10)));
+    void replacementsInAClusterAreReplaceCoolDownApartUnlessAPersonResumes() {
+        var blocked = with(safety().withReplaceCoolDown(Duration.ofMinutes(10)));
         replaceOne(blocked);
         blocked.node("d2", NodeState.DOWN).later(60);
         assertThat(blocked.requests).hasSize(1);
-        assertThat(blocked.last().decidedBy()).contains(GateName.BLOCK_PERIOD);
+        assertThat(blocked.last().decidedBy()).contains(GateName.REPLACE_COOL_DOWN);
         blocked.later(540);
         assertThat(blocked.requests).hasSize(2);
 
-        var resumed = with(safety().withBlockPeriod(Duration.ofMinutes(10)));
+        var resumed = with(safety().withReplaceCoolDown(Duration.ofMinutes(10)));
         replaceOne(resumed);
         resumed.acknowledge(resumed.requests.getFirst().incident()).node("d2", NodeState.DOWN).later(60);
         assertThat(resumed.requests).as("an acknowledgement starts nothing").hasSize(1);

@@ -139,7 +139,7 @@ class OutageHistoryTest {
         failOverAndRepair(STANDBY);
 
         assertThat(failsOver(PRIMARY, ClusterState.FAILED)).isFalse();
-        assertThat(world.last().isDecidedBy(GateName.COOL_DOWN)).isTrue();
+        assertThat(world.last().isDecidedBy(GateName.FAIL_OVER_COOL_DOWN)).isTrue();
         assertThat(world.later(1_800).requests).hasSize(3);
     }
 
@@ -148,7 +148,7 @@ class OutageHistoryTest {
         failOverAndRepair(PRIMARY);
 
         assertThat(failsOver(STANDBY, ClusterState.OVERLOADED)).isFalse();
-        assertThat(world.last().isDecidedBy(GateName.COOL_DOWN)).isTrue();
+        assertThat(world.last().isDecidedBy(GateName.FAIL_OVER_COOL_DOWN)).isTrue();
     }
 
     @Test
@@ -157,6 +157,6 @@ class OutageHistoryTest {
         world.searches(STANDBY, new SearchQuality(Finding.FAILING, 80, 80, 0, 10, true, List.of()));
         compareFor(2, () -> List.of(current(PRIMARY), current(STANDBY)));
 
-        assertThat(world.last().isDecidedBy(GateName.COOL_DOWN)).isTrue();
+        assertThat(world.last().isDecidedBy(GateName.FAIL_OVER_COOL_DOWN)).isTrue();
     }
 }

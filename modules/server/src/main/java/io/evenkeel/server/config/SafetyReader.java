@@ -26,7 +26,7 @@ final class SafetyReader {
     SafetyPolicy read() {
         return new SafetyPolicy(limits(section.section("limits")), storm(section.section("storm")),
                 brake(section.section("brake")), facts(section.section("facts")),
-                section.duration("blockPeriod", usual.blockPeriod(), Duration.ZERO, Duration.ofDays(7)),
+                section.duration("replaceCoolDown", usual.replaceCoolDown(), Duration.ZERO, Duration.ofDays(7)),
                 usual.approval()).withApproval(approval());
     }
 

@@ -111,7 +111,7 @@ public record GateAnswer(GateName gate, Answer answer, String detail, @Nullable 
         return !isYes() && switch (gate) {
             // They usually pass within a minute. If HEALTH stays behind, that has a page of its own.
             case INPUT_LAG, ALLOCATION -> lacksData;
-            case BRAKE, HOLD, COOL_DOWN -> true;
+            case BRAKE, HOLD, FAIL_OVER_COOL_DOWN -> true;
             default -> answer == Answer.NO || nextCheckAt == null;
         };
     }

@@ -37,14 +37,14 @@ public final class Gates {
             node -> FactGates.of(node).foreignOperation(), node -> FactGates.of(node).membership(),
             node -> FactGates.of(node).votingConfiguration(), NodeGates::machine, node -> FactGates.of(node).capacity(),
             NodeGates::lastCopy, node -> FactGates.of(node).allocation(), node -> FactGates.of(node).diskHeadroom(),
-            PaceGates::attempts, PaceGates::replaceAfter, PaceGates::blockPeriod, ModeGates::approval, OrderGates::disarm,
+            PaceGates::attempts, PaceGates::replaceAfter, PaceGates::replaceCoolDown, ModeGates::approval, OrderGates::disarm,
             ModeGates::armed);
 
     private static final List<Gate<GateContext.Failover>> FAILOVER =
             List.of(OrderGates::hold, EvidenceGates::clusterHasFailed, EvidenceGates::clusterVotes,
                     EvidenceGates::witness, EvidenceGates::inputLag, ServiceGates::activeCluster, ServiceGates::standby,
                     DataGates::catchUp, DataGates::follower, PaceGates::attempts, PaceGates::failOverAfter,
-                    PaceGates::coolDown, ModeGates::approval, OrderGates::disarm, ModeGates::armed);
+                    PaceGates::failOverCoolDown, ModeGates::approval, OrderGates::disarm, ModeGates::armed);
 
     private static final List<Gate<GateContext.OrderedSwitch>> SWITCH = List.of(EvidenceGates::ruleError,
             OrderGates::hold, EvidenceGates::inputLag, ServiceGates::activeCluster, ServiceGates::standby,

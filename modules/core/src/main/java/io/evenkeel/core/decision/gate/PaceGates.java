@@ -88,7 +88,7 @@ final class PaceGates {
     }
 
     /** Time between two replacements in a cluster. A person can end it with {@code resume}. */
-    static GateAnswer blockPeriod(GateContext.Replacement context) {
+    static GateAnswer replaceCoolDown(GateContext.Replacement context) {
         var last = context.state()
                 .recentActions()
                 .values()
@@ -97,39 +97,39 @@ final class PaceGates {
                         && !action.incident().equals(context.fault().incident()))
                 .max(Comparator.comparing(RecentAction::at));
         if (last.isEmpty()) {
-            return yes(GateName.BLOCK_PERIOD, "no recent replacement in this cluster");
+            return yes(GateName.REPLACE_COOL_DOWN, "no recent replacement in this cluster");
         }
         var action = last.get();
-        var over = context.gaps().after(action.at(), context.safety().blockPeriod());
+        var over = context.gaps().after(action.at(), context.safety().replaceCoolDown());
         if (!context.now().isBefore(over)) {
-            return yes(GateName.BLOCK_PERIOD, "last replacement at " + action.at());
+            return yes(GateName.REPLACE_COOL_DOWN, "last replacement at " + action.at());
         }
         return context.state()
                 .resumption(Subject.of(context.clusterId()))
                 .filter(order -> order.givenAt().isAfter(action.at()))
-                .map(order -> yes(GateName.BLOCK_PERIOD, "resumed by " + order.by() + ": " + order.reason()))
-                .orElseGet(() -> waitUntil(over, GateName.BLOCK_PERIOD,
+                .map(order -> yes(GateName.REPLACE_COOL_DOWN, "resumed by " + order.by() + ": " + order.reason()))
+                .orElseGet(() -> waitUntil(over, GateName.REPLACE_COOL_DOWN,
                         "last replacement in this cluster at " + action.at() + ", the next one not before " + over)
                         .endedBy(new Remedy.Resume(Subject.of(context.clusterId()))));
     }
 
     /** Stops traffic from swinging between two clusters. Once in each period, it lets traffic leave a dead one. */
-    static GateAnswer coolDown(GateContext.Failover context) {
+    static GateAnswer failOverCoolDown(GateContext.Failover context) {
         var situation = context.state().services().get(context.service().id().value());
         if (situation == null || situation.lastFailoverAt() == null) {
-            return yes(GateName.COOL_DOWN, "never failed over");
+            return yes(GateName.FAIL_OVER_COOL_DOWN, "never failed over");
         }
         String last = "last failover at " + situation.lastFailoverAt();
-        var over = context.gaps().after(situation.lastFailoverAt(), context.policy().coolDown());
+        var over = context.gaps().after(situation.lastFailoverAt(), context.policy().failOverCoolDown());
         if (!context.now().isBefore(over)) {
-            return yes(GateName.COOL_DOWN, last);
+            return yes(GateName.FAIL_OVER_COOL_DOWN, last);
         }
         // The gates standby and catch-up judge the other side.
         if (!situation.coolDownWaived() && context.cluster().state() == ClusterState.FAILED
                 && context.service().checksData()) {
-            return yes(GateName.COOL_DOWN, last + "; waived once, to leave a FAILED cluster");
+            return yes(GateName.FAIL_OVER_COOL_DOWN, last + "; waived once, to leave a FAILED cluster");
         }
-        return waitUntil(over, GateName.COOL_DOWN, last + ", the next one not before " + over)
+        return waitUntil(over, GateName.FAIL_OVER_COOL_DOWN, last + ", the next one not before " + over)
                 .endedBy(new Remedy.Switch(context.service().id(), context.to()));
     }
 }

@@ -10,10 +10,10 @@ import java.util.TreeSet;
 /**
  * Limits on all actions. docs/understand/gates.md lists them with their gates.
  *
- * @param blockPeriod pause between two replacements in a cluster, unless a person resumes; may be zero
+ * @param replaceCoolDown pause between two replacements in a cluster, unless a person resumes; may be zero
  * @param approval actions that a person must approve each time
  */
-public record SafetyPolicy(Limits limits, Storm storm, Brake brake, FactUse facts, Duration blockPeriod,
+public record SafetyPolicy(Limits limits, Storm storm, Brake brake, FactUse facts, Duration replaceCoolDown,
         SortedSet<Action> approval) {
 
     /**
@@ -65,7 +65,7 @@ public record SafetyPolicy(Limits limits, Storm storm, Brake brake, FactUse fact
     }
 
     public SafetyPolicy {
-        notNegative("blockPeriod", blockPeriod);
+        notNegative("replaceCoolDown", replaceCoolDown);
         approval = Collections.unmodifiableSortedSet(new TreeSet<>(approval));
     }
 
@@ -75,27 +75,27 @@ public record SafetyPolicy(Limits limits, Storm storm, Brake brake, FactUse fact
     }
 
     public SafetyPolicy with(Limits next) {
-        return new SafetyPolicy(next, storm, brake, facts, blockPeriod, approval);
+        return new SafetyPolicy(next, storm, brake, facts, replaceCoolDown, approval);
     }
 
     public SafetyPolicy with(Storm next) {
-        return new SafetyPolicy(limits, next, brake, facts, blockPeriod, approval);
+        return new SafetyPolicy(limits, next, brake, facts, replaceCoolDown, approval);
     }
 
     public SafetyPolicy with(Brake next) {
-        return new SafetyPolicy(limits, storm, next, facts, blockPeriod, approval);
+        return new SafetyPolicy(limits, storm, next, facts, replaceCoolDown, approval);
     }
 
     public SafetyPolicy with(FactUse next) {
-        return new SafetyPolicy(limits, storm, brake, next, blockPeriod, approval);
+        return new SafetyPolicy(limits, storm, brake, next, replaceCoolDown, approval);
     }
 
-    public SafetyPolicy withBlockPeriod(Duration next) {
+    public SafetyPolicy withReplaceCoolDown(Duration next) {
         return new SafetyPolicy(limits, storm, brake, facts, next, approval);
     }
 
     public SafetyPolicy withApproval(Set<Action> next) {
-        return new SafetyPolicy(limits, storm, brake, facts, blockPeriod, new TreeSet<>(next));
+        return new SafetyPolicy(limits, storm, brake, facts, replaceCoolDown, new TreeSet<>(next));
     }
 
     private static void atLeastOne(String key, int value) {

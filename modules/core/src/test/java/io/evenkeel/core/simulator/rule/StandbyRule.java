@@ -73,7 +73,7 @@ final class StandbyRule extends Rule {
     private boolean coolsDown(ServiceId service, long at) {
         return at - failedOverAt.getOrDefault(service, Long.MIN_VALUE / 2) < context.policy()
                 .decision()
-                .coolDown()
+                .failOverCoolDown()
                 .toMillis();
     }
 
