@@ -24,7 +24,7 @@ services:
 writer:
   indices: [{service: search, name: products, partitions: 3}]
   metrics: {host: 0.0.0.0}
-decision: {armed: true, replaceAfter: 5s, failOverAfter: 5s, standbyProof: 5s}
+decision: {armed: true, replaceAfter: 5s, failOverAfter: 5s, standbyHealthyFor: 5s}
 api: {host: 0.0.0.0, allowPlaintext: true, tokens: [{name: you, token: {env: DASHBOARD_TOKEN}, access: act}]}
 agent:
   references: ["http://schema-registry:8081", "tcp://kafka:29092"]

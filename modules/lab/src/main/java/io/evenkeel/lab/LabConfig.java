@@ -125,7 +125,7 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                 Indices.DRILL_INDEX, Indices.TIME_FIELD, fast(", maxLag: " + Durations.text(LabPlan.MAX_LAG)), queueLag,
                 Indices.QUEUED_DRILL_INDEX, queueLag, access.writerSettings(),
                 fast("\n  replaceAfter: " + Durations.text(LabPlan.REPLACE_AFTER)
-                        + "\n  failOverAfter: 6s\n  standbyProof: 5s"),
+                        + "\n  failOverAfter: 6s\n  standbyHealthyFor: 5s"),
                 folder, receiver.pagerUrl(), folder.resolve("pager.key"), folder.resolve("chat.url"),
                 folder.resolve("deadman.url"), aws.topicArn(), LabPlan.EVENT_BUS, dashboard.url(), dashboard.port(),
                 folder.resolve("dashboard.token"), awsEndpoint, NodeLogin.USER, folder.resolve("drill.password"),

@@ -68,7 +68,7 @@ final class BrokerRestartFaultIT {
                             .collect(Collectors.joining()),
                     """
                             services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
-                            decision: {armed: true, standbyProof: 10s, failOverAfter: %ds, facts: {use: off}}
+                            decision: {armed: true, standbyHealthyFor: 10s, failOverAfter: %ds, facts: {use: off}}
                             """
                             .formatted(PipelineBench.healthCheck(route53, "search"), FAIL_OVER_AFTER.toSeconds()));
         }

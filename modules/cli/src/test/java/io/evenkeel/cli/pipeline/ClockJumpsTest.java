@@ -38,7 +38,7 @@ final class ClockJumpsTest {
                         clusters:
                         %s%s
                         services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
-                        decision: {armed: true, approval: [], standbyProof: 0s, failOverAfter: %ds, facts: {use: off}}
+                        decision: {armed: true, approval: [], standbyHealthyFor: 0s, failOverAfter: %ds, facts: {use: off}}
                         alerts:
                           channels:
                             pager: {type: slack, url: {env: PAGER_URL}}

@@ -89,7 +89,7 @@ final class DashboardClientIT {
             return bench.run("run", "{name: vantage-a, zone: us-east-1a}", clusters,
                     """
                             services: [{name: search, primary: search-east, standby: search-west, checkData: false, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
-                            decision: {armed: true, approval: [replace], replaceAfter: 0s, standbyProof: 0s, failOverAfter: 0s,
+                            decision: {armed: true, approval: [replace], replaceAfter: 0s, standbyHealthyFor: 0s, failOverAfter: 0s,
                                        facts: {use: off}}
                             api:
                               port: %d

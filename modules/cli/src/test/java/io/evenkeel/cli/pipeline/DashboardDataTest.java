@@ -40,7 +40,7 @@ final class DashboardDataTest {
                         clusters:
                         %s
                         services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
-                        decision: {armed: true, replaceAfter: 0s, standbyProof: 0s, failOverAfter: 20s, facts: {use: off}}
+                        decision: {armed: true, replaceAfter: 0s, standbyHealthyFor: 0s, failOverAfter: 20s, facts: {use: off}}
                         """
                         .formatted(FakeAgent.clusterItem("primary", 1) + FakeAgent.clusterItem("standby", 1)));
         agent = pipeline.agent();

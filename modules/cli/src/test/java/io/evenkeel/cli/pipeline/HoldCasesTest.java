@@ -53,7 +53,7 @@ final class HoldCasesTest {
                         clusters:
                         %s
                         services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
-                        decision: {armed: true, %s, %s, limits: {atOnce: 1000, perZone: 1000}, standbyProof: 0s, failOverAfter: 0s, facts: {use: off}}
+                        decision: {armed: true, %s, %s, limits: {atOnce: 1000, perZone: 1000}, standbyHealthyFor: 0s, failOverAfter: 0s, facts: {use: off}}
                         alerts:
                           channels: {chat: {type: slack, url: {env: UNUSED}}}
                           route: {channels: [chat], groupWait: 0s, groupInterval: 1s}

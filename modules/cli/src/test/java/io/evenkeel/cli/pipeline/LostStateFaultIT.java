@@ -105,7 +105,7 @@ final class LostStateFaultIT {
                         .collect(Collectors.joining()),
                 """
                         services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
-                        decision: {armed: true, standbyProof: 0s, failOverAfter: 0s, facts: {use: off}}
+                        decision: {armed: true, standbyHealthyFor: 0s, failOverAfter: 0s, facts: {use: off}}
                         """
                         .formatted(healthCheck) + hook.configuration(folder, "0s"));
         CLUSTERS.forEach(

@@ -175,7 +175,7 @@ final class ManagedDomainClientIT {
                               clusters: {primary: {sigv4: {region: us-east-1}}, standby: {sigv4: {region: us-west-2}}}
                               metrics: {enabled: false}
                             agent: {health: {enabled: false}, metrics: {enabled: false}}
-                            decision: {armed: true, standbyProof: 0s, failOverAfter: 0s, failOverCoolDown: 0s}
+                            decision: {armed: true, standbyHealthyFor: 0s, failOverAfter: 0s, failOverCoolDown: 0s}
                             """
                             .formatted(check, zone, dns.address().getPort()));
         }

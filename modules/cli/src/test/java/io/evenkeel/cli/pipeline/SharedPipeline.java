@@ -41,7 +41,7 @@ final class SharedPipeline implements AutoCloseable {
                     CLUSTERS.stream().map(id -> FakeAgent.clusterItem(id, 1)).collect(Collectors.joining()),
                     """
                             services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
-                            decision: {armed: false, standbyProof: 0s, failOverAfter: 0s, brake: {incidents: 1000}, facts: {use: off}}
+                            decision: {armed: false, standbyHealthyFor: 0s, failOverAfter: 0s, brake: {incidents: 1000}, facts: {use: off}}
                             """
                             .formatted(PipelineBench.healthCheck(route53, "search"))
                             + hook.configuration(folder, "1s"));

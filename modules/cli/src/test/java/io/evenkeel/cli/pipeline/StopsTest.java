@@ -35,7 +35,7 @@ final class StopsTest {
 
     private static final String BRAKE = "brake: {incidents: 1000}, ";
     private static final String UNLIMITED = "limits: {atOnce: 1000, perZone: 1000}, " + BRAKE;
-    private static final String ALWAYS = "standbyProof: 0s, failOverAfter: 0s, facts: {use: off}";
+    private static final String ALWAYS = "standbyHealthyFor: 0s, failOverAfter: 0s, facts: {use: off}";
     private static final String LENIENT = "armed: true, approval: [failover], replaceAfter: 0s, " + UNLIMITED;
 
     @TempDir

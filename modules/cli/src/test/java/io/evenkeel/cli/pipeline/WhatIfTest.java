@@ -32,7 +32,7 @@ final class WhatIfTest {
                         clusters:
                         %s
                         services: [{name: search, primary: shop, standby: spare, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
-                        decision: {armed: true, standbyProof: 0s, failOverAfter: 0s, facts: {use: optional}}
+                        decision: {armed: true, standbyHealthyFor: 0s, failOverAfter: 0s, facts: {use: optional}}
                         """
                         .formatted(FakeAgent.clusterItem("shop", 3) + FakeAgent.clusterItem("spare", 3)));
         var agent = pipeline.agent();

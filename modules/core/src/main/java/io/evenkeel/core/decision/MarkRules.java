@@ -158,7 +158,7 @@ final class MarkRules {
         }
         return Gates.isStandbyReady(move)
                 ? Optional.empty()
-                : Optional.of(cluster + " has not been HEALTHY for " + Durations.text(move.policy().standbyProof()));
+                : Optional.of(cluster + " has not been HEALTHY for " + Durations.text(move.policy().standbyHealthyFor()));
     }
 
     private Optional<String> obstacle(ClusterId active) {

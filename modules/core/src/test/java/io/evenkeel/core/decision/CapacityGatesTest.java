@@ -55,7 +55,7 @@ class CapacityGatesTest {
 
     private static DecisionPolicy policy() {
         var usual = POLICY.withArmed(true).with(POLICY.safety().with(FactUse.REQUIRED));
-        return new DecisionPolicy("r1", true, REPLACE_AFTER, usual.standbyProof(), usual.failOverCoolDown(), usual.replaceWithin(),
+        return new DecisionPolicy("r1", true, REPLACE_AFTER, usual.standbyHealthyFor(), usual.failOverCoolDown(), usual.replaceWithin(),
                 usual.maxAttempts(), usual.failover(), usual.services(), usual.safety());
     }
 

@@ -84,7 +84,7 @@ class DecisionHistoryTest {
                 assertThat(world.state.cluster(failOver.from()).state()).isEqualTo(ClusterState.FAILED);
                 var standby = world.state.cluster(failOver.to());
                 assertThat(standby.state()).isEqualTo(ClusterState.HEALTHY);
-                assertThat(standby.since().plus(world.policy.standbyProof())).isBeforeOrEqualTo(world.now);
+                assertThat(standby.since().plus(world.policy.standbyHealthyFor())).isBeforeOrEqualTo(world.now);
                 var service = previous.services().get(failOver.service().value());
                 assertThat(service).isNotNull();
                 assertThat(failOver.from()).isEqualTo(PRIMARY);

@@ -312,7 +312,7 @@ class DecisionRulesTest {
     @Test
     void aFailoverIsNotRequestedAgainWhileAProcessMayStillCarryItOut() {
         var usual = world.policy;
-        var hasty = new DecisionWorld(new DecisionPolicy("r1", true, usual.replaceAfter(), usual.standbyProof(),
+        var hasty = new DecisionWorld(new DecisionPolicy("r1", true, usual.replaceAfter(), usual.standbyHealthyFor(),
                 usual.failOverCoolDown(), Duration.ofSeconds(1), usual.maxAttempts(), usual.failover(), usual.services())
                 .with(usual.safety()));
         hasty.cluster(PRIMARY, ClusterState.FAILED).later(60);

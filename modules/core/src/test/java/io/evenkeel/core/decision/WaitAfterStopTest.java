@@ -49,7 +49,7 @@ class WaitAfterStopTest {
     void aFailoverWaitsAgainAfterAHold() {
         var policy = DecisionWorld.POLICY;
         var held = new DecisionWorld(new DecisionPolicy(policy.revision(), true, policy.replaceAfter(),
-                policy.standbyProof(), policy.failOverCoolDown(), policy.replaceWithin(), policy.maxAttempts(),
+                policy.standbyHealthyFor(), policy.failOverCoolDown(), policy.replaceWithin(), policy.maxAttempts(),
                 FailoverPolicy.DEFAULT, policy.services(), policy.safety())).hold("search")
                 .cluster(DecisionWorld.PRIMARY, ClusterState.FAILED)
                 .later(600);

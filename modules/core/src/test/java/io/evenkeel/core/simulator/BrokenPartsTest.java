@@ -487,7 +487,7 @@ class BrokenPartsTest {
     }
 
     private static DecisionPolicy changed(DecisionPolicy real, boolean armed, Duration replaceAfter) {
-        return new DecisionPolicy(real.revision(), armed, replaceAfter, real.standbyProof(), real.failOverCoolDown(),
+        return new DecisionPolicy(real.revision(), armed, replaceAfter, real.standbyHealthyFor(), real.failOverCoolDown(),
                 real.replaceWithin(), real.maxAttempts(), real.failover(), real.services(), real.safety());
     }
 

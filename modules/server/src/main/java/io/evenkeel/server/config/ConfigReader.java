@@ -316,7 +316,7 @@ final class ConfigReader {
     private static DecisionPolicy decision(Section section, Duration replaceAfter, List<Service> services, Writes writes,
             FailoverReader failovers) {
         return new DecisionPolicy(PolicySet.NO_REVISION, section.flag("armed", false), replaceAfter,
-                section.duration("standbyProof", Duration.ofSeconds(60), Duration.ZERO, DAY),
+                section.duration("standbyHealthyFor", Duration.ofSeconds(60), Duration.ZERO, DAY),
                 section.duration("failOverCoolDown", Duration.ofMinutes(30), Duration.ZERO, Duration.ofDays(7)),
                 section.duration("replaceWithin", Duration.ofMinutes(15), SECOND, DAY),
                 section.integer("maxAttempts", 3, 1, 100), failovers.general(),

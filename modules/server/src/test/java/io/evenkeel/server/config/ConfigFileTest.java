@@ -90,7 +90,7 @@ class ConfigFileTest {
                 dns: {strategy: cloudwatch-alarm, recordName: es.example.com, region: us-west-2, period: 20s,
                       role: "arn:aws:iam::1:role/dns", healthCheckIds: {primary: p},
                       primaryValues: [a.example.com], standbyValues: [b.example.com]}
-            decision: {armed: true, replaceAfter: 1s, standbyProof: 2s, failOverCoolDown: 3s, replaceWithin: 5s,
+            decision: {armed: true, replaceAfter: 1s, standbyHealthyFor: 2s, failOverCoolDown: 3s, replaceWithin: 5s,
                        maxAttempts: 7, failOverAfter: 77s,
                        failOverOnQuorumLost: true, failOverOnOverload: true, replaceCoolDown: 8s,
                        limits: {atOnce: 9, perHour: 10, perZone: 11},
@@ -121,7 +121,7 @@ class ConfigFileTest {
         assertThat(config.registry().settings()).containsEntry("auto.register.schemas", "false");
         assertThat(config.policies().decision().armed()).as("dry-run until armed").isFalse();
         assertThat(config.policies().decision().replaceAfter()).isEqualTo(Duration.ofMinutes(5));
-        assertThat(config.policies().decision().standbyProof()).isEqualTo(Duration.ofSeconds(60));
+        assertThat(config.policies().decision().standbyHealthyFor()).isEqualTo(Duration.ofSeconds(60));
         assertThat(config.policies().decision().failover()).isEqualTo(FailoverPolicy.DEFAULT);
         assertThat(config.policies().decision().safety()).isEqualTo(SafetyPolicy.defaults());
         assertThat(config.clusters()).singleElement().satisfies(cluster -> {
@@ -181,7 +181,7 @@ class ConfigFileTest {
                 new SafetyPolicy.Storm(13, 14, Duration.ofSeconds(15), Duration.ofSeconds(16)),
                 new SafetyPolicy.Brake(20, Duration.ofSeconds(21)), FactUse.REQUIRED, Duration.ofSeconds(8),
                 new TreeSet<>(Set.of(Action.values()))));
-        assertThat(List.of(decision.replaceAfter(), decision.standbyProof(), decision.failOverCoolDown(), decision.replaceWithin()))
+        assertThat(List.of(decision.replaceAfter(), decision.standbyHealthyFor(), decision.failOverCoolDown(), decision.replaceWithin()))
                 .extracting(Duration::toSeconds)
                 .containsExactly(1L, 2L, 3L, 5L);
         assertThat(decision.maxAttempts()).isEqualTo(7);

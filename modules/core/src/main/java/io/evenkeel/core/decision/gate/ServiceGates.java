@@ -42,7 +42,7 @@ final class ServiceGates {
 
     static GateAnswer standby(GateContext.Move context) {
         var standby = context.state().cluster(context.to());
-        var proof = context.policy().standbyProof();
+        var proof = context.policy().standbyHealthyFor();
         var since = standby.since();
         var gaps = context.gaps(context.to());
         if (since == null || !standby.servesSearches()) {

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param revision hash of the whole policy; every decision names it
  * @param armed false for a dry run: decisions are published, but no requests
  * @param replaceAfter minimum time from a node's first failure to its replacement
- * @param standbyProof how long a standby must have been HEALTHY before traffic may move to it
+ * @param standbyHealthyFor how long a standby must have been HEALTHY before traffic may move to it
  * @param failOverCoolDown minimum time between two failovers of a service
  * @param replaceWithin time until a replacement is overdue if the cluster does not have its data nodes again
  * @param maxAttempts requests for each incident and action; then a person must act
  */
-public record DecisionPolicy(String revision, boolean armed, Duration replaceAfter, Duration standbyProof,
+public record DecisionPolicy(String revision, boolean armed, Duration replaceAfter, Duration standbyHealthyFor,
         Duration failOverCoolDown, Duration replaceWithin, int maxAttempts, FailoverPolicy failover, List<Service> services,
         SafetyPolicy safety) {
 
@@ -119,9 +119,9 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
     }
 
     /** With the default safety limits. */
-    public DecisionPolicy(String revision, boolean armed, Duration replaceAfter, Duration standbyProof, Duration failOverCoolDown,
+    public DecisionPolicy(String revision, boolean armed, Duration replaceAfter, Duration standbyHealthyFor, Duration failOverCoolDown,
             Duration replaceWithin, int maxAttempts, FailoverPolicy failover, List<Service> services) {
-        this(revision, armed, replaceAfter, standbyProof, failOverCoolDown, replaceWithin, maxAttempts, failover, services,
+        this(revision, armed, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin, maxAttempts, failover, services,
                 SafetyPolicy.defaults());
     }
 
@@ -141,22 +141,22 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
     }
 
     public DecisionPolicy withRevision(String next) {
-        return new DecisionPolicy(next, armed, replaceAfter, standbyProof, failOverCoolDown, replaceWithin, maxAttempts, failover,
+        return new DecisionPolicy(next, armed, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin, maxAttempts, failover,
                 services, safety);
     }
 
     public DecisionPolicy withArmed(boolean next) {
-        return new DecisionPolicy(revision, next, replaceAfter, standbyProof, failOverCoolDown, replaceWithin, maxAttempts,
+        return new DecisionPolicy(revision, next, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin, maxAttempts,
                 failover, services, safety);
     }
 
     public DecisionPolicy with(SafetyPolicy next) {
-        return new DecisionPolicy(revision, armed, replaceAfter, standbyProof, failOverCoolDown, replaceWithin, maxAttempts,
+        return new DecisionPolicy(revision, armed, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin, maxAttempts,
                 failover, services, next);
     }
 
     public DecisionPolicy with(FailoverPolicy next) {
-        return new DecisionPolicy(revision, armed, replaceAfter, standbyProof, failOverCoolDown, replaceWithin, maxAttempts, next,
+        return new DecisionPolicy(revision, armed, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin, maxAttempts, next,
                 services, safety);
     }
 

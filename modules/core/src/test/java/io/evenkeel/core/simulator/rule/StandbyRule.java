@@ -85,7 +85,7 @@ final class StandbyRule extends Rule {
         long at = request.issuedAt().toEpochMilli();
         var standby = clusters.get(over.to());
         var since = servingSince.get(over.to());
-        require(since != null && since.plus(context.policy().decision().standbyProof()).toEpochMilli() <= at,
+        require(since != null && since.plus(context.policy().decision().standbyHealthyFor()).toEpochMilli() <= at,
                 request.id() + " was requested to a standby that is " + standby);
         var service = services.get(over.service());
         require(service != null && service.version() == over.epoch()
