@@ -247,7 +247,7 @@ def the_last_picture_stays_while_kafka_is_away(page, active):
     headline = page.get_by_role("heading", level=1)
     cause("Kafka dies")
     expect(headline).to_contain_text("UNKNOWN")
-    expect(page.get_by_role("main")).to_contain_text("create the file BRAKE")
+    expect(page.get_by_role("main")).to_contain_text("create the file HOLD")
     expect(region(page, "Services")).to_contain_text(f"search is served by {active}")
     expect(region(page, "Services")).not_to_contain_text("READY")
     expect(region(page, "Services")).not_to_contain_text("could fail over now")

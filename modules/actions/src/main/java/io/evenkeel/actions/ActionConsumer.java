@@ -44,7 +44,7 @@ public final class ActionConsumer implements AutoCloseable {
      *
      * @param kafka how to reach Kafka
      * @param serdes stays the caller's to close
-     * @param home a file named {@code BRAKE} in this folder stops all actions of this process
+     * @param home a file named {@code HOLD} in this folder stops all actions of this process
      * @param signals new; this keeps them up to date
      */
     public ActionConsumer(KafkaSettings kafka, Topics topics, EventSerdes serdes, ActionHandlers handlers,
@@ -57,7 +57,7 @@ public final class ActionConsumer implements AutoCloseable {
                 .follow(topics.actionOutcomes(), outcomes);
         var orders = new TopicPartition(topics.standingOrders().name(), 0);
         var runner = new ActionRunner(handlers, times, signals,
-                new StopCheck(BrakeFile.in(home), () -> state.caughtUp(orders), signals));
+                new StopCheck(HoldFile.in(home), () -> state.caughtUp(orders), signals));
         this.parts = new Parts(owner, topics, times, clients, serdes.serializer(), serdes.deserializer(),
                 new DeadLetters(topics.deadLetters()), signals, runner, state, outcomes);
         this.ticks = TopicReader.fromEnd(kafka, "evenkeel-actions-ticks", serdes.deserializer())

@@ -35,7 +35,7 @@ public final class MarkKeeper implements AutoCloseable {
     private static final Duration LONGEST_ROUND = Duration.ofSeconds(5);
 
     /** What the keepers of a process share. */
-    public record Inputs(ServiceStates states, StopSignals signals, BrakeFile brakeFile, LongSupplier nanoTime) {}
+    public record Inputs(ServiceStates states, StopSignals signals, HoldFile holdFile, LongSupplier nanoTime) {}
 
     /** @param isStuck whether a person must repair something, so that the mark can change */
     record Report(MarkReading reading, boolean isStuck) {}
@@ -121,7 +121,7 @@ public final class MarkKeeper implements AutoCloseable {
 
     private void set(Mark mark) {
         var active = Objects.requireNonNull(inputs.states().of(service)).status().active();
-        inputs.brakeFile()
+        inputs.holdFile()
                 .refusal()
                 .or(() -> inputs.signals().refusalToMark(service, cluster, active))
                 .ifPresentOrElse(refusal -> report(false, refusal, false),

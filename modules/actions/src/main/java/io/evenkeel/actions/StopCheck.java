@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  *
  * @param readOrders completes when everything that Kafka had before is in the signals
  */
-record StopCheck(BrakeFile brakeFile, Supplier<CompletableFuture<Void>> readOrders, StopSignals signals) {
+record StopCheck(HoldFile holdFile, Supplier<CompletableFuture<Void>> readOrders, StopSignals signals) {
 
     private static final long READ_WITHIN_SECONDS = 2;
 
@@ -24,8 +24,8 @@ record StopCheck(BrakeFile brakeFile, Supplier<CompletableFuture<Void>> readOrde
      * @return the gate that blocks the call, and its numbers; empty when all pass
      */
     Optional<String> refusal(ActionRequest request, long newestEpoch) {
-        var brake = request.command().cleansUp() ? Optional.<String>empty() : brakeFile.refusal();
-        return brake.or(this::unreadOrders).or(() -> signals.refusal(request, newestEpoch));
+        var held = request.command().cleansUp() ? Optional.<String>empty() : holdFile.refusal();
+        return held.or(this::unreadOrders).or(() -> signals.refusal(request, newestEpoch));
     }
 
     private Optional<String> unreadOrders() {

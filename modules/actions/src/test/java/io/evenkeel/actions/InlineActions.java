@@ -24,7 +24,7 @@ public final class InlineActions {
         this.handlers = handlers;
         this.times = times;
         this.signals = signals;
-        stopCheck = new StopCheck(BrakeFile.in(home), () -> CompletableFuture.completedFuture(null), signals);
+        stopCheck = new StopCheck(HoldFile.in(home), () -> CompletableFuture.completedFuture(null), signals);
     }
 
     /** Returns the claim and the end. */

@@ -88,7 +88,7 @@ class MarkKeeperTest {
     private void start(boolean armedByFile) {
         signals = new StopSignals(this::nanos, armedByFile);
         keeper = new MarkKeeper(SEARCH, STANDBY, cluster,
-                new MarkKeeper.Inputs(states, signals, BrakeFile.in(home), this::nanos));
+                new MarkKeeper.Inputs(states, signals, HoldFile.in(home), this::nanos));
         rounds(1);
     }
 
@@ -219,11 +219,11 @@ class MarkKeeperTest {
     }
 
     @Test
-    void theBrakeFileStopsSettingButNotRemoving() throws IOException {
-        Files.createFile(BrakeFile.in(home).path());
+    void theHoldFileStopsSettingButNotRemoving() throws IOException {
+        Files.createFile(HoldFile.in(home).path());
 
         assertThat(isMarkedAfter(Wish.SET)).isFalse();
-        assertThat(report().reading().problem()).startsWith("brake");
+        assertThat(report().reading().problem()).startsWith("hold");
         cluster.marked = true;
         assertThat(isMarkedAfter(Wish.REMOVE)).isFalse();
     }

@@ -22,7 +22,7 @@ class StopCheckTest {
     private StopCheck check(Supplier<CompletableFuture<Void>> readOrders) {
         signals.tick(T0);
         signals.ordersComplete(0);
-        return new StopCheck(BrakeFile.in(Path.of("nowhere")), readOrders, signals);
+        return new StopCheck(HoldFile.in(Path.of("nowhere")), readOrders, signals);
     }
 
     @Test

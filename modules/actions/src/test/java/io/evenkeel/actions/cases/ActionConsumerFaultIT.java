@@ -105,7 +105,7 @@ final class ActionConsumerFaultIT {
     }
 
     @Test
-    void aHoldOrABrakeFileRefuses() throws Exception {
+    void aHoldOrAHoldFileRefuses() throws Exception {
         parts.send(world.topics.standingOrders(),
                 new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("primary"), Author.verified("ann"),
                         "test", Instant.now(), new Expiry.At(Instant.now().plusSeconds(600))), false));
@@ -117,10 +117,10 @@ final class ActionConsumerFaultIT {
                     .sendTombstone(world.topics.standingOrders(), "hold/primary", 0)
                     .toCompletableFuture()
                     .get();
-            Files.createFile(home.resolve("BRAKE"));
+            Files.createFile(home.resolve("HOLD"));
             world.request("r2", "group-1", "i-2");
             world.awaitStatuses("r2", Status.STARTED, Status.REFUSED);
-            assertThat(world.outcomes("r2").getLast().detail()).startsWith("brake: the file");
+            assertThat(world.outcomes("r2").getLast().detail()).startsWith("hold: the file");
         }
         assertThat(world.instances.marked()).isEmpty();
     }

@@ -52,7 +52,7 @@ final class ActionWorld implements AutoCloseable {
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final AtomicLong ticks = new AtomicLong();
 
-    /** @param home where the brake file would lie */
+    /** @param home where the hold file would lie */
     ActionWorld(RealParts parts, Path home) throws InterruptedException {
         this.parts = parts;
         this.home = home;

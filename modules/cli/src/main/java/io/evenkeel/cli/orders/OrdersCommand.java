@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 @Command(name = "orders", header = "List holds, silences and other orders in force", description = """
-        Shows who gave each order, why, and when it expires. A BRAKE file on a host and 'decision.armed' in the \
+        Shows who gave each order, why, and when it expires. A HOLD file on a host and 'decision.armed' in the \
         configuration are not listed.""", footer = """
         evenkeel orders
         evenkeel orders --output json""")

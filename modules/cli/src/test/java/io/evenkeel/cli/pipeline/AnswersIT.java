@@ -71,7 +71,7 @@ final class AnswersIT {
     }
 
     @Test
-    void aBrakeFileThatStopsAFailoverIsNamedEverywhere() throws IOException {
+    void aHoldFileThatStopsAFailoverIsNamedEverywhere() throws IOException {
         List.of("primary", "standby").forEach(agent::findCluster);
         // The standby does not listen, so the process would publish its own first check only after 10 s.
         shared.bench()
@@ -84,7 +84,7 @@ final class AnswersIT {
         eventually(() -> assertThat(shared.fleet().service(new ServiceId("search"))).isPresent());
         // With services in its file, doctor would call the real AWS.
         var withoutServices = fileWith("services: ", "# ");
-        var file = Files.createFile(shared.file().resolveSibling("BRAKE"));
+        var file = Files.createFile(shared.file().resolveSibling("HOLD"));
         try {
             eventually(() -> assertThat(shared.fleet().obstacles()).isNotEmpty());
             call(0, "arm search failover --reason r");

@@ -3,7 +3,7 @@ package io.evenkeel.cli.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.actions.ActionHandlers;
-import io.evenkeel.actions.BrakeFile;
+import io.evenkeel.actions.HoldFile;
 import io.evenkeel.actions.ClusterTasks;
 import io.evenkeel.actions.InlineActions;
 import io.evenkeel.actions.InstanceHealth;
@@ -77,7 +77,7 @@ final class InMemoryPipeline implements AutoCloseable {
     private final Policies policies = new Policies();
     private final InMemoryLog log = new InMemoryLog(this::brokerTime);
     private final Path file;
-    private final BrakeFile brakeFile;
+    private final HoldFile holdFile;
     private final InMemoryStreams streams;
     private final InlineActions actions;
     private final FleetView fleet;
@@ -86,7 +86,7 @@ final class InMemoryPipeline implements AutoCloseable {
     private Duration othersAhead = Duration.ZERO;
     private long ticks;
     private boolean paused;
-    private boolean brakeFileReported;
+    private boolean holdFileReported;
 
     record Answer(int exit, String text) {}
 
@@ -100,7 +100,7 @@ final class InMemoryPipeline implements AutoCloseable {
                 """.formatted(FakeAgent.VANTAGE.name(), FakeAgent.VANTAGE.zone(), folder) + yaml);
         var config = ConfigFile.read(file);
         policies.publish(config.policies());
-        brakeFile = BrakeFile.in(folder);
+        holdFile = HoldFile.in(folder);
         streams =
                 new InMemoryStreams(folder.resolve("state"), log, this::brokerTime, policies, config.alerts().policy());
         config.services().forEach(service -> traffic.put(service.id(), new InMemoryTrafficSwitch(service.primary())));
@@ -151,8 +151,8 @@ final class InMemoryPipeline implements AutoCloseable {
         return Files.writeString(file.resolveSibling("changed.yaml"), Files.readString(file).replace(setting, instead));
     }
 
-    Path brakeFile() {
-        return brakeFile.path();
+    Path holdFile() {
+        return holdFile.path();
     }
 
     FleetView fleet() {
@@ -250,9 +250,9 @@ final class InMemoryPipeline implements AutoCloseable {
     }
 
     private void tick() {
-        if (brakeFile.isPresent() != brakeFileReported) {
-            brakeFileReported = !brakeFileReported;
-            publish(TOPICS.problems(), RunProblems.brakeFile("host", brakeFile.path().toString(), brakeFileReported));
+        if (holdFile.isPresent() != holdFileReported) {
+            holdFileReported = !holdFileReported;
+            publish(TOPICS.problems(), RunProblems.holdFile("host", holdFile.path().toString(), holdFileReported));
         }
         var tick = new Tick("run-1", ++ticks, policies.newest().orElseThrow());
         publish(TOPICS.probeResults(), tick);

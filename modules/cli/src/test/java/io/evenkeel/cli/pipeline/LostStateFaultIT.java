@@ -304,7 +304,7 @@ final class LostStateFaultIT {
     @Test
     @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+")
     void whatWouldStopAFailoverUnnoticedIsAPage() throws Exception {
-        var file = Files.createFile(folder.resolve("bench").resolve("BRAKE"));
+        var file = Files.createFile(folder.resolve("bench").resolve("HOLD"));
         until(fleet -> !fleet.obstacles().isEmpty());
         for (String command : List.of("can-failover", "status")) {
             assertThat(call(1, command, "--config", config)).contains("the file " + file.getParent().getParent());

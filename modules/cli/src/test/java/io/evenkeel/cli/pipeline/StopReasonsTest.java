@@ -64,7 +64,7 @@ final class StopReasonsTest {
         Stream.of(StandingOrder.Kind.values()).flatMap(kind -> reasons(kind, subject, action)).forEach(reasons::add);
         reasons.add(new Reason("dry run", () -> policy("armed: true", "armed: false")));
         reasons.add(new Reason("the file /", () -> {
-            var file = Files.createFile(pipeline.brakeFile());
+            var file = Files.createFile(pipeline.holdFile());
             until(fleet -> !fleet.obstacles().isEmpty());
             return () -> Files.delete(file);
         }));

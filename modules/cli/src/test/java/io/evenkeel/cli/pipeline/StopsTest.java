@@ -156,14 +156,14 @@ final class StopsTest {
     }
 
     @Test
-    void aBrakeFileStopsTheHostUntilItIsDeleted() throws IOException {
-        Files.createFile(pipeline.brakeFile());
+    void aHoldFileStopsTheHostUntilItIsDeleted() throws IOException {
+        Files.createFile(pipeline.holdFile());
         dies("shop", "d0");
         pipeline.passUntil(() -> assertThat(pipeline.events(TOPICS.actionOutcomes()))
                 .anyMatch(outcome -> outcome.status() == ActionOutcome.Status.REFUSED
                         && outcome.request().incident().startsWith("shop/")));
         assertThat(calls("shop", "d0")).isZero();
-        Files.delete(pipeline.brakeFile());
+        Files.delete(pipeline.holdFile());
         assertIsReplaced("shop", "d0");
     }
 

@@ -111,7 +111,7 @@ public enum AlertName {
     /** Kafka does not let a {@code run} process do all of its work. */
     RIGHTS_MISSING("RightsMissing"),
     /** A file stops all actions of a {@code run} process. */
-    BRAKE_FILE("BrakeFile"),
+    HOLD_FILE("HoldFile"),
     /** Orders may have been lost, so Evenkeel is in dry run. */
     ORDERS_LOST("OrdersLost"),
     /** A topic has a clean-up policy that loses records. */
@@ -144,7 +144,7 @@ public enum AlertName {
      * Whether it says that no action would be carried out, whatever the gates answer.
      */
     public static boolean stopsActions(Alert alert) {
-        return isOneOf(alert, BRAKE_FILE, ACTIONS_STALLED);
+        return isOneOf(alert, HOLD_FILE, ACTIONS_STALLED);
     }
 
     /**

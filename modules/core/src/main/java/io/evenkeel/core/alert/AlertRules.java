@@ -163,7 +163,7 @@ public final class AlertRules {
     private void noteObstacle(ProblemReported problem) {
         var obstacles = step.state().obstacles();
         boolean fires = problem.status() == Alert.Status.FIRING;
-        if (problem.name() != AlertName.BRAKE_FILE || fires == obstacles.contains(problem.key())) {
+        if (problem.name() != AlertName.HOLD_FILE || fires == obstacles.contains(problem.key())) {
             return;
         }
         if (fires) {

@@ -45,12 +45,12 @@ public final class RunProblems {
                 new Remedy.Diagnose());
     }
 
-    public static ProblemReported brakeFile(String host, String file, boolean exists) {
+    public static ProblemReported holdFile(String host, String file, boolean exists) {
         if (!exists) {
-            return ProblemReported.resolved(AlertName.BRAKE_FILE, host,
+            return ProblemReported.resolved(AlertName.HOLD_FILE, host,
                     "The file is deleted, or its process has stopped");
         }
-        return ProblemReported.firing(AlertName.BRAKE_FILE, host, Severity.PAGE,
+        return ProblemReported.firing(AlertName.HOLD_FILE, host, Severity.PAGE,
                 "the file " + file + " on " + host + " stops all actions",
                 List.of("To let Evenkeel act again, delete it on that host"), null);
     }

@@ -493,13 +493,13 @@ class AlertRulesTest {
     }
 
     @Test
-    void aHeadlineNamesTheBrakeFileWhileItExists() {
+    void aHeadlineNamesTheHoldFileWhileItExists() {
         node("d1", NodeState.UP, NodeState.DOWN);
         decide(Verdict.ACT, List.of());
 
-        apply(new AlertInput.Reported(RunProblems.brakeFile("host-1", "/var/BRAKE", true)));
-        assertThat(alerts.getLast().title()).contains("is NOT replaced", "/var/BRAKE on host-1");
-        apply(new AlertInput.Reported(RunProblems.brakeFile("host-1", "/var/BRAKE", false)));
+        apply(new AlertInput.Reported(RunProblems.holdFile("host-1", "/var/HOLD", true)));
+        assertThat(alerts.getLast().title()).contains("is NOT replaced", "/var/HOLD on host-1");
+        apply(new AlertInput.Reported(RunProblems.holdFile("host-1", "/var/HOLD", false)));
         assertThat(alerts.getLast().title()).endsWith("Evenkeel replaces it now");
     }
 

@@ -241,7 +241,7 @@ public final class SampleAlerts {
             case POLICY_DIFFERS -> sample.report(RunProblems.policyDiffers("host-1-3f9a", "host-1",
                     "decision.armed is false in the file and true in force",
                     new Remedy.PublishPolicy("evenkeel.yaml")));
-            case BRAKE_FILE -> sample.report(RunProblems.brakeFile("host-1", "/var/lib/evenkeel/BRAKE", true));
+            case HOLD_FILE -> sample.report(RunProblems.holdFile("host-1", "/var/lib/evenkeel/HOLD", true));
             case DRILL_INTERRUPTED ->
                 sample.on(
                         new AlertInput.Drilled(

@@ -47,7 +47,7 @@ class KafkaOperatorLogTest {
         try (var book = new KafkaOperatorLog(topics, new EventPublisher(() -> kafka))) {
             kafka.sendException = new TimeoutException("Expiring 1 record(s)");
             assertThatThrownBy(() -> book.set(SILENCE)).isInstanceOf(NotAcknowledgedException.class)
-                    .hasMessageContainingAll("Do not rely on it", "Expiring 1 record(s)", "BRAKE");
+                    .hasMessageContainingAll("Do not rely on it", "Expiring 1 record(s)", "HOLD");
         }
     }
 }

@@ -171,7 +171,7 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
     }
 
     /**
-     * @param home a file named BRAKE in this folder stops all actions of this host
+     * @param home a file named HOLD in this folder stops all actions of this host
      * @param times duration of claims, and timeouts
      */
     public record Actions(Path home, ActionTimes times) {}

@@ -1,7 +1,7 @@
 package io.evenkeel.server.run;
 
 import io.evenkeel.actions.ActionHandlers;
-import io.evenkeel.actions.BrakeFile;
+import io.evenkeel.actions.HoldFile;
 import io.evenkeel.actions.ClusterTasks;
 import io.evenkeel.actions.FailoverRehearsal;
 import io.evenkeel.actions.MarkAlias;
@@ -65,7 +65,7 @@ record ActionSetup(EvenkeelConfig config, AwsAdapters aws, PreflightProbe probe)
 
     /** They run when this returns. */
     MarkKeepers markKeepers(ServiceStates states, StopSignals signals, TargetBook targets) {
-        var inputs = new MarkKeeper.Inputs(states, signals, BrakeFile.in(config.actions().home()), System::nanoTime);
+        var inputs = new MarkKeeper.Inputs(states, signals, HoldFile.in(config.actions().home()), System::nanoTime);
         return new MarkKeepers(config.services()
                 .stream()
                 .flatMap(service -> config.clusters()

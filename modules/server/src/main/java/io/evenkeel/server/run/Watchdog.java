@@ -1,6 +1,6 @@
 package io.evenkeel.server.run;
 
-import io.evenkeel.actions.BrakeFile;
+import io.evenkeel.actions.HoldFile;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.policy.PolicySet;
@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks again and again what a {@code run} process would otherwise learn only once: its topics, its brake file, and
+ * Checks again and again what a {@code run} process would otherwise learn only once: its topics, its hold file, and
  * whether all parts still have their state. A check that fails is repeated, and never stops the process.
  */
 final class Watchdog implements AutoCloseable {
@@ -75,7 +75,7 @@ final class Watchdog implements AutoCloseable {
     }
 
     void start() {
-        every(Duration.ZERO, SECOND, () -> reportBrakeFile(BrakeFile.in(config.actions().home()).isPresent()));
+        every(Duration.ZERO, SECOND, () -> reportHoldFile(HoldFile.in(config.actions().home()).isPresent()));
         every(OFTEN, OFTEN, this::checkTopics);
         every(OFTEN, OFTEN, () -> report(RunProblems.refusedRecords(host, refusals.recent())));
         every(Duration.ZERO, MINUTE,
@@ -118,9 +118,9 @@ final class Watchdog implements AutoCloseable {
         }
     }
 
-    private void reportBrakeFile(boolean exists) {
-        report(RunProblems.brakeFile(host,
-                BrakeFile.in(config.actions().home()).path().toAbsolutePath().normalize().toString(), exists));
+    private void reportHoldFile(boolean exists) {
+        report(RunProblems.holdFile(host,
+                HoldFile.in(config.actions().home()).path().toAbsolutePath().normalize().toString(), exists));
     }
 
     /** Publishes each change, and again if Kafka did not take it. */
@@ -158,8 +158,8 @@ final class Watchdog implements AutoCloseable {
     public void close() {
         clock.shutdownNow();
         watch.close();
-        if (BrakeFile.in(config.actions().home()).isPresent()) {
-            reportBrakeFile(false);
+        if (HoldFile.in(config.actions().home()).isPresent()) {
+            reportHoldFile(false);
         }
     }
 }

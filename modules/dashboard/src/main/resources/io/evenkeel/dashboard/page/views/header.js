@@ -46,7 +46,7 @@ function verdict(summary) {
 
 const outage = () => html`
   ${state.problem || 'No new data arrives'}. Run <code>evenkeel doctor</code>. To stop all actions without Kafka,
-  create the file <code>BRAKE</code> in <code>actions.home</code> of each <code>run</code> process.`;
+  create the file <code>HOLD</code> in <code>actions.home</code> of each <code>run</code> process.`;
 
 function automation() {
   if (findHoldOfEverything()) return 'Automation is stopped.';

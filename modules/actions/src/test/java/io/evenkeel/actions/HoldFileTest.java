@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BrakeFileTest {
+class HoldFileTest {
 
     @Test
     void theFileStopsTheHostWhileItIsThere(@TempDir Path home) throws IOException {
-        var brake = BrakeFile.in(home);
-        assertThat(brake.refusal()).isEmpty();
-        var file = Files.createFile(home.resolve("BRAKE"));
-        assertThat(brake.refusal())
-                .hasValueSatisfying(refusal -> assertThat(refusal).startsWith("brake: the file " + file));
+        var hold = HoldFile.in(home);
+        assertThat(hold.refusal()).isEmpty();
+        var file = Files.createFile(home.resolve("HOLD"));
+        assertThat(hold.refusal())
+                .hasValueSatisfying(refusal -> assertThat(refusal).startsWith("hold: the file " + file));
         Files.delete(file);
-        assertThat(brake.refusal()).isEmpty();
+        assertThat(hold.refusal()).isEmpty();
     }
 }

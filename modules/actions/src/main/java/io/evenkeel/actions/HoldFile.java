@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** A file that stops all actions of this host, also while Kafka is down. */
-public record BrakeFile(Path path) {
+public record HoldFile(Path path) {
 
-    public static BrakeFile in(Path home) {
-        return new BrakeFile(home.resolve("BRAKE"));
+    public static HoldFile in(Path home) {
+        return new HoldFile(home.resolve("HOLD"));
     }
 
-    /** Also true if the file system can't say: then the brake holds. */
+    /** Also true if the file system cannot be read. */
     public boolean isPresent() {
         return !Files.notExists(path);
     }
@@ -20,6 +20,6 @@ public record BrakeFile(Path path) {
     Optional<String> refusal() {
         return !isPresent()
                 ? Optional.empty()
-                : Optional.of("brake: the file " + path + " stops all actions of this host. Delete it to allow them");
+                : Optional.of("hold: the file " + path + " stops all actions of this host. Delete it to allow them");
     }
 }
