@@ -3,7 +3,7 @@
 #
 #   search  the lab's service. Evenkeel moves it
 #   silent  has no Evenkeel. Route 53's own checks move it
-#   manual  the same without the fallback. It stays
+#   manual  the same without route53_checks. It stays
 #
 # It takes the same variables as check.sh, and has the same exit codes.
 . "$(dirname "${BASH_SOURCE[0]}")/tests/common.sh"
@@ -73,7 +73,7 @@ test_failover() {
   quietly leads_to search "$standby"
   eventually leads_to silent "$standby"
   quietly leads_to manual "$primary"
-  passed "an apply that writes all checks and records moves no name. The one without the fallback has not moved at all"
+  passed "an apply that writes all checks and records moves no name. The one without route53_checks has not moved at all"
 }
 
 start_lab

@@ -175,7 +175,7 @@ def metric(trial):
 
 
 @check
-def fallback(trial):
+def route53_checks(trial):
     """A missing node-health is an alarm. A 1 outvotes /health. Silence ends that, as we assume within 6 minutes"""
     alarms = {
         f"evenkeel-{trial.name}-primary-fails-its-health-check": "us-east-1",

@@ -1,7 +1,7 @@
 # The active side is a value in CloudWatch, which Terraform never writes. docs/operate/regions.md has the truth table.
 locals {
   by_alarm = var.strategy == "cloudwatch-alarm"
-  fallback = local.by_alarm && var.fallback && (var.standby_verified || !var.check_data)
+  route53_checks = local.by_alarm && var.route53_checks && (var.standby_verified || !var.check_data)
 
   metric_checks = {
     last  = { without_data = "LastKnownStatus", inverted = false }
@@ -31,7 +31,7 @@ resource "aws_cloudwatch_metric_alarm" "use_primary" {
   }
 }
 
-# All three exist without the fallback too, so that it can be turned on and off without a new check.
+# All three exist without route53_checks too, so that it can be turned on and off without a new check.
 resource "aws_route53_health_check" "metric" {
   for_each = { for name, check in local.metric_checks : name => check if local.by_alarm }
 
@@ -54,7 +54,7 @@ resource "aws_route53_health_check" "metric" {
 }
 
 resource "aws_route53_health_check" "record" {
-  for_each = { for side, target in var.targets : side => target if local.fallback }
+  for_each = { for side, target in var.targets : side => target if local.route53_checks }
 
   type                   = "CALCULATED"
   child_health_threshold = each.key == "primary" ? 2 : 1

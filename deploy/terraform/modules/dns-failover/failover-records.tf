@@ -3,7 +3,7 @@ locals {
   record_checks = merge(
     { for check in aws_route53_health_check.switch : "primary" => check.id },
     { for name, check in aws_route53_health_check.metric : "primary" => check.id if name == "last" },
-    # With the fallback, these replace last.
+    # With route53_checks, these replace last.
     { for side, check in aws_route53_health_check.record : side => check.id },
   )
 }

@@ -9,7 +9,7 @@ output "dns" {
     {
       cloudwatch-alarm = {
         region         = one(aws_cloudwatch_metric_alarm.use_primary[*].region)
-        fallback       = local.fallback
+        route53Checks  = local.route53_checks
         primaryValues  = local.values.primary
         standbyValues  = local.values.standby
         healthCheckIds = local.endpoint_checks

@@ -33,7 +33,7 @@ variable "metric" {
   }
 }
 
-variable "fallback" {
+variable "route53_checks" {
   description = <<-TEXT
     For cloudwatch-alarm: whether Route 53's own health checks may decide while Evenkeel is silent or in dry run.
     They know nothing of your data. So they stay off until standby_verified is true, or check_data is false.
@@ -55,13 +55,13 @@ variable "check_data" {
 }
 
 variable "alarm_topic" {
-  description = "For the fallback: the ARN of an SNS topic in us-east-1. It is notified when a cluster fails its health check."
+  description = "For route53_checks: the ARN of an SNS topic in us-east-1. It is notified when a cluster fails its health check."
   type        = string
   default     = null
 
   validation {
-    condition     = !(var.strategy == "cloudwatch-alarm" && var.fallback) || can(regex("^arn:aws:sns:us-east-1:", var.alarm_topic))
-    error_message = "The fallback needs an alarm_topic in us-east-1, because Route 53 publishes its metrics only there."
+    condition     = !(var.strategy == "cloudwatch-alarm" && var.route53_checks) || can(regex("^arn:aws:sns:us-east-1:", var.alarm_topic))
+    error_message = "route53_checks needs an alarm_topic in us-east-1, because Route 53 publishes its metrics only there."
   }
 }
 
@@ -79,7 +79,7 @@ variable "type" {
 variable "targets" {
   description = <<-TEXT
     Where the name leads, under the keys primary and standby: either values or an alias.
-    For the fallback, each also needs one of these:
+    For route53_checks, each also needs one of these:
     public_health: the host name or address where Route 53 gets /health from the internet.
     private_health: a load balancer and a target group that checks /health, each by its arn_suffix.
     domain_health: the ARN of a domain of Amazon OpenSearch Service. It is unhealthy while it is red, or reports nothing.
@@ -108,10 +108,10 @@ variable "targets" {
   }
 
   validation {
-    condition = !(var.strategy == "cloudwatch-alarm" && var.fallback) || alltrue([
+    condition = !(var.strategy == "cloudwatch-alarm" && var.route53_checks) || alltrue([
       for target in var.targets : length([for health in [target.public_health, target.private_health, target.domain_health] : true if health != null]) == 1
     ])
-    error_message = "Each target must have one of public_health, private_health and domain_health. Or set fallback = false."
+    error_message = "Each target must have one of public_health, private_health and domain_health. Or set route53_checks = false."
   }
 }
 

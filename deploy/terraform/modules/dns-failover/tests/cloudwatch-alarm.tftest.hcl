@@ -102,11 +102,11 @@ run "route_53_decides_only_while_evenkeel_is_silent" {
   }
 }
 
-run "without_the_fallback_only_the_metric_decides" {
+run "without_route53_checks_only_the_metric_decides" {
   command = plan
 
   variables {
-    fallback    = false
+    route53_checks    = false
     alarm_topic = null
     targets     = { primary = { values = ["192.0.2.1"] }, standby = { values = ["192.0.2.2"] } }
   }
@@ -117,12 +117,12 @@ run "without_the_fallback_only_the_metric_decides" {
   }
 
   assert {
-    condition     = output.dns.fallback == false
+    condition     = output.dns.route53Checks == false
     error_message = "Evenkeel must know that Route 53 does not take over."
   }
 }
 
-run "a_fallback_that_cannot_work_is_refused" {
+run "route53_checks_that_cannot_work_are_refused" {
   command = plan
 
   variables {
@@ -141,7 +141,7 @@ run "route_53_cannot_choose_a_standby_that_is_not_verified" {
   }
 
   assert {
-    condition     = !output.dns.fallback && aws_route53_record.failover["primary"].health_check_id == "last"
+    condition     = !output.dns.route53Checks && aws_route53_record.failover["primary"].health_check_id == "last"
     error_message = "Only Evenkeel, which checks the data, may move traffic."
   }
 }

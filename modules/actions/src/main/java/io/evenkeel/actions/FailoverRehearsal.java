@@ -60,7 +60,7 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
     /** Not read while the primary is down: its Region may be the one that has the status, and the call would hang. */
     private List<ClusterId> failingHealthChecks(List<String> unread) throws InterruptedException {
         var failing = new ArrayList<ClusterId>();
-        if (service.hasFallback() && search(service.primary()).isEmpty()) {
+        if (service.hasRoute53Checks() && search(service.primary()).isEmpty()) {
             for (var cluster : traffic.failingHealthChecks(unread::add)) {
                 if (search(cluster).isEmpty()) {
                     failing.add(cluster);

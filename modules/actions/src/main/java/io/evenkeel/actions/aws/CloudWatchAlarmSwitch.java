@@ -102,7 +102,7 @@ final class CloudWatchAlarmSwitch implements TrafficSwitch {
 
     @Override
     public List<ClusterId> failingHealthChecks(Consumer<String> notChecked) {
-        if (!policy.fallback()) {
+        if (!policy.route53Checks()) {
             return List.of();
         }
         if (strategy.healthChecks().isEmpty()) {

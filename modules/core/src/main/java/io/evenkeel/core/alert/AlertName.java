@@ -59,7 +59,7 @@ public enum AlertName {
     /** A failover would not work now. */
     FAILOVER_NOT_READY("FailoverNotReady"),
     /** Evenkeel is armed, but has left the traffic of a service to Route 53's own checks. */
-    FALLBACK_ACTIVE("FallbackActive"),
+    ROUTE53_DECIDES("Route53Decides"),
     /** Neither {@code run} nor an agent is connected to the Region of a primary. */
     REGION_UNREACHABLE("RegionUnreachable"),
     /** The cluster that should take over lacks data, or its data cannot be compared. */

@@ -150,7 +150,7 @@ final class ClusterAlerts {
     private void forget(ServiceId service) {
         new DataAlerts(step).forget(service);
         for (var subject : List.of("*/service/" + service, service + "/progress", service + "/readiness",
-                service + "/fallback", service + "/link", service + "/health-check")) {
+                service + "/route53", service + "/link", service + "/health-check")) {
             step.resolve(subject, service + " is not in the configuration any more");
         }
     }

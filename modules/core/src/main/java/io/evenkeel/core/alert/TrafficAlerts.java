@@ -102,7 +102,7 @@ final class TrafficAlerts {
 
     /** After each start, the metric stays silent until the primary has been steady for three periods. */
     void on(ServiceStatus status) {
-        String subject = status.service() + "/fallback";
+        String subject = status.service() + "/route53";
         var steering = status.steering();
         if (!steering.route53Decides() || steering.mode() == Steering.Mode.DRY_RUN) {
             step.resolve(subject,
@@ -118,7 +118,7 @@ final class TrafficAlerts {
                 step.now().isAfter(since.plus(tolerated)) || (open != null && open.alert().severity() == Severity.PAGE);
         step.report(
                 new Problem(subject, new IncidentId(subject, since).toString(), pages ? Severity.PAGE : Severity.INFO,
-                        Labels.of(AlertName.FALLBACK_ACTIVE, Labels.SERVICE, status.service().value()),
+                        Labels.of(AlertName.ROUTE53_DECIDES, Labels.SERVICE, status.service().value()),
                         AlertTexts.route53Decides(status), since));
     }
 

@@ -44,9 +44,9 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
             service.describeUnchecked(to)
                     .ifPresent(
                             text -> gaps.add(new Gap(text, "replace checkData: false with catchUp or a queued index")));
-            if (service.metric() != null && !service.hasFallback()) {
+            if (service.metric() != null && !service.hasRoute53Checks()) {
                 gaps.add(new Gap(
-                        "nothing moves traffic while Evenkeel is down or in dry run, because dns.fallback is off",
+                        "nothing moves traffic while Evenkeel is down or in dry run, because dns.route53Checks is off",
                         "when " + service.standby()
                                 + " has the data, turn it on. In Terraform: standby_verified = true"));
             }

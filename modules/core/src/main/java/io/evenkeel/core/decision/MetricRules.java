@@ -40,9 +40,9 @@ import org.jspecify.annotations.Nullable;
  * an action moves traffic to the primary                                  nothing
  * ON_STANDBY; in dry run only after a 0                                   0
  * FAILING_BACK, and ACTIVE or PINNED                                      1
- * ON_PRIMARY, and ACTIVE or PINNED; with a fallback and after a silence
+ * ON_PRIMARY, and ACTIVE or PINNED; with route53Checks and after a silence
  *   only when the primary has been steady for three periods               1
- * the latch: armed, with a fallback, silent, the name leads to the
+ * the latch: armed, with route53Checks, silent, the name leads to the
  *   standby, not FAILING_BACK, and no failback is recent                  0
  * otherwise                                                               nothing
  * </pre>
@@ -213,7 +213,7 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
                 return Optional.of(status.active());
             }
         }
-        boolean latches = armed && policy.fallback() && isSilent() && leadsTo(service.standby()) && !hasRecentFailback()
+        boolean latches = armed && policy.route53Checks() && isSilent() && leadsTo(service.standby()) && !hasRecentFailback()
                 && (known == null || traffic(known.status()) != Traffic.FAILING_BACK);
         return latches ? Optional.of(service.standby()) : Optional.empty();
     }
@@ -224,7 +224,7 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
             case ON_STANDBY -> status.steering().mode() != Mode.DRY_RUN || history.endsWithZero();
             case FAILING_BACK -> steers(status);
             case ON_PRIMARY ->
-                steers(status) && (!isSilent() || !policy.fallback() || steadyFor.compareTo(policy.proof()) >= 0);
+                steers(status) && (!isSilent() || !policy.route53Checks() || steadyFor.compareTo(policy.proof()) >= 0);
             case MOVED_BY_ZERO, MOVED_BY_ROUTE_53, MOVED_BY_ONES, LEFT_AT_ONE, METRIC_IGNORED -> false;
         };
     }
@@ -244,7 +244,7 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
             return current(known).filter(it -> steers(it) && it.active().equals(service.primary())).isPresent();
         }
         boolean pinned = current(known).filter(it -> it.steering().mode() == Mode.PINNED).isPresent();
-        return policy.fallback() && leadsTo(service.primary()) && (pinned || primaryServes.getAsBoolean());
+        return policy.route53Checks() && leadsTo(service.primary()) && (pinned || primaryServes.getAsBoolean());
     }
 
     private boolean leadsTo(ClusterId cluster) {

@@ -62,7 +62,7 @@ public record OrderScope(List<String> stopped, List<String> possible) {
         if (service.metric() == null || !stops(order, Action.FAIL_OVER, names)) {
             return Optional.empty();
         }
-        if (!service.hasFallback()) {
+        if (!service.hasRoute53Checks()) {
             return Optional.of(new Line(true, "Route 53 does not move " + service.id() + " by itself"));
         }
         return Optional.of(new Line(false, "Route 53's own checks may still move " + service.id()

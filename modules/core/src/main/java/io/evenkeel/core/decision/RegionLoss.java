@@ -52,7 +52,7 @@ public record RegionLoss(Service service, ClusterId active, List<Vantage> vantag
         if (obstacle.isEmpty()) {
             return new Verdict(Outcome.EVENKEEL_FAILS_OVER, "Evenkeel moves traffic to " + other);
         }
-        if (!service.hasFallback() || !active.equals(service.primary())) {
+        if (!service.hasRoute53Checks() || !active.equals(service.primary())) {
             return new Verdict(Outcome.OUTAGE, "nothing moves traffic, because " + obstacle.get());
         }
         return new Verdict(Outcome.ROUTE_53_FAILS_OVER, "Route 53's own checks move traffic to " + other + ", because "

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * <pre>
  * MOVING   a switch is at its moving step
  * DRY_RUN  failovers of the service are not armed
- * ACTIVE   it runs on its standby, or has no fallback
+ * ACTIVE   it runs on its standby, or has no route53Checks
  * PINNED   a hold or a pending approval stops its failover
  * BLIND    Evenkeel cannot judge the primary, or cannot fail over although nothing speaks against it
  * ACTIVE   otherwise, also while another gate blocks
@@ -61,10 +61,10 @@ final class SteeringRules {
             return unlessSilent(Mode.MOVING, service);
         }
         if (!Gates.isArmed(move)) {
-            return new Steering(Mode.DRY_RUN, service.hasFallback(),
-                    service.hasFallback() ? "Evenkeel is in dry run" : null);
+            return new Steering(Mode.DRY_RUN, service.hasRoute53Checks(),
+                    service.hasRoute53Checks() ? "Evenkeel is in dry run" : null);
         }
-        if (active.equals(service.standby()) || !service.hasFallback()) {
+        if (active.equals(service.standby()) || !service.hasRoute53Checks()) {
             return unlessSilent(Mode.ACTIVE, service);
         }
         var blocks = blocks(service);
@@ -122,7 +122,7 @@ final class SteeringRules {
                 || MetricRules.of(service, traffic.check().metric(), null, traffic.at().minus(traffic.check().age()))
                         .map(MetricRules::isSilent)
                         .orElse(true);
-        return service.hasFallback() && silent
+        return service.hasRoute53Checks() && silent
                 ? new Steering(mode, true, "the metric UsePrimary has no current value")
                 : new Steering(mode, false, null);
     }

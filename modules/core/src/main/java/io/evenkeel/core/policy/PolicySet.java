@@ -53,8 +53,8 @@ public record PolicySet(HealthPolicy others, SortedMap<String, HealthPolicy> clu
         if (before.checksData() && !after.checksData()) {
             return Optional.of("would fail over without a check of its data");
         }
-        if (before.hasFallback() && !after.hasFallback()) {
-            return Optional.of("would lose its fallback");
+        if (before.hasRoute53Checks() && !after.hasRoute53Checks()) {
+            return Optional.of("would lose Route 53's own checks");
         }
         return Optional.empty();
     }

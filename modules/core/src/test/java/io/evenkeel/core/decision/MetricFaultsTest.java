@@ -112,7 +112,7 @@ class MetricFaultsTest {
     @EnumSource(names = {"METRIC_UNREADABLE", "METRIC_UNWRITABLE"})
     void withoutTheMetricEvenkeelPagesAndRoute53FailsOver(Trouble trouble) {
         var world = new RegionWorld(THREE_REGIONS).begin(trouble).minutes(15);
-        assertThat(world.pages()).contains("FallbackActive");
+        assertThat(world.pages()).contains("Route53Decides");
         world.begin(PRIMARY_DEAD).minutes(6).end(trouble).minutes(3);
         assertMoved(world.end(PRIMARY_DEAD).minutes(15), 1);
     }

@@ -175,11 +175,11 @@ class RegionScenariosTest {
     void eachOrderThatStopsAFailoverSaysWhetherRoute53MayStillMoveTraffic(Kind kind) {
         var order = kind.with(new StandingOrder.Terms("1", Subject.everything(), Author.verified("ann"), "test",
                 DecisionWorld.T0, Expiry.never()));
-        for (boolean fallback : List.of(true, false)) {
+        for (boolean route53Checks : List.of(true, false)) {
             var service = new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY, null, Placement.UNKNOWN,
-                    new MetricPolicy("us-west-2", MetricPolicy.PERIOD, fallback));
+                    new MetricPolicy("us-west-2", MetricPolicy.PERIOD, route53Checks));
             var scope = OrderScope.of(order, List.of(PRIMARY, STANDBY), List.of(service));
-            assertThat(fallback ? scope.possible() : scope.stopped()).anyMatch(line -> line.startsWith("Route 53"));
+            assertThat(route53Checks ? scope.possible() : scope.stopped()).anyMatch(line -> line.startsWith("Route 53"));
         }
     }
 
@@ -200,7 +200,7 @@ class RegionScenariosTest {
     @Test
     void aBlindEvenkeelPagesAndLetsRoute53Move() {
         var world = new RegionWorld(TWO_REGIONS).begin(AGENTS_DEAD).minutes(10);
-        assertThat(world.pages()).contains("FallbackActive");
+        assertThat(world.pages()).contains("Route53Decides");
         assertMoved(world.begin(PRIMARY_DEAD).minutes(5).end(PRIMARY_DEAD, AGENTS_DEAD).minutes(20), 1);
     }
 
@@ -217,7 +217,7 @@ class RegionScenariosTest {
     }
 
     @Test
-    void withoutTheFallbackOnlyEvenkeelMovesTraffic() {
+    void withoutRoute53ChecksOnlyEvenkeelMovesTraffic() {
         var world = new RegionWorld(TWO_REGIONS, 1, true, false).begin(RUN_DEAD, PRIMARY_DEAD).minutes(20);
         assertMoved(world, 0);
         assertMoved(world.end(RUN_DEAD).minutes(6), 1);

@@ -139,12 +139,12 @@ final class RegionWorld {
         this(layout, 1, true, true);
     }
 
-    RegionWorld(Layout layout, int count, boolean armed, boolean fallback) {
+    RegionWorld(Layout layout, int count, boolean armed, boolean route53Checks) {
         vantages = layout.vantages();
         var services = IntStream.range(0, count)
                 .mapToObj(i -> new Service(new ServiceId("search" + i), new ClusterId("primary" + i),
                         new ClusterId("standby" + i), null, new Placement(EAST, WEST, WEST),
-                        new MetricPolicy(WEST, MetricPolicy.PERIOD, fallback)))
+                        new MetricPolicy(WEST, MetricPolicy.PERIOD, route53Checks)))
                 .toList();
         policy = DecisionPolicy.defaults("r1", services).withArmed(armed);
         for (var service : services) {
@@ -407,7 +407,7 @@ final class RegionWorld {
                 primaryCheck.add(primaryServes("") && !has(Trouble.PRIMARY_RED), needed);
                 standbyCheck.add(!has(Trouble.STANDBY_RED, Trouble.STANDBY_REGION_DEAD), needed);
             }
-            boolean primary = service.hasFallback() ? last && (fresh || primaryCheck.healthy) : last;
+            boolean primary = service.hasRoute53Checks() ? last && (fresh || primaryCheck.healthy) : last;
             boolean secondary = !last || standbyCheck.healthy;
             var next = primary || !secondary || has(Trouble.CHECK_DISABLED) ? service.primary() : service.standby();
             moves += next.equals(routed) ? 0 : 1;

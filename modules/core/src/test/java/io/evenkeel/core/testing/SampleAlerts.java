@@ -237,7 +237,7 @@ public final class SampleAlerts {
             case BRAKE_TRIPPED -> sample.stop("brake@1795342503250000", StopCause.Kind.BRAKE, "",
                     "6 incidents with a replacement within 1 h");
             case REGION_UNREACHABLE -> sample.cutOff();
-            case FALLBACK_ACTIVE -> sample.blind().pass(Duration.ofMinutes(3)).blind();
+            case ROUTE53_DECIDES -> sample.blind().pass(Duration.ofMinutes(3)).blind();
             case POLICY_DIFFERS -> sample.report(RunProblems.policyDiffers("host-1-3f9a", "host-1",
                     "decision.armed is false in the file and true in force",
                     new Remedy.PublishPolicy("evenkeel.yaml")));

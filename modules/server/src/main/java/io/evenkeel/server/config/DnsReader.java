@@ -63,7 +63,7 @@ record DnsReader(Section section, ClusterId primary, ClusterId standby) {
             section.complain("standbyValues", "must differ from primaryValues, so that the name shows the side");
         }
         return new Dns.CloudWatchAlarm(
-                new MetricPolicy(Objects.requireNonNullElse(region, "missing"), period, section.flag("fallback", true)),
+                new MetricPolicy(Objects.requireNonNullElse(region, "missing"), period, section.flag("route53Checks", true)),
                 section.text("recordName"), values, healthChecks());
     }
 

@@ -45,7 +45,7 @@ class RegionChecksTest {
             textBlock = """
                     us-west-2 | us-east-1a us-west-2a eu-west-1a | us-west-2 | strategy: cloudwatch-alarm                  | OK      | Evenkeel moves traffic
                     us-west-2 | us-east-1a us-west-2a us-west-2b | us-west-2 | strategy: cloudwatch-alarm                  | OK      | looks like a cut link
-                    us-west-2 | us-east-1a us-west-2a us-west-2b | us-west-2 | strategy: cloudwatch-alarm, fallback: false | FAILED  | nothing moves traffic
+                    us-west-2 | us-east-1a us-west-2a us-west-2b | us-west-2 | strategy: cloudwatch-alarm, route53Checks: false | FAILED  | nothing moves traffic
                     us-west-2 | us-east-1a us-east-1b us-west-2a | us-west-2 | strategy: cloudwatch-alarm                  | FAILED  | only 1 of 3 vantages
                     us-east-1 | us-east-1a us-west-2a eu-west-1a | us-west-2 | strategy: cloudwatch-alarm                  | WARNING | They also move it back
                     us-west-2 | us-east-1a us-west-2a eu-west-1a | us-west-2 | strategy: health-check                      | FAILED  | the API of Route 53

@@ -46,7 +46,7 @@ class FilePolicyTest {
     }
 
     @Test
-    void aNewFileNeverLeavesThePrimaryOrEndsADataCheckOrTheFallback() {
+    void aNewFileNeverLeavesThePrimaryOrEndsADataCheckOrRoute53Checks() {
         var catchUp = new CatchUp(List.of("orders"), "time", CatchUp.MAX_LAG);
         var inForce = serving("a", "b", catchUp, true);
 
@@ -57,10 +57,10 @@ class FilePolicyTest {
         assertThat(FilePolicy.mayReplace(inForce, serving("a", "b", null, false))).isTrue();
     }
 
-    private static PolicySet serving(String primary, String standby, @Nullable CatchUp catchUp, boolean fallback) {
+    private static PolicySet serving(String primary, String standby, @Nullable CatchUp catchUp, boolean route53Checks) {
         var service =
                 new DecisionPolicy.Service(new ServiceId("search"), new ClusterId(primary), new ClusterId(standby),
-                        catchUp, Placement.UNKNOWN, new MetricPolicy("us-west-2", MetricPolicy.PERIOD, fallback));
+                        catchUp, Placement.UNKNOWN, new MetricPolicy("us-west-2", MetricPolicy.PERIOD, route53Checks));
         return new PolicySet(HealthPolicy.defaults(PolicySet.NO_REVISION), new TreeMap<>(),
                 DecisionPolicy.defaults(PolicySet.NO_REVISION, List.of(service)));
     }

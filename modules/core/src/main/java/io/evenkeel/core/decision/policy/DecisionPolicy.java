@@ -76,8 +76,8 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
         }
 
         /** Whether Route 53's own checks move its traffic while Evenkeel is silent. */
-        public boolean hasFallback() {
-            return metric != null && metric.fallback();
+        public boolean hasRoute53Checks() {
+            return metric != null && metric.route53Checks();
         }
 
         public Service with(List<WriteQueue> next) {

@@ -8,9 +8,9 @@ import java.time.Duration;
  *
  * @param region of the metric and its alarm
  * @param period of the alarm. Route 53 needs at least 60 s; only the lab uses less
- * @param fallback whether Route 53's own checks decide while the metric is silent
+ * @param route53Checks whether Route 53's own checks decide while the metric is silent
  */
-public record MetricPolicy(String region, Duration period, boolean fallback) {
+public record MetricPolicy(String region, Duration period, boolean route53Checks) {
     public static final Duration PERIOD = Duration.ofSeconds(60);
 
     public MetricPolicy {

@@ -1,6 +1,6 @@
 # Route 53's own view of each cluster. It decides while Evenkeel publishes no value.
 locals {
-  public_sides = { for side, target in var.targets : side => target.public_health if local.fallback && target.public_health != null }
+  public_sides = { for side, target in var.targets : side => target.public_health if local.route53_checks && target.public_health != null }
 
   # The checkers of Route 53 cannot reach private addresses. So Route 53 reads a metric of the load balancer or the domain.
   private_sides = merge(
@@ -10,14 +10,14 @@ locals {
       metric     = "HealthyHostCount"
       dimensions = { LoadBalancer = target.private_health.load_balancer, TargetGroup = target.private_health.target_group }
       fails_if   = "LessThanThreshold"
-    } if local.fallback && target.private_health != null },
+    } if local.route53_checks && target.private_health != null },
     { for side, target in var.targets : side => {
       region     = split(":", target.domain_health.arn)[3]
       namespace  = "AWS/ES"
       metric     = "ClusterStatus.red"
       dimensions = { ClientId = split(":", target.domain_health.arn)[4], DomainName = split(":domain/", target.domain_health.arn)[1] }
       fails_if   = "GreaterThanOrEqualToThreshold"
-    } if local.fallback && target.domain_health != null },
+    } if local.route53_checks && target.domain_health != null },
   )
 
   endpoint_checks = { for side, check in merge(aws_route53_health_check.public, aws_route53_health_check.private) : side => check.id }
