@@ -95,7 +95,7 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                   callTimeout: 8s
                 alerts:
                   channels:
-                    pager: {type: pagerduty, url: "%s", routingKey: {file: %s}, fallback: chat, fallbackAfter: 10s}
+                    pager: {type: pagerduty, url: "%s", routingKey: {file: %s}, backup: chat, backupAfter: 10s}
                     chat: {type: slack, url: {file: %s}}
                     deadman: {type: heartbeat, url: {file: %s}}
                     sns: {type: sns, topicArn: "%s", rate: 100/s}

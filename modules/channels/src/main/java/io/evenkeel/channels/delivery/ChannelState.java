@@ -10,7 +10,7 @@ final class ChannelState {
 
     private final String name;
     private final RateLimit rate;
-    private final Duration fallbackAfter;
+    private final Duration backupAfter;
     private @Nullable Instant lastSeen;
     /** Each attempt moves this on by the interval of the rate limit. The channel may run ahead of it by the burst. */
     private @Nullable Instant rateUsedUntil;
@@ -19,10 +19,10 @@ final class ChannelState {
     private int failures;
     private String lastFailure = "";
 
-    ChannelState(String name, RateLimit rate, Duration fallbackAfter) {
+    ChannelState(String name, RateLimit rate, Duration backupAfter) {
         this.name = name;
         this.rate = rate;
-        this.fallbackAfter = fallbackAfter;
+        this.backupAfter = backupAfter;
     }
 
     String name() {
@@ -58,7 +58,7 @@ final class ChannelState {
 
     /** Whether it has failed for so long that another channel takes over. */
     boolean isGivenUp(Instant now) {
-        return failingSince != null && !failingSince.plus(fallbackAfter).isAfter(now);
+        return failingSince != null && !failingSince.plus(backupAfter).isAfter(now);
     }
 
     void used(Instant now) {

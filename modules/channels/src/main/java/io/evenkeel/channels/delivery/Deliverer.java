@@ -33,14 +33,14 @@ public final class Deliverer implements AutoCloseable {
      *
      * @param channels by name
      * @param longestCall how long a call to a receiver may take; {@link #close} waits for one
-     * @throws IllegalArgumentException if a fallback names an unknown channel, or leads back to where it began
+     * @throws IllegalArgumentException if a backup names an unknown channel, or leads back to where it began
      */
     public Deliverer(KafkaSettings kafka, Topics topics, EventSerdes serdes, Map<String, ConfiguredChannel> channels,
             Duration longestCall) {
         var clients = new KafkaClients(kafka, "evenkeel-channels");
         var sorted = new TreeMap<>(channels);
         for (var name : sorted.keySet()) {
-            var adapters = fallbacks(name, sorted).stream().map(each -> adapter(each, find(each, sorted))).toList();
+            var adapters = backups(name, sorted).stream().map(each -> adapter(each, find(each, sorted))).toList();
             var parts = new DeliveryLoop.Parts(name, clients, topics, serdes, adapters, name.equals(sorted.firstKey()));
             workers.add(new RestartingWorker("channel-" + name, () -> new DeliveryLoop(parts), longestCall));
         }
@@ -53,11 +53,11 @@ public final class Deliverer implements AutoCloseable {
     }
 
     /** The channel, the one that takes over from it, and so on. */
-    private static List<String> fallbacks(String name, SortedMap<String, ConfiguredChannel> channels) {
+    private static List<String> backups(String name, SortedMap<String, ConfiguredChannel> channels) {
         var names = new ArrayList<String>();
-        for (var next = Optional.of(name); next.isPresent(); next = find(next.get(), channels).policy().fallback()) {
+        for (var next = Optional.of(name); next.isPresent(); next = find(next.get(), channels).policy().backup()) {
             if (names.contains(next.get())) {
-                throw new IllegalArgumentException("fallback of channel " + name + " leads back to " + next.get());
+                throw new IllegalArgumentException("backup of channel " + name + " leads back to " + next.get());
             }
             names.add(next.get());
         }

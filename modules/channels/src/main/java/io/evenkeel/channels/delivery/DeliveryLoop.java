@@ -47,7 +47,7 @@ final class DeliveryLoop implements RestartingWorker.Task {
         ChannelQueue emptyQueue() {
             return new ChannelQueue(adapters.stream()
                     .map(adapter -> new ChannelState(adapter.name(), adapter.policy().rate(),
-                            adapter.policy().fallbackAfter()))
+                            adapter.policy().backupAfter()))
                     .toList(), new SplittableRandom());
         }
 

@@ -1,4 +1,4 @@
-/** Brings notifications from their topic to the channels: order, rate limits, retries, fallback and receipts. */
+/** Brings notifications from their topic to the channels: order, rate limits, retries, backup and receipts. */
 @NullMarked
 package io.evenkeel.channels.delivery;
 

@@ -32,10 +32,10 @@ class ChannelQueueTest {
     private long offset;
     private Instant now = T0;
 
-    private static ChannelQueue queue(RateLimit rate, String... fallbacks) {
+    private static ChannelQueue queue(RateLimit rate, String... backups) {
         var paths = new ArrayList<ChannelState>();
         paths.add(new ChannelState("pager", rate, PATIENCE));
-        for (var name : fallbacks) {
+        for (var name : backups) {
             paths.add(new ChannelState(name, rate, PATIENCE));
         }
         return new ChannelQueue(paths, new SplittableRandom(1));
@@ -48,7 +48,7 @@ class ChannelQueueTest {
     }
 
     /** Sends all that may be sent now; each path answers the same each time. */
-    private void send(Receipt pager, Receipt... fallback) {
+    private void send(Receipt pager, Receipt... backup) {
         for (var step = queue.next(now);; step = queue.next(now)) {
             deliveries.addAll(step.receipts());
             if (step.attempt().isEmpty()) {
@@ -57,13 +57,13 @@ class ChannelQueueTest {
             var attempt = step.attempt().get();
             boolean own = attempt.channel().name().equals("pager");
             sent.add(attempt.channel().name() + " " + attempt.queued().notification().id());
-            queue.answered(attempt, own ? pager : fallback[0], now).ifPresent(deliveries::add);
+            queue.answered(attempt, own ? pager : backup[0], now).ifPresent(deliveries::add);
         }
     }
 
-    private void sendFor(Duration time, Receipt pager, Receipt... fallback) {
+    private void sendFor(Duration time, Receipt pager, Receipt... backup) {
         for (var end = now.plus(time); now.isBefore(end); now = now.plusMillis(200)) {
-            send(pager, fallback);
+            send(pager, backup);
         }
     }
 
@@ -208,7 +208,7 @@ class ChannelQueueTest {
     }
 
     @Test
-    void anotherChannelTakesOverAfterTheFallbackTime() {
+    void anotherChannelTakesOverAfterTheBackupTime() {
         queue = queue(RateLimit.DEFAULT, "mail");
         admit(page("a", 1));
         sendFor(PATIENCE, LATER, TAKEN);

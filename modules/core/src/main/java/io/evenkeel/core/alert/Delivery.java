@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param incident of the notification
  * @param sequence of the notification
  * @param channel that the notification was for
- * @param via channel that delivered it: another one after a fallback
+ * @param via channel that delivered it: its backup if it has failed
  * @param attempt 1 for the first
  * @param receipt id that the receiver returned; null if it returns none
  * @param detail answer of the receiver in one line, without secrets
@@ -21,9 +21,9 @@ public record Delivery(String incident, int sequence, String channel, String via
     public enum Outcome {
         /** The receiver accepted it. */
         DELIVERED,
-        /** The channel has failed for its {@code fallbackAfter}, and no other channel takes over. Retries continue. */
+        /** The channel has failed for its {@code backupAfter}, and no other channel takes over. Retries continue. */
         FAILING,
-        /** The channel has failed for its {@code fallbackAfter}, and another channel delivered it. */
+        /** The channel has failed for its {@code backupAfter}, and another channel delivered it. */
         HANDED_OVER,
         /** The receiver will never accept this notification. */
         REJECTED,

@@ -30,8 +30,8 @@ sealed interface RequestInput {
             return Objects.requireNonNull(texts.get(key), key);
         }
 
-        String text(String key, String fallback) {
-            return texts.getOrDefault(key, fallback);
+        String text(String key, String defaultValue) {
+            return texts.getOrDefault(key, defaultValue);
         }
 
         Optional<String> optional(String key) {

@@ -46,13 +46,13 @@ final class ChannelReader {
                 channels.put(name, channel(section));
             }
         });
-        checkFallbacks(sections, channels);
+        checkBackups(sections, channels);
         return channels;
     }
 
     private Alerts.Channel channel(Section section) {
-        var terms = new DeliveryPolicy(section.optionalText("fallback"),
-                section.duration("fallbackAfter", DeliveryPolicy.DEFAULT.fallbackAfter(), Duration.ofSeconds(1),
+        var terms = new DeliveryPolicy(section.optionalText("backup"),
+                section.duration("backupAfter", DeliveryPolicy.DEFAULT.backupAfter(), Duration.ofSeconds(1),
                         Duration.ofHours(1)),
                 section.parsed("rate", RateLimit.DEFAULT,
                         "must be 1 to 9999 per second, minute or hour, such as 1/s or 30/m", ChannelReader::rate));
@@ -120,27 +120,27 @@ final class ChannelReader {
         }
     }
 
-    private static void checkFallbacks(Map<String, Section> sections, Map<String, Alerts.Channel> channels) {
-        channels.forEach((name, channel) -> channel.terms().fallback().ifPresent(fallback -> {
+    private static void checkBackups(Map<String, Section> sections, Map<String, Alerts.Channel> channels) {
+        channels.forEach((name, channel) -> channel.terms().backup().ifPresent(backup -> {
             var section = sections.get(name);
             if (section != null) {
-                complaint(name, fallback, channels).ifPresent(rule -> section.complain("fallback", rule));
+                complaint(name, backup, channels).ifPresent(rule -> section.complain("backup", rule));
             }
         }));
     }
 
-    private static Optional<String> complaint(String name, String fallback, Map<String, Alerts.Channel> channels) {
-        var next = channels.get(fallback);
+    private static Optional<String> complaint(String name, String backup, Map<String, Alerts.Channel> channels) {
+        var next = channels.get(backup);
         if (next == null) {
             return Optional.of("must name another channel in this file (" + String.join(", ", channels.keySet())
-                    + "), was '" + fallback + "'");
+                    + "), was '" + backup + "'");
         }
         if (next.config().takesHeartbeatsOnly()) {
-            return Optional.of("must not be a channel for heartbeats only, was '" + fallback + "'");
+            return Optional.of("must not be a channel for heartbeats only, was '" + backup + "'");
         }
         var chain = new ArrayList<>(List.of(name));
-        for (var step = Optional.of(fallback); step.isPresent(); step =
-                Optional.ofNullable(channels.get(step.get())).flatMap(channel -> channel.terms().fallback())) {
+        for (var step = Optional.of(backup); step.isPresent(); step =
+                Optional.ofNullable(channels.get(step.get())).flatMap(channel -> channel.terms().backup())) {
             boolean again = chain.contains(step.get());
             chain.add(step.get());
             if (again) {

@@ -159,12 +159,12 @@ final class ConfigReader {
 
     /** Reports the error of a domain type's constructor. */
     private static <T> T checked(Section section, String key, String text, Function<String, T> constructor,
-            T fallback) {
+            T defaultValue) {
         try {
             return constructor.apply(text);
         } catch (IllegalArgumentException refused) {
             section.complain(key, String.valueOf(refused.getMessage()));
-            return fallback;
+            return defaultValue;
         }
     }
 

@@ -86,11 +86,11 @@ record DnsReader(Section section, ClusterId primary, ClusterId standby) {
     }
 
     /** Reads the key {@code region} of any section. */
-    static @Nullable String region(Section section, @Nullable String fallback) {
+    static @Nullable String region(Section section, @Nullable String defaultValue) {
         if (section.optionalText("region").isEmpty()) {
-            return fallback;
+            return defaultValue;
         }
-        return section.parsed("region", Objects.requireNonNullElse(fallback, "missing"),
+        return section.parsed("region", Objects.requireNonNullElse(defaultValue, "missing"),
                 "must be an AWS Region such as us-west-2", text -> Optional.of(text).filter(Regions::isRegion));
     }
 }

@@ -83,8 +83,8 @@ final class Section {
         });
     }
 
-    String text(String key, String fallback) {
-        return optionalText(key).orElse(fallback);
+    String text(String key, String defaultValue) {
+        return optionalText(key).orElse(defaultValue);
     }
 
     /** Null if the key is missing or has an empty value, as templates write it. */
@@ -125,15 +125,15 @@ final class Section {
         return Optional.of(text.toString());
     }
 
-    Duration duration(String key, Duration fallback, Duration min, Duration max) {
-        return parsed(key, fallback,
+    Duration duration(String key, Duration defaultValue, Duration min, Duration max) {
+        return parsed(key, defaultValue,
                 "must be a duration from " + Durations.text(min) + " to " + Durations.text(max)
                         + ", such as 500ms, 30s, 5m, 2h or 7d",
                 text -> Durations.parse(text).filter(d -> d.compareTo(min) >= 0 && d.compareTo(max) <= 0));
     }
 
-    int integer(String key, int fallback, int min, int max) {
-        return parsed(key, fallback, "must be a whole number from " + min + " to " + max, text -> {
+    int integer(String key, int defaultValue, int min, int max) {
+        return parsed(key, defaultValue, "must be a whole number from " + min + " to " + max, text -> {
             try {
                 int value = Integer.parseInt(text);
                 return value < min || value > max ? Optional.empty() : Optional.of(value);
@@ -143,8 +143,8 @@ final class Section {
         });
     }
 
-    double decimal(String key, double fallback, double min, double max) {
-        return parsed(key, fallback, "must be a number from " + min + " to " + max, text -> {
+    double decimal(String key, double defaultValue, double min, double max) {
+        return parsed(key, defaultValue, "must be a number from " + min + " to " + max, text -> {
             try {
                 double value = Double.parseDouble(text);
                 return value >= min && value <= max ? Optional.of(value) : Optional.empty();
@@ -154,16 +154,16 @@ final class Section {
         });
     }
 
-    boolean flag(String key, boolean fallback) {
-        return parsed(key, fallback, "must be true or false", text -> switch (text) {
+    boolean flag(String key, boolean defaultValue) {
+        return parsed(key, defaultValue, "must be true or false", text -> switch (text) {
             case "true" -> Optional.of(true);
             case "false" -> Optional.of(false);
             default -> Optional.empty();
         });
     }
 
-    String choice(String key, String fallback, String... allowed) {
-        return parsed(key, fallback, "must be one of " + String.join(", ", allowed),
+    String choice(String key, String defaultValue, String... allowed) {
+        return parsed(key, defaultValue, "must be one of " + String.join(", ", allowed),
                 text -> Arrays.asList(allowed).contains(text) ? Optional.of(text) : Optional.empty());
     }
 
@@ -184,16 +184,16 @@ final class Section {
      * @param rule what is allowed, for the error
      * @param parser returns empty for a wrong value
      */
-    <T> T parsed(String key, T fallback, String rule, Function<String, Optional<T>> parser) {
+    <T> T parsed(String key, T defaultValue, String rule, Function<String, Optional<T>> parser) {
         var text = optionalText(key);
         if (text.isEmpty()) {
-            return fallback;
+            return defaultValue;
         }
         return parser.apply(text.get()).orElseGet(() -> {
             var value = Objects.requireNonNull(values.get(key));
             boolean fromEnvironment = value instanceof ScalarNode scalar && scalar.getValue().contains("${");
             complaints.add(value, at(key), rule + (fromEnvironment ? "" : ", was '" + text.get() + "'"));
-            return fallback;
+            return defaultValue;
         });
     }
 

@@ -50,7 +50,7 @@ class AlertsConfigTest {
             alerts:
               channels:
                 pager: {type: pagerduty, url: "https://events.eu.pagerduty.com", routingKey: {env: PAGER_KEY},
-                        fallback: people, fallbackAfter: 90s, rate: 30/m}
+                        backup: people, backupAfter: 90s, rate: 30/m}
                 chat: {type: slack, url: "${SLACK_URL}"}
                 hook: {type: webhook, url: "https://example.com/hook", secret: {secretsManager: evenkeel/hook}}
                 people: {type: sns, topicArn: "arn:aws:sns:r:1:t"}
@@ -255,7 +255,7 @@ class AlertsConfigTest {
             "{type: sns}| topicArn: is missing", "{type: sns, topicArn: a, bus: b}| bus: is not a key here",
             "{type: sns, topicArn: a, rate: 0/s}| rate: must be 1 to 9999 per second, minute or hour",
             "{type: sns, topicArn: a, rate: fast}| rate: must be 1 to 9999 per second, minute or hour",
-            "{type: sns, topicArn: a, fallbackAfter: 0s}| fallbackAfter: must be a duration from 1s to 1h"})
+            "{type: sns, topicArn: a, backupAfter: 0s}| backupAfter: must be a duration from 1s to 1h"})
     void errorsInAChannelNameLineAndKey(String channel, String complaint) {
         assertThatThrownBy(
                 () -> parse(BASE + "alerts:\n  channels:\n    it: " + channel + "\n  route: {channels: []}\n"))
@@ -265,26 +265,26 @@ class AlertsConfigTest {
     }
 
     @Test
-    void aFallbackMustNameAnotherUsableChannel() {
+    void aBackupMustNameAnotherUsableChannel() {
         complains("""
                 alerts:
                   channels:
-                    a: {type: sns, topicArn: t, fallback: b}
-                    b: {type: sns, topicArn: t, fallback: c}
-                    c: {type: sns, topicArn: t, fallback: b}
-                    d: {type: sns, topicArn: t, fallback: nobody}
-                    e: {type: sns, topicArn: t, fallback: beat}
-                    f: {type: sns, topicArn: t, fallback: f}
-                    g: {type: sns, topicArn: t, fallback: metric}
+                    a: {type: sns, topicArn: t, backup: b}
+                    b: {type: sns, topicArn: t, backup: c}
+                    c: {type: sns, topicArn: t, backup: b}
+                    d: {type: sns, topicArn: t, backup: nobody}
+                    e: {type: sns, topicArn: t, backup: beat}
+                    f: {type: sns, topicArn: t, backup: f}
+                    g: {type: sns, topicArn: t, backup: metric}
                     metric: {type: cloudwatch}
                     beat: {type: heartbeat, url: {env: DEADMAN_URL}}
                     "no name!": {type: sns, topicArn: t}
                   route: {channels: []}
-                """, "evenkeel.yaml:10:43: alerts.channels.a.fallback: must not form a loop", "a -> b -> c -> b",
-                "evenkeel.yaml:13:43: alerts.channels.d.fallback: must name another channel in this file (a, b, beat, c",
-                "was 'nobody'", "alerts.channels.e.fallback: must not be a channel for heartbeats only",
-                "alerts.channels.g.fallback: must not be a channel for heartbeats only, was 'metric'",
-                "alerts.channels.f.fallback: must not form a loop: f -> f",
+                """, "evenkeel.yaml:10:43: alerts.channels.a.backup: must not form a loop", "a -> b -> c -> b",
+                "evenkeel.yaml:13:43: alerts.channels.d.backup: must name another channel in this file (a, b, beat, c",
+                "was 'nobody'", "alerts.channels.e.backup: must not be a channel for heartbeats only",
+                "alerts.channels.g.backup: must not be a channel for heartbeats only, was 'metric'",
+                "alerts.channels.f.backup: must not form a loop: f -> f",
                 "alerts.channels: a channel's name must be 1 to 64 letters");
     }
 

@@ -156,8 +156,8 @@ final class AutoScalingApi implements ServiceApi {
                         .text("Progress", 0)));
     }
 
-    private static int pageSize(AwsRequest request, int fallback, int max) {
-        int size = request.integer("MaxRecords", fallback);
+    private static int pageSize(AwsRequest request, int defaultValue, int max) {
+        int size = request.integer("MaxRecords", defaultValue);
         if (size < 1 || size > max) {
             throw AwsFault.validation("MaxRecords must be between 1 and " + max + ", was " + size);
         }

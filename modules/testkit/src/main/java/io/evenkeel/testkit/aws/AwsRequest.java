@@ -23,12 +23,12 @@ record AwsRequest(AwsService service, String action, String path, Map<String, St
                 + firstLower(name) + "' failed to satisfy constraint: Member must not be null"));
     }
 
-    int integer(String name, int fallback) {
-        return parameter(name).map(text -> number(name, text)).orElse(fallback);
+    int integer(String name, int defaultValue) {
+        return parameter(name).map(text -> number(name, text)).orElse(defaultValue);
     }
 
-    boolean flag(String name, boolean fallback) {
-        return parameter(name).map(Boolean::parseBoolean).orElse(fallback);
+    boolean flag(String name, boolean defaultValue) {
+        return parameter(name).map(Boolean::parseBoolean).orElse(defaultValue);
     }
 
     /** The values of a Query list: name.member.1, name.member.2, and so on; empty if there is none. */

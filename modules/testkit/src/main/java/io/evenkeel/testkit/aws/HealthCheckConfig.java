@@ -123,8 +123,8 @@ record HealthCheckConfig(Type type, Optional<String> ipAddress, Optional<Integer
         }
     }
 
-    private static boolean flag(XmlNode xml, String name, boolean fallback) {
-        return xml.childText(name).map(Boolean::parseBoolean).orElse(fallback);
+    private static boolean flag(XmlNode xml, String name, boolean defaultValue) {
+        return xml.childText(name).map(Boolean::parseBoolean).orElse(defaultValue);
     }
 
     private static AwsFault invalid(String message) {

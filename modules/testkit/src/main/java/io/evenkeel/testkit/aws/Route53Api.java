@@ -204,8 +204,8 @@ final class Route53Api implements ServiceApi {
                 out -> out.element("HealthCheck", element -> Route53Xml.healthCheck(element, check)));
     }
 
-    private static int maxItems(AwsRequest request, int fallback) {
-        int size = request.integer("maxitems", fallback);
+    private static int maxItems(AwsRequest request, int defaultValue) {
+        int size = request.integer("maxitems", defaultValue);
         if (size < 1) {
             throw Route53Xml.invalid("MaxItems must be at least 1, was " + size + ".");
         }
