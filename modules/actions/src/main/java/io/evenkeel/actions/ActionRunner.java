@@ -87,10 +87,10 @@ final class ActionRunner implements AutoCloseable {
     /**
      * Starts an action. Its serial key is busy until its end is written, or until that fails.
      *
-     * @param newestEpoch newest failover epoch known for the request's service; 0 when there is none
+     * @param newestVersion newest version known for the request's service; 0 when there is none
      * @param claims the one that wrote the claim; it also writes the end
      */
-    void start(ActionOutcome claim, LongSupplier newestEpoch, Stopwatch sinceClaim, Claims claims) {
+    void start(ActionOutcome claim, LongSupplier newestVersion, Stopwatch sinceClaim, Claims claims) {
         var key = claim.request().serialKey();
         if (!busy.add(key)) {
             throw new IllegalStateException("serial key " + key + " is busy");
@@ -98,14 +98,14 @@ final class ActionRunner implements AutoCloseable {
         var _ = threads.submit(() -> {
             Optional<ActionOutcome> end = Optional.empty();
             try {
-                end = act(claim, newestEpoch, sinceClaim, claims);
+                end = act(claim, newestVersion, sinceClaim, claims);
             } finally {
                 finished.add(new Finished(key, end));
             }
         });
     }
 
-    private Optional<ActionOutcome> act(ActionOutcome claim, LongSupplier newestEpoch, Stopwatch sinceClaim,
+    private Optional<ActionOutcome> act(ActionOutcome claim, LongSupplier newestVersion, Stopwatch sinceClaim,
             Claims claims) {
         var request = claim.request();
         LOG.atInfo()
@@ -114,7 +114,7 @@ final class ActionRunner implements AutoCloseable {
                 .addKeyValue("action", request.command().describe())
                 .log("action started");
         try {
-            var end = end(claim, newestEpoch, sinceClaim);
+            var end = end(claim, newestVersion, sinceClaim);
             return write(new ActionOutcome(request, end.status(), claim.owner(), claim.attempt(),
                     claim.leaseExpiresAt(), signals.newestTick().orElse(claim.at()), end.detail(), end.undo()), claims);
         } catch (InterruptedException _) {
@@ -124,11 +124,11 @@ final class ActionRunner implements AutoCloseable {
         }
     }
 
-    private Next.End end(ActionOutcome claim, LongSupplier newestEpoch, Stopwatch sinceClaim)
+    private Next.End end(ActionOutcome claim, LongSupplier newestVersion, Stopwatch sinceClaim)
             throws InterruptedException {
         var request = claim.request();
         try {
-            return handlers.handle(request, () -> stopCheck.refusal(request, newestEpoch.getAsLong()), times,
+            return handlers.handle(request, () -> stopCheck.refusal(request, newestVersion.getAsLong()), times,
                     sinceClaim);
         } catch (RuntimeException e) {
             LOG.atError().setCause(e).addKeyValue("request", request.id()).log("action handler failed");

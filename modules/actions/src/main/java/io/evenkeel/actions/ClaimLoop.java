@@ -241,11 +241,11 @@ final class ClaimLoop implements RestartingWorker.Task {
                         : "claimed again: attempt " + (attempt - 1) + " published no outcome before its lease expired");
         claims.claim(started, owned.partition, nextOffset, consumer.groupMetadata());
         ledger.observe(started);
-        parts.runner().start(started, () -> newestEpoch(request), sinceClaim, claims);
+        parts.runner().start(started, () -> newestVersion(request), sinceClaim, claims);
     }
 
-    private long newestEpoch(ActionRequest request) {
-        return request.command().change() instanceof Command.FailOver over ? ledger.newestEpoch(over.service()) : 0;
+    private long newestVersion(ActionRequest request) {
+        return request.command().change() instanceof Command.FailOver over ? ledger.newestVersion(over.service()) : 0;
     }
 
     private long nextOffset(OwnedPartition owned) {

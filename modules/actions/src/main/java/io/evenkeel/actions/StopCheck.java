@@ -20,12 +20,12 @@ record StopCheck(HoldFile holdFile, Supplier<CompletableFuture<Void>> readOrders
     private static final long READ_WITHIN_SECONDS = 2;
 
     /**
-     * @param newestEpoch newest failover epoch known for the request's service; 0 when there is none
+     * @param newestVersion newest version known for the request's service; 0 when there is none
      * @return the gate that blocks the call, and its numbers; empty when all pass
      */
-    Optional<String> refusal(ActionRequest request, long newestEpoch) {
+    Optional<String> refusal(ActionRequest request, long newestVersion) {
         var held = request.command().cleansUp() ? Optional.<String>empty() : holdFile.refusal();
-        return held.or(this::unreadOrders).or(() -> signals.refusal(request, newestEpoch));
+        return held.or(this::unreadOrders).or(() -> signals.refusal(request, newestVersion));
     }
 
     private Optional<String> unreadOrders() {

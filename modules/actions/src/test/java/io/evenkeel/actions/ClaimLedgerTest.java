@@ -88,10 +88,10 @@ class ClaimLedgerTest {
     }
 
     @Test
-    void theNewestEpochOfAServiceIsRemembered() {
-        assertThat(ledger.newestEpoch(Requests.SERVICE)).isZero();
+    void theNewestVersionOfAServiceIsRemembered() {
+        assertThat(ledger.newestVersion(Requests.SERVICE)).isZero();
         ledger.observe(outcome(Requests.failOver(8), Status.STARTED, 1));
         ledger.observe(outcome(Requests.failOver(7), Status.REFUSED, 1));
-        assertThat(ledger.newestEpoch(Requests.SERVICE)).isEqualTo(8);
+        assertThat(ledger.newestVersion(Requests.SERVICE)).isEqualTo(8);
     }
 }

@@ -28,9 +28,9 @@ final class Requests {
                 "data-1 is DOWN");
     }
 
-    static ActionRequest failOver(long epoch) {
-        var command = new FailOver(SERVICE, PRIMARY, STANDBY, epoch);
-        return new ActionRequest("incident-2/" + epoch, "incident-2", command, T0, T0.plusSeconds(300), epoch, "rev",
+    static ActionRequest failOver(long serviceVersion) {
+        var command = new FailOver(SERVICE, PRIMARY, STANDBY, serviceVersion);
+        return new ActionRequest("incident-2/" + serviceVersion, "incident-2", command, T0, T0.plusSeconds(300), serviceVersion, "rev",
                 "primary is FAILED");
     }
 

@@ -92,9 +92,9 @@ final class ProcessWorld implements AutoCloseable {
         return ActionWorld.replacement(id, group, instances.get(number).id());
     }
 
-    static ActionRequest failover(String id, String service, long epoch) {
-        var command = new FailOver(new ServiceId(service), ActionProcess.PRIMARY, new ClusterId("standby"), epoch);
-        return new ActionRequest(id, "incident", command, Instant.now(), Instant.now().plusSeconds(600), epoch, "rev",
+    static ActionRequest failover(String id, String service, long serviceVersion) {
+        var command = new FailOver(new ServiceId(service), ActionProcess.PRIMARY, new ClusterId("standby"), serviceVersion);
+        return new ActionRequest(id, "incident", command, Instant.now(), Instant.now().plusSeconds(600), serviceVersion, "rev",
                 "test");
     }
 

@@ -24,12 +24,12 @@ import java.util.function.Predicate;
  * </pre>
  *
  * The highest attempt counts. A late end of attempt 1 by a slow former owner does not end attempt 2. All times are
- * broker times. Not thread-safe, except {@link #newestEpoch}.
+ * broker times. Not thread-safe, except {@link #newestVersion}.
  */
 public final class ClaimLedger {
 
     private final Map<String, ActionOutcome> newest = new HashMap<>();
-    private final Map<ServiceId, Long> epochs = new ConcurrentHashMap<>();
+    private final Map<ServiceId, Long> serviceVersions = new ConcurrentHashMap<>();
     private final Set<String> unreadable = new HashSet<>();
 
     /** What to do with a request. */
@@ -51,7 +51,7 @@ public final class ClaimLedger {
         var request = outcome.request();
         newest.merge(request.id(), outcome, ClaimLedger::newer);
         if (request.command().change() instanceof FailOver over) {
-            epochs.merge(over.service(), over.epoch(), Math::max);
+            serviceVersions.merge(over.service(), over.serviceVersion(), Math::max);
         }
     }
 
@@ -92,9 +92,9 @@ public final class ClaimLedger {
                 .toList();
     }
 
-    /** The newest epoch in any outcome of the service; 0 when there is none. */
-    public long newestEpoch(ServiceId service) {
-        return epochs.getOrDefault(service, 0L);
+    /** The newest version in any outcome of the service; 0 when there is none. */
+    public long newestVersion(ServiceId service) {
+        return serviceVersions.getOrDefault(service, 0L);
     }
 
     private static ActionOutcome newer(ActionOutcome known, ActionOutcome next) {

@@ -71,7 +71,7 @@ final class ServiceRules {
                 step.nextVersion(previousVersion), previousVersion, null, reason), null);
     }
 
-    /** Returns the change that moves traffic. Its epoch fences the requests of earlier switches. */
+    /** Returns the change that moves traffic. Its service version fences the requests of earlier switches. */
     Command.FailOver beginSwitch(GateContext.Move move, String incident, String reason) {
         var service = move.service();
         var known = known(service.id());

@@ -123,7 +123,7 @@ final class TrafficChecks {
     }
 
     private Switch external(String incident, Command.FailOver command) {
-        return new Switch(command.service() + "#" + command.epoch(),
+        return new Switch(command.service() + "#" + command.serviceVersion(),
                 new OperationCause.Observed(incident, "somebody has changed Route 53"), command,
                 Progress.start(OperationStep.AWAITING_CLIENTS, step.now(), step.now()), false, false);
     }

@@ -130,9 +130,9 @@ class StopSignalsTest {
     }
 
     @Test
-    void aStaleEpochIsRefused() {
+    void anOldServiceVersionIsRefused() {
         arrive(T0);
-        assertThat(signals.refusal(failOver(7), 8)).hasValue("epoch: 7 is older than 8");
+        assertThat(signals.refusal(failOver(7), 8)).hasValue("service-version: 7 is older than 8");
         assertThat(signals.refusal(failOver(8), 8)).isEmpty();
     }
 
@@ -150,8 +150,8 @@ class StopSignalsTest {
         return signals.refusal(request, 0).map(refusal -> refusal.substring(0, refusal.indexOf(':')));
     }
 
-    private static ActionRequest failOver(long epoch) {
-        return request(new FailOver(new ServiceId("search"), PRIMARY, new ClusterId("standby"), epoch));
+    private static ActionRequest failOver(long serviceVersion) {
+        return request(new FailOver(new ServiceId("search"), PRIMARY, new ClusterId("standby"), serviceVersion));
     }
 
     private static ActionRequest request(Command command) {

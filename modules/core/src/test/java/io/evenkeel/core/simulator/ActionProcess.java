@@ -79,8 +79,8 @@ final class ActionProcess {
         return "actions-" + number + "/" + boot;
     }
 
-    long newestEpoch(ActionRequest request) {
-        return request.command().change() instanceof Command.FailOver over ? ledger.newestEpoch(over.service()) : 0;
+    long newestVersion(ActionRequest request) {
+        return request.command().change() instanceof Command.FailOver over ? ledger.newestVersion(over.service()) : 0;
     }
 
     void start() {

@@ -414,8 +414,8 @@ class BrokenPartsTest {
         }
 
         @Override
-        public Optional<String> refusal(ActionRequest request, StopSignals signals, long newestEpoch) {
-            return signals.refusal(expiring(request, Instant.MAX), newestEpoch);
+        public Optional<String> refusal(ActionRequest request, StopSignals signals, long newestVersion) {
+            return signals.refusal(expiring(request, Instant.MAX), newestVersion);
         }
     }
 
@@ -425,7 +425,7 @@ class BrokenPartsTest {
         }
 
         @Override
-        public Optional<String> refusal(ActionRequest request, StopSignals signals, long newestEpoch) {
+        public Optional<String> refusal(ActionRequest request, StopSignals signals, long newestVersion) {
             return Optional.empty();
         }
     }
@@ -531,10 +531,10 @@ class BrokenPartsTest {
     private static PartsUnderTest keepsExclusions() {
         return new PartsUnderTest() {
             @Override
-            public Optional<String> refusal(ActionRequest request, StopSignals signals, long newestEpoch) {
+            public Optional<String> refusal(ActionRequest request, StopSignals signals, long newestVersion) {
                 return request.command() instanceof ClusterTask task && task.kind() == ClusterTask.Kind.REMOVE_EXCLUSION
                         ? Optional.of("broken on purpose")
-                        : signals.refusal(request, newestEpoch);
+                        : signals.refusal(request, newestVersion);
             }
         };
     }

@@ -69,8 +69,8 @@ public interface PartsUnderTest {
     }
 
     /** The gate that blocks a call, asked right before it; empty when all pass. */
-    default Optional<String> refusal(ActionRequest request, StopSignals signals, long newestEpoch) {
-        return signals.refusal(request, newestEpoch);
+    default Optional<String> refusal(ActionRequest request, StopSignals signals, long newestVersion) {
+        return signals.refusal(request, newestVersion);
     }
 
     /** Whether transactions of former owners fail. */

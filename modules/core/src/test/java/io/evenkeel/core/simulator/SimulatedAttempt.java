@@ -41,7 +41,7 @@ final class SimulatedAttempt {
         this.boot = process.boot();
         this.began = actions.world.now();
         this.attempt = new ActionAttempt(claim.request().command(), ActionTimes.DEFAULT,
-                () -> actions.parts.refusal(claim.request(), process.signals(), process.newestEpoch(claim.request())),
+                () -> actions.parts.refusal(claim.request(), process.signals(), process.newestVersion(claim.request())),
                 () -> actions.world.chance().below(1_000) / 1_000.0);
     }
 

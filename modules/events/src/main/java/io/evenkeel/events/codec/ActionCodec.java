@@ -48,9 +48,9 @@ final class ActionCodec {
                 avro.setCommand(CommandKind.REPLACE_INSTANCE)
                         .setReplaceInstance(new ReplaceInstance(node.cluster().value(), node.name(), group, instance,
                                 overridden == null ? null : overridden.label()));
-            case Command.FailOver(var service, var from, var to, var epoch, var forShare) ->
+            case Command.FailOver(var service, var from, var to, var serviceVersion, var forShare) ->
                 avro.setCommand(CommandKind.FAIL_OVER)
-                        .setFailOver(new FailOver(service.value(), from.value(), to.value(), epoch, forShare));
+                        .setFailOver(new FailOver(service.value(), from.value(), to.value(), serviceVersion, forShare));
             case Command.ClusterTask(var kind, var change, var nodeId) ->
                 withCommand(avro, change).setCommand(CommandKind.CLUSTER_TASK)
                         .setTask(new ClusterTask(kind.name(), nodeId));
@@ -107,7 +107,7 @@ final class ActionCodec {
             throw new IllegalArgumentException("FAIL_OVER must have failOver");
         }
         return new Command.FailOver(new ServiceId(avro.getService()), new ClusterId(avro.getFromCluster()),
-                new ClusterId(avro.getToCluster()), avro.getEpoch(), avro.getForShare());
+                new ClusterId(avro.getToCluster()), avro.getServiceVersion(), avro.getForShare());
     }
 
     private static Command task(io.evenkeel.events.avro.ActionRequest avro) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class QueueReader implements QueueProbe {
 
     /** The end offsets at the beginning of a switch. A process that takes over notes later ones, which is safe. */
-    private record Goal(long switchEpoch, List<Long> ends) {}
+    private record Goal(long serviceVersion, List<Long> ends) {}
 
     /** Five minutes by default, which is longer than a restart. */
     private static final int MISSED_CHECKPOINTS = 10;
@@ -229,7 +229,7 @@ public final class QueueReader implements QueueProbe {
             return NONE.readApplied(move, index);
         }
         try {
-            return readApplied(copy, move.epoch());
+            return readApplied(copy, move.serviceVersion());
         } catch (ObstacleException blocked) {
             String why = describe(copy, blocked.obstacle());
             return blocked.obstacle().kind() == Obstacle.Kind.UNAVAILABLE
@@ -243,11 +243,11 @@ public final class QueueReader implements QueueProbe {
         }
     }
 
-    private CallResult readApplied(IndexCopy copy, long switchEpoch) throws ObstacleException, InterruptedException {
+    private CallResult readApplied(IndexCopy copy, long serviceVersion) throws ObstacleException, InterruptedException {
         var inspection = inspect(copy);
         var topic = inspection.topic();
-        var ends = goals.merge(copy, new Goal(switchEpoch, topic.ends()),
-                (noted, next) -> noted.switchEpoch() == switchEpoch ? noted : next).ends();
+        var ends = goals.merge(copy, new Goal(serviceVersion, topic.ends()),
+                (noted, next) -> noted.serviceVersion() == serviceVersion ? noted : next).ends();
         long left = TopicState.distance(findUnapplied(copy, inspection.checkpoint().offsets(), ends, new HashMap<>()),
                 ends);
         if (left > 0) {

@@ -105,10 +105,10 @@ public final class StopSignals {
     /**
      * To be asked right before each call.
      *
-     * @param newestEpoch newest failover epoch known for the service; 0 when there is none
+     * @param newestVersion newest version known for the service; 0 when there is none
      * @return the gate that blocks the call, and its numbers; empty when all pass
      */
-    public Optional<String> refusal(ActionRequest request, long newestEpoch) {
+    public Optional<String> refusal(ActionRequest request, long newestVersion) {
         if (!ordersAreKnown()) {
             return Optional.of("orders: the newest ones cannot be read");
         }
@@ -129,7 +129,7 @@ public final class StopSignals {
                 .or(() -> request.command().cleansUp()
                         ? Optional.empty()
                         : notArmed(request.command().action(), request.command().armingNames(), tick.appendedAt()))
-                .or(() -> staleEpoch(request, newestEpoch));
+                .or(() -> superseded(request, newestVersion));
     }
 
     /** To be asked right before the mark is set on a cluster. Returns why it must not be; empty if it may. */
@@ -163,9 +163,9 @@ public final class StopSignals {
                 : Optional.of("armed: the configuration file of this process says armed: false");
     }
 
-    private static Optional<String> staleEpoch(ActionRequest request, long newestEpoch) {
-        return request.command().change() instanceof FailOver over && over.epoch() < newestEpoch
-                ? Optional.of("epoch: " + over.epoch() + " is older than " + newestEpoch)
+    private static Optional<String> superseded(ActionRequest request, long newestVersion) {
+        return request.command().change() instanceof FailOver over && over.serviceVersion() < newestVersion
+                ? Optional.of("service-version: " + over.serviceVersion() + " is older than " + newestVersion)
                 : Optional.empty();
     }
 

@@ -88,7 +88,7 @@ final class StandbyRule extends Rule {
         require(since != null && since.plus(context.policy().decision().standbyHealthyFor()).toEpochMilli() <= at,
                 request.id() + " was requested to a standby that is " + standby);
         var service = services.get(over.service());
-        require(service != null && service.version() == over.epoch()
+        require(service != null && service.version() == over.serviceVersion()
                 && service.phase().equals(new ServicePhase.Switching(over.to()))
                 && service.active().equals(over.from()),
                 request.id() + " was requested while the service is " + service);
