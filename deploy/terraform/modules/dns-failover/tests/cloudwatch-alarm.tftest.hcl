@@ -163,6 +163,6 @@ run "a_domain_is_a_target_and_the_user_may_opt_out" {
     condition = [for alarm in aws_cloudwatch_metric_alarm.unhealthy : join(" ", [alarm.region, alarm.metric_name], values(alarm.dimensions))] == [
       "eu-west-1 ClusterStatus.red 123456789012 a"
     ]
-    error_message = "Route 53 must read the colour of the domain, in its Region."
+    error_message = "Route 53 must read the status of the domain, in its Region."
   }
 }

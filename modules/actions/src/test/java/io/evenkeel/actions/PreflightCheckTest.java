@@ -29,7 +29,7 @@ import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.QueueProbe;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.probe.ClusterView;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
@@ -88,7 +88,7 @@ class PreflightCheckTest {
                         seen -> seen.copies(new Copies(
                                 new TreeMap<>(Map.of("data-1", new LastCopies(2, List.of("a[0]", "b[1]"))))))),
                 new Blocking("allocation: 4 delayed, 0 relocating, 0 initializing, 4 unassigned",
-                        seen -> seen.allocation(new Allocation(0, 0, 4, 4, ClusterView.Colour.YELLOW))),
+                        seen -> seen.allocation(new Allocation(0, 0, 4, 4, ClusterView.HealthStatus.YELLOW))),
                 new Blocking("disk-headroom: the other nodes have 4 GiB free below the high watermark, 5 GiB needed",
                         seen -> seen.disks(
                                 Map.of("data-1", new NodeDisk(5L << 30, 0), "data-2", new NodeDisk(1, 4L << 30)))));
@@ -198,10 +198,10 @@ class PreflightCheckTest {
     }
 
     static List<ClusterView> badStandbys() {
-        return List.of(new ClusterView(2, 0, Proof.FAILED, Colour.UNKNOWN, Master.UNKNOWN, "refused"),
-                new ClusterView(2, 2, Proof.FAILED, Colour.RED, Master.SEEN, "incomplete search result"),
-                new ClusterView(2, 2, Proof.REPLACED, Colour.UNKNOWN, Master.UNKNOWN, "unknown cluster"),
-                new ClusterView(2, 2, Proof.SERVED, Colour.RED, Master.ABSENT, ""));
+        return List.of(new ClusterView(2, 0, Proof.FAILED, HealthStatus.UNKNOWN, Master.UNKNOWN, "refused"),
+                new ClusterView(2, 2, Proof.FAILED, HealthStatus.RED, Master.SEEN, "incomplete search result"),
+                new ClusterView(2, 2, Proof.REPLACED, HealthStatus.UNKNOWN, Master.UNKNOWN, "unknown cluster"),
+                new ClusterView(2, 2, Proof.SERVED, HealthStatus.RED, Master.ABSENT, ""));
     }
 
     @ParameterizedTest
@@ -236,7 +236,7 @@ class PreflightCheckTest {
 
     @Test
     void trafficDoesNotLeaveAClusterThatServesAgain() throws InterruptedException {
-        facts.active(new ClusterView(2, 2, Proof.SERVED, Colour.GREEN, Master.SEEN, ""));
+        facts.active(new ClusterView(2, 2, Proof.SERVED, HealthStatus.GREEN, Master.SEEN, ""));
         assertThat(handle(Requests.failOver(1), FactUse.OPTIONAL))
                 .isEqualTo(new Next.End(Status.REFUSED, "evidence: the cluster answers again: searches work"));
         assertThat(traffic.switched()).isEmpty();
@@ -244,13 +244,13 @@ class PreflightCheckTest {
 
     @Test
     void trafficLeavesAClusterThatHasReturnedWithANewUuid() throws InterruptedException {
-        facts.active(new ClusterView(2, 2, Proof.REPLACED, Colour.UNKNOWN, Master.UNKNOWN, "unknown cluster"));
+        facts.active(new ClusterView(2, 2, Proof.REPLACED, HealthStatus.UNKNOWN, Master.UNKNOWN, "unknown cluster"));
         assertThat(handle(Requests.failOver(1), FactUse.REQUIRED).status()).isEqualTo(Status.SUCCEEDED);
     }
 
     @Test
     void aFailoverForAShareIsStoppedOnlyIfAllSearchesWork() throws InterruptedException {
-        var working = new ClusterView(2, 2, Proof.SERVED, Colour.GREEN, Master.SEEN, "");
+        var working = new ClusterView(2, 2, Proof.SERVED, HealthStatus.GREEN, Master.SEEN, "");
         var usual = Requests.failOver(1);
         var request = new ActionRequest(usual.id(), usual.incident(),
                 new Command.FailOver(SERVICE, new ClusterId("primary"), STANDBY, 1, true), usual.issuedAt(),
@@ -264,7 +264,7 @@ class PreflightCheckTest {
 
     static List<Consumer<InMemoryPreflight>> unknownStandbys() {
         return List.of(seen -> seen.blind("cluster standby is not in this process' configuration"),
-                seen -> seen.standby(new ClusterView(1, 1, Proof.ALIVE, Colour.GREEN, Master.SEEN, "HTTP 403")));
+                seen -> seen.standby(new ClusterView(1, 1, Proof.ALIVE, HealthStatus.GREEN, Master.SEEN, "HTTP 403")));
     }
 
     @ParameterizedTest

@@ -98,7 +98,7 @@ class ElasticsearchPreflightTest {
         assertThat(seen.trouble()).isNull();
         assertThat(seen.facts().ages()).containsOnlyKeys(FactGroup.values());
         assertThat(seen.facts().membership().members()).containsExactly("d2", "m1");
-        assertThat(seen.facts().allocation()).isEqualTo(new Allocation(0, 0, 4, 3, ClusterView.Colour.UNKNOWN));
+        assertThat(seen.facts().allocation()).isEqualTo(new Allocation(0, 0, 4, 3, ClusterView.HealthStatus.UNKNOWN));
         assertThat(seen.facts().scalingGroups()).containsOnlyKeys("data-group");
         assertThat(seen.node()).get()
                 .asInstanceOf(InstanceOfAssertFactories.type(Outcome.Failure.class))

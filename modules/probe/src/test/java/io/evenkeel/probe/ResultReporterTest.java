@@ -61,7 +61,7 @@ final class ResultReporterTest {
     void aResultHasTheLatenessOfItsProbe() {
         reporter.probeNode(target("a", "n1"), cluster("a"), Purpose.SCHEDULED, Duration.ofMillis(1200), () -> HEALTHY);
         reporter.probeCluster(cluster("a"), ProbeResult.Purpose.SCHEDULED, Duration.ofMillis(700),
-                () -> new ClusterView(1, 1, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""));
+                () -> new ClusterView(1, 1, Proof.SERVED, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN, ""));
 
         await().untilAsserted(() -> assertThat(results).extracting(result -> result.timing().lateness())
                 .containsExactly(Duration.ofMillis(1200), Duration.ofMillis(700)));
@@ -119,7 +119,7 @@ final class ResultReporterTest {
         List.of("a", "b").forEach(cluster -> probe(cluster, "n1", () -> HEALTHY));
         for (String cluster : List.of("a", "b")) {
             reporter.probeCluster(cluster(cluster), Purpose.SCHEDULED, Duration.ZERO, () -> new ClusterView(1, 0,
-                    Proof.SILENT, ClusterView.Colour.UNKNOWN, ClusterView.Master.UNKNOWN, ""));
+                    Proof.SILENT, ClusterView.HealthStatus.UNKNOWN, ClusterView.Master.UNKNOWN, ""));
         }
 
         await().untilAsserted(() -> assertThat(results).hasSize(4));

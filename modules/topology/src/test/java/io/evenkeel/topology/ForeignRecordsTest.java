@@ -146,7 +146,7 @@ class ForeignRecordsTest {
 
     private static ProbeResult result(String agent, int counter, Proof proof, Duration age) {
         return new ProbeResult.ClusterProbed(Samples.CLUSTER, new ProbeSource("va", "z1", agent, agent, counter),
-                new ClusterView(1, 1, proof, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""),
+                new ClusterView(1, 1, proof, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN, ""),
                 new ProbeResult.Timing(Duration.ZERO, age, Duration.ofSeconds(2)));
     }
 

@@ -80,7 +80,7 @@ final class OneVoteTest {
 
     private ProbeResult result(ClusterId cluster, String vantage, Proof proof) {
         return new ProbeResult.ClusterProbed(cluster, new ProbeSource(vantage, vantage, "agent", "boot", ++counter),
-                new ClusterView(1, 1, proof, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""),
+                new ClusterView(1, 1, proof, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN, ""),
                 new ProbeResult.Timing(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1)));
     }
 

@@ -19,7 +19,7 @@ import io.evenkeel.core.health.policy.ClusterPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.probe.ClusterView;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeSource;
@@ -53,7 +53,7 @@ class RuleErrorTest {
             .toList();
     private static final ClusterId BAD = CLUSTERS.getFirst();
     private static final ClusterId GOOD = CLUSTERS.getLast();
-    private static final ClusterView GREEN = new ClusterView(3, 3, Proof.SERVED, Colour.GREEN, Master.SEEN, "");
+    private static final ClusterView GREEN = new ClusterView(3, 3, Proof.SERVED, HealthStatus.GREEN, Master.SEEN, "");
     private static final String BROKEN = "broken";
     private static final String MENDED = "mended";
 

@@ -35,16 +35,16 @@ public final class InMemoryPreflight implements PreflightProbe {
     private Membership membership =
             new Membership(new TreeSet<>(List.of("master-1", "data-2")), new TreeSet<>(List.of("master-1")));
     private Copies copies = new Copies(new TreeMap<>());
-    private Allocation allocation = new Allocation(0, 0, 0, 0, ClusterView.Colour.YELLOW);
+    private Allocation allocation = new Allocation(0, 0, 0, 0, ClusterView.HealthStatus.YELLOW);
     private Map<String, Shutdown> shutdowns = Map.of();
     private Map<String, NodeDisk> disks = Map.of("data-2", new NodeDisk(1, 1L << 40));
     private ScalingGroup group = ScalingGroup.complete(List.of(), List.of(), null);
     private Optional<Outcome> node =
             Optional.of(new Outcome.Failure(FailureReason.CONNECT_REFUSED, "connection refused"));
     private Optional<ClusterView> standby =
-            Optional.of(new ClusterView(1, 1, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, ""));
+            Optional.of(new ClusterView(1, 1, Proof.SERVED, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN, ""));
     private Optional<ClusterView> active = Optional
-            .of(new ClusterView(1, 0, Proof.GONE, ClusterView.Colour.UNKNOWN, ClusterView.Master.UNKNOWN, "refused"));
+            .of(new ClusterView(1, 0, Proof.GONE, ClusterView.HealthStatus.UNKNOWN, ClusterView.Master.UNKNOWN, "refused"));
     private @Nullable String trouble;
     private Runnable afterCheck = () -> {};
     private int checks;

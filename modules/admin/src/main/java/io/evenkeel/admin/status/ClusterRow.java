@@ -94,9 +94,9 @@ public record ClusterRow(String name, ClusterState state, @Nullable Instant sinc
     /** Such as {@code yellow, with 3 unassigned shards}. Empty if it is green, or unknown. */
     public Optional<String> describeMissingShards() {
         return Optional.ofNullable(shards)
-                .filter(known -> known.colour() == ClusterView.Colour.YELLOW
-                        || known.colour() == ClusterView.Colour.RED)
-                .map(known -> known.colour().name().toLowerCase(Locale.ROOT) + ", with "
+                .filter(known -> known.status() == ClusterView.HealthStatus.YELLOW
+                        || known.status() == ClusterView.HealthStatus.RED)
+                .map(known -> known.status().name().toLowerCase(Locale.ROOT) + ", with "
                         + Plural.of(known.unassigned(), "unassigned shard"));
     }
 

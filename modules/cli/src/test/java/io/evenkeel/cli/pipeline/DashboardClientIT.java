@@ -124,7 +124,7 @@ final class DashboardClientIT {
             report(agent, node, new ProbeResult.Outcome.Success());
         }
         send(agent, TOPICS.probeResults(), new ProbeResult.ClusterProbed(cluster, source(),
-                new ClusterView(3, 3, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, "").with(List
+                new ClusterView(3, 3, Proof.SERVED, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN, "").with(List
                         .of(new SearchSample("http://127.0.0.1:1", SearchSample.Result.SERVED, Duration.ofMillis(12)))),
                 TIMING));
     }

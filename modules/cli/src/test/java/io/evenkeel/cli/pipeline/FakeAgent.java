@@ -87,8 +87,8 @@ final class FakeAgent {
 
     static ClusterView view(boolean serves) {
         return serves
-                ? new ClusterView(3, 3, Proof.SERVED, ClusterView.Colour.GREEN, ClusterView.Master.SEEN, "")
-                : new ClusterView(3, 0, Proof.GONE, ClusterView.Colour.UNKNOWN, ClusterView.Master.UNKNOWN, "");
+                ? new ClusterView(3, 3, Proof.SERVED, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN, "")
+                : new ClusterView(3, 0, Proof.GONE, ClusterView.HealthStatus.UNKNOWN, ClusterView.Master.UNKNOWN, "");
     }
 
     private ProbeSource source() {

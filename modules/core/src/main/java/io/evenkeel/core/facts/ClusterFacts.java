@@ -95,10 +95,10 @@ public record ClusterFacts(ClusterId cluster, @Nullable String agent, SortedMap<
      * Numbers of moving and unassigned shard copies in the cluster.
      *
      * @param delayed unassigned copies that wait for their node to return
-     * @param colour the cluster status
+     * @param status the cluster status
      */
     public record Allocation(int relocating, int initializing, int unassigned, int delayed,
-            ClusterView.Colour colour) {}
+            ClusterView.HealthStatus status) {}
 
     /** @param type as Elasticsearch names it: RESTART, REMOVE, REPLACE, SIGTERM */
     public record Shutdown(String type, String reason) {}
@@ -175,7 +175,7 @@ public record ClusterFacts(ClusterId cluster, @Nullable String agent, SortedMap<
     /** Facts without any group. */
     public static ClusterFacts none(ClusterId cluster) {
         return new ClusterFacts(cluster, null, new TreeMap<>(), new Membership(new TreeSet<>(), new TreeSet<>()),
-                new Copies(new TreeMap<>()), new Allocation(0, 0, 0, 0, ClusterView.Colour.UNKNOWN), new TreeMap<>(),
+                new Copies(new TreeMap<>()), new Allocation(0, 0, 0, 0, ClusterView.HealthStatus.UNKNOWN), new TreeMap<>(),
                 new TreeMap<>(), new TreeMap<>());
     }
 }

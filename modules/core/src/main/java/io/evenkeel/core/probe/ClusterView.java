@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodesTried nodes probed, at least 1
  * @param nodesAnswered nodes that sent any HTTP response
  * @param canary what the canary query, a search on a configured index, proved on the best of these nodes
- * @param colour cluster status; UNKNOWN if no node answered
+ * @param status cluster status; UNKNOWN if no node answered
  * @param master whether a node that answered sees an elected master
  * @param members nodes in the cluster state of the elected master
  * @param login why the canary query was refused with 401; the worst answer of these nodes
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param endpoint null if the cluster has none
  * @param searches the test searches that show what clients get, at most {@value #MAX_SEARCHES}
  */
-public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colour colour, Master master,
+public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, HealthStatus status, Master master,
         Members members, LoginProblem login, String detail, @Nullable Endpoint endpoint, List<SearchSample> searches,
         SearchProgress progress) {
 
@@ -45,13 +45,13 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colou
         record Unknown() implements Members {}
     }
 
-    public enum Colour {
+    public enum HealthStatus {
         GREEN, YELLOW, RED, UNKNOWN;
 
         /** @param status as Elasticsearch reports it */
-        public static Colour of(String status) {
+        public static HealthStatus of(String status) {
             return Stream.of(values())
-                    .filter(colour -> colour.name().equalsIgnoreCase(status))
+                    .filter(each -> each.name().equalsIgnoreCase(status))
                     .findFirst()
                     .orElse(UNKNOWN);
         }
@@ -62,20 +62,20 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colou
     }
 
     /** Without the members. */
-    public ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colour colour, Master master, String detail) {
-        this(nodesTried, nodesAnswered, canary, colour, master, new Members.Unknown(), detail);
+    public ClusterView(int nodesTried, int nodesAnswered, Proof canary, HealthStatus status, Master master, String detail) {
+        this(nodesTried, nodesAnswered, canary, status, master, new Members.Unknown(), detail);
     }
 
     /** Without an endpoint, and without a problem with the login. */
-    public ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colour colour, Master master, Members members,
+    public ClusterView(int nodesTried, int nodesAnswered, Proof canary, HealthStatus status, Master master, Members members,
             String detail) {
-        this(nodesTried, nodesAnswered, canary, colour, master, members, LoginProblem.NONE, detail, null);
+        this(nodesTried, nodesAnswered, canary, status, master, members, LoginProblem.NONE, detail, null);
     }
 
     /** Without single searches. */
-    public ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colour colour, Master master, Members members,
+    public ClusterView(int nodesTried, int nodesAnswered, Proof canary, HealthStatus status, Master master, Members members,
             LoginProblem login, String detail, @Nullable Endpoint endpoint) {
-        this(nodesTried, nodesAnswered, canary, colour, master, members, login, detail, endpoint, List.of(),
+        this(nodesTried, nodesAnswered, canary, status, master, members, login, detail, endpoint, List.of(),
                 SearchProgress.UNKNOWN);
     }
 
@@ -110,17 +110,17 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colou
     }
 
     public ClusterView withCanary(Proof next) {
-        return new ClusterView(nodesTried, nodesAnswered, next, colour, master, members, login, detail, endpoint,
+        return new ClusterView(nodesTried, nodesAnswered, next, status, master, members, login, detail, endpoint,
                 searches, progress);
     }
 
     public ClusterView with(List<SearchSample> next) {
-        return new ClusterView(nodesTried, nodesAnswered, canary, colour, master, members, login, detail, endpoint,
+        return new ClusterView(nodesTried, nodesAnswered, canary, status, master, members, login, detail, endpoint,
                 next, progress);
     }
 
     public ClusterView with(SearchProgress next) {
-        return new ClusterView(nodesTried, nodesAnswered, canary, colour, master, members, login, detail, endpoint,
+        return new ClusterView(nodesTried, nodesAnswered, canary, status, master, members, login, detail, endpoint,
                 searches, next);
     }
 
@@ -130,12 +130,12 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colou
 
     /** The canary works, there is a master, and the status is green or yellow. */
     public boolean healthy() {
-        return canaryWorks() && master == Master.SEEN && (colour == Colour.GREEN || colour == Colour.YELLOW);
+        return canaryWorks() && master == Master.SEEN && (status == HealthStatus.GREEN || status == HealthStatus.YELLOW);
     }
 
     /** The canary works, and nothing is known to be missing. The cluster may refuse to report its status. */
     public boolean servesSearches() {
-        return canaryWorks() && master != Master.ABSENT && colour != Colour.RED;
+        return canaryWorks() && master != Master.ABSENT && status != HealthStatus.RED;
     }
 
     /** One line for people, such as {@code searches work, status red}. */
@@ -152,7 +152,7 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colou
         if (master == Master.ABSENT) {
             findings.add("no elected master");
         }
-        if (colour == Colour.RED) {
+        if (status == HealthStatus.RED) {
             findings.add("status red");
         }
         return Stream.of(String.join(", ", findings), detail)
@@ -163,6 +163,6 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Colou
     /** A response of the cluster itself, not of a proxy. */
     public boolean isOwnAnswer() {
         return canary == Proof.SERVED || canary == Proof.ALIVE || canary == Proof.OVERLOADED || master != Master.UNKNOWN
-                || colour != Colour.UNKNOWN;
+                || status != HealthStatus.UNKNOWN;
     }
 }

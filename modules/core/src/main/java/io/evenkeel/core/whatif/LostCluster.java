@@ -11,7 +11,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.probe.ClusterView;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.ClusterView.Members;
 import io.evenkeel.core.probe.Proof;
@@ -51,24 +51,24 @@ record LostCluster(ClusterSituation situation, AssumedLoss loss, KnownFacts fact
 
     ClusterView view(boolean lost) {
         if (lost && loss.endpoints().contains(situation.cluster())) {
-            return new ClusterView(1, 0, Proof.FAILED, Colour.UNKNOWN, Master.UNKNOWN, "assumed");
+            return new ClusterView(1, 0, Proof.FAILED, HealthStatus.UNKNOWN, Master.UNKNOWN, "assumed");
         }
         var data = nodes(NodeTarget::holdsData);
         boolean works = situation.state() != ClusterState.FAILED && !(lost && hits(data) && answering(data, true) == 0);
         int answering = answering(nodes(), lost);
         return new ClusterView(Math.max(1, nodes().size()), lost && hits(nodes()) ? answering : Math.max(1, answering),
-                works ? Proof.SERVED : Proof.FAILED, colour(lost), hasMaster(lost) ? Master.SEEN : Master.ABSENT,
+                works ? Proof.SERVED : Proof.FAILED, status(lost), hasMaster(lost) ? Master.SEEN : Master.ABSENT,
                 hasMaster(lost) ? new Members.Listed(members()) : new Members.Unknown(), "assumed");
     }
 
-    private Colour colour(boolean lost) {
+    private HealthStatus status(boolean lost) {
         boolean lastCopies = nodes().stream()
                 .filter(node -> loss.takes(node.target().node()))
                 .anyMatch(node -> facts.facts().copies().lastOn().containsKey(node.target().node().name()));
         if (situation.state() == ClusterState.DEGRADED || (lost && lastCopies)) {
-            return Colour.RED;
+            return HealthStatus.RED;
         }
-        return lost && hits(nodes()) ? Colour.YELLOW : Colour.GREEN;
+        return lost && hits(nodes()) ? HealthStatus.YELLOW : HealthStatus.GREEN;
     }
 
     private SortedSet<String> members() {

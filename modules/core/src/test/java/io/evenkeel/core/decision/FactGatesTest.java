@@ -42,7 +42,7 @@ class FactGatesTest {
         return new ClusterFacts(PRIMARY, "agent-1", new TreeMap<>(ages),
                 new Membership(new TreeSet<>(List.of("m1", "m2", "m3", "d2")), new TreeSet<>(List.of("m1", "m2"))),
                 new Copies(new TreeMap<>(Map.of("d2", new LastCopies(3, List.of("a[0]"))))),
-                new Allocation(1, 0, 0, 0, ClusterView.Colour.YELLOW), new TreeMap<>(),
+                new Allocation(1, 0, 0, 0, ClusterView.HealthStatus.YELLOW), new TreeMap<>(),
                 new TreeMap<>(Map.of("d1", new NodeDisk(5L << 30, 0), "d2", new NodeDisk(1, 6L << 30))),
                 new TreeMap<>(Map.of("data-group",
                         ScalingGroup.complete(List.of("i-d1", "i-d2"), List.of("AZRebalance"), null))));
@@ -123,7 +123,7 @@ class FactGatesTest {
                         f -> with(f, new Copies(new TreeMap<>(), new LastCopies(1, List.of("a[0]")), new TreeSet<>()))),
                 new Bad("allocation",
                         f -> new ClusterFacts(PRIMARY, "a", f.ages(), f.membership(), f.copies(),
-                                new Allocation(0, 0, 4, 4, ClusterView.Colour.YELLOW), f.shutdowns(), f.disks(),
+                                new Allocation(0, 0, 4, 4, ClusterView.HealthStatus.YELLOW), f.shutdowns(), f.disks(),
                                 f.scalingGroups())),
                 new Bad("foreign-operation",
                         f -> new ClusterFacts(PRIMARY, "a", f.ages(), f.membership(), f.copies(), f.allocation(),

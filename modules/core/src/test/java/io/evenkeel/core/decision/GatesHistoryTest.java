@@ -156,7 +156,7 @@ class GatesHistoryTest {
                 new ClusterFacts.Copies(random.nextInt(5) == 0
                         ? new TreeMap<>(Map.of("n2", new ClusterFacts.LastCopies(1, List.of("a[0]"))))
                         : new TreeMap<>()),
-                new ClusterFacts.Allocation(0, 0, 0, random.nextInt(5) == 0 ? 1 : 0, ClusterView.Colour.YELLOW),
+                new ClusterFacts.Allocation(0, 0, 0, random.nextInt(5) == 0 ? 1 : 0, ClusterView.HealthStatus.YELLOW),
                 new TreeMap<>(), new TreeMap<>(Map.of("n9", new ClusterFacts.NodeDisk(1, 1L << 40))),
                 new TreeMap<>(Map.of("data-group",
                         ScalingGroup.complete(IntStream.range(0, 10)

@@ -23,7 +23,7 @@ class OneVerdictTest {
     void thePreflightCheckPassesWhereHealthSaysFailed(Proof canary) {
         for (var master : ClusterView.Master.values()) {
             for (boolean dataNodesDead : List.of(false, true)) {
-                var view = new ClusterView(3, 1, canary, ClusterView.Colour.UNKNOWN, master, "");
+                var view = new ClusterView(3, 1, canary, ClusterView.HealthStatus.UNKNOWN, master, "");
                 var seen = new SearchPreflight(Optional.of(view), dataNodesDead, null);
 
                 var answers = Gates.preflight(

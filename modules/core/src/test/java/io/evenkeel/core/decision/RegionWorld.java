@@ -36,7 +36,7 @@ import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.ClusterView;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.ProbeResult;
@@ -292,11 +292,11 @@ final class RegionWorld {
         if (primaryServes(from) || has(Trouble.BALANCER_DEAD)) {
             return served(has(Trouble.PRIMARY_RED), primaryServes(from) ? Proof.SERVED : Proof.SILENT);
         }
-        return new ClusterView(3, 0, Proof.SILENT, Colour.UNKNOWN, Master.UNKNOWN, "timed out");
+        return new ClusterView(3, 0, Proof.SILENT, HealthStatus.UNKNOWN, Master.UNKNOWN, "timed out");
     }
 
     private static ClusterView served(boolean red, Proof balancer) {
-        return new ClusterView(3, 3, Proof.SERVED, red ? Colour.RED : Colour.GREEN, Master.SEEN,
+        return new ClusterView(3, 3, Proof.SERVED, red ? HealthStatus.RED : HealthStatus.GREEN, Master.SEEN,
                 new ClusterView.Members.Unknown(), LoginProblem.NONE, "",
                 new ClusterView.Endpoint("https://balancer", balancer));
     }

@@ -326,7 +326,7 @@ class ClusterHealthTest {
 
     @Test
     void anInconclusiveCanaryIsNeitherHealthyNorFailed() {
-        var unproven = new ClusterView(3, 3, Proof.ALIVE, ClusterView.Colour.GREEN, ClusterView.Master.SEEN,
+        var unproven = new ClusterView(3, 3, Proof.ALIVE, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN,
                 "index_not_found");
         world.clusterRounds(5, unproven);
         assertThat(world.clusters).extracting(ClusterTransition::to).containsExactly(ClusterState.DEGRADED);

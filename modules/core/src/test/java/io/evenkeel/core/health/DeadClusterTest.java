@@ -10,7 +10,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.probe.ClusterView;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeSource;
@@ -29,7 +29,7 @@ class DeadClusterTest {
     private final HealthWorld world = new HealthWorld().clusterRounds(3, GREEN);
 
     private static ClusterView view(Proof proof) {
-        return new ClusterView(5, 0, proof, Colour.UNKNOWN, Master.UNKNOWN, "refused");
+        return new ClusterView(5, 0, proof, HealthStatus.UNKNOWN, Master.UNKNOWN, "refused");
     }
 
     private void confirmed(int times, ClusterView view, List<Vantage> vantages) {

@@ -275,7 +275,7 @@ class DetectionTest {
     }
 
     private void members(Set<String> names) {
-        world.clusterProbed(VANTAGES.getFirst(), new ClusterView(2, 2, Proof.SERVED, ClusterView.Colour.GREEN,
+        world.clusterProbed(VANTAGES.getFirst(), new ClusterView(2, 2, Proof.SERVED, ClusterView.HealthStatus.GREEN,
                 ClusterView.Master.SEEN, new ClusterView.Members.Listed(new TreeSet<>(names)), ""));
     }
 

@@ -13,7 +13,7 @@ import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.health.policy.NodePolicy;
 import io.evenkeel.core.probe.ClusterView;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult;
@@ -35,10 +35,10 @@ final class HealthWorld {
     static final ClusterId CLUSTER = new ClusterId("primary");
     static final List<Vantage> VANTAGES =
             List.of(new Vantage("va", "z1"), new Vantage("vb", "z2"), new Vantage("vc", "z3"));
-    static final ClusterView GREEN = new ClusterView(5, 5, Proof.SERVED, Colour.GREEN, Master.SEEN, "");
-    static final ClusterView DEAD = new ClusterView(5, 0, Proof.FAILED, Colour.UNKNOWN, Master.UNKNOWN, "refused");
-    static final ClusterView RED = new ClusterView(5, 5, Proof.SERVED, Colour.RED, Master.SEEN, "");
-    static final ClusterView MASTERLESS = new ClusterView(5, 3, Proof.SERVED, Colour.RED, Master.ABSENT, "");
+    static final ClusterView GREEN = new ClusterView(5, 5, Proof.SERVED, HealthStatus.GREEN, Master.SEEN, "");
+    static final ClusterView DEAD = new ClusterView(5, 0, Proof.FAILED, HealthStatus.UNKNOWN, Master.UNKNOWN, "refused");
+    static final ClusterView RED = new ClusterView(5, 5, Proof.SERVED, HealthStatus.RED, Master.SEEN, "");
+    static final ClusterView MASTERLESS = new ClusterView(5, 3, Proof.SERVED, HealthStatus.RED, Master.ABSENT, "");
 
     final HealthPolicy policy;
     final List<NodeTransition> nodes = new ArrayList<>();

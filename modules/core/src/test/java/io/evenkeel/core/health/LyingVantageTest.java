@@ -11,7 +11,7 @@ import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.probe.ClusterView;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.ClusterView.Members;
 import io.evenkeel.core.probe.FailureReason;
@@ -41,7 +41,7 @@ class LyingVantageTest {
             new HealthWorld().expect(HealthWorld.data("d1")).rounds(2, "d1", true).clusterRounds(2, GREEN);
 
     private static ClusterView refusing(Members members, LoginProblem login) {
-        return new ClusterView(2, 1, Proof.ALIVE, Colour.UNKNOWN, Master.UNKNOWN, members, login, "refused", null);
+        return new ClusterView(2, 1, Proof.ALIVE, HealthStatus.UNKNOWN, Master.UNKNOWN, members, login, "refused", null);
     }
 
     private static Members listed(String... nodes) {

@@ -10,7 +10,7 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.SearchQuality;
 import io.evenkeel.core.health.event.SearchQuality.Finding;
 import io.evenkeel.core.probe.ClusterView;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.Proof;
@@ -49,7 +49,7 @@ class SearchRulesTest {
         for (int second = 0; second < seconds; second += 4) {
             world.tick(Duration.ofSeconds(4));
             HealthWorld.VANTAGES.forEach(vantage -> world.clusterProbed(vantage,
-                    new ClusterView(3, 3, Proof.SERVED, Colour.GREEN, Master.SEEN, new ClusterView.Members.Unknown(),
+                    new ClusterView(3, 3, Proof.SERVED, HealthStatus.GREEN, Master.SEEN, new ClusterView.Members.Unknown(),
                             LoginProblem.NONE, "", new ClusterView.Endpoint(ENDPOINT, Proof.SERVED),
                             searches.apply(vantage), SearchProgress.UNKNOWN)));
         }

@@ -355,7 +355,7 @@ class BrokenPartsTest {
                         && view.canary() == proof
                                 ? new ProbeResult.ClusterProbed(cluster, source, purpose,
                                         new ClusterView(view.nodesTried(), view.nodesAnswered(), Proof.FAILED,
-                                                view.colour(), view.master(), view.members(), view.detail()),
+                                                view.status(), view.master(), view.members(), view.detail()),
                                         timing)
                                 : result;
             }
@@ -520,7 +520,7 @@ class BrokenPartsTest {
     private static ProbeResult.ClusterProbed withoutMembers(ProbeResult.ClusterProbed real) {
         var view = real.view();
         return new ProbeResult.ClusterProbed(real.cluster(), real.source(), new ClusterView(view.nodesTried(),
-                view.nodesAnswered(), view.canary(), view.colour(), view.master(), ""), real.timing());
+                view.nodesAnswered(), view.canary(), view.status(), view.master(), ""), real.timing());
     }
 
     private static NodeProbed failed(NodeProbed real) {

@@ -83,7 +83,7 @@ final class ClusterProbing extends EventQueue.Event {
     }
 
     private ClusterView unanswered(Proof proof, String detail) {
-        return new ClusterView(cluster.nodes().size(), 0, proof, ClusterView.Colour.UNKNOWN, ClusterView.Master.UNKNOWN,
+        return new ClusterView(cluster.nodes().size(), 0, proof, ClusterView.HealthStatus.UNKNOWN, ClusterView.Master.UNKNOWN,
                 detail);
     }
 

@@ -145,7 +145,7 @@ final class FactsReader {
                 ages.containsKey(FactGroup.MEMBERSHIP) ? new Membership(members, voters()) : none.membership(),
                 ages.containsKey(FactGroup.COPIES) ? new Copies(shards.lastOn()) : none.copies(),
                 ages.containsKey(FactGroup.ALLOCATION)
-                        ? new Allocation(0, 0, shards.unassigned(), shards.delayed(), ClusterView.Colour.YELLOW)
+                        ? new Allocation(0, 0, shards.unassigned(), shards.delayed(), ClusterView.HealthStatus.YELLOW)
                         : none.allocation(),
                 ages.containsKey(FactGroup.SHUTDOWNS) ? shutdowns() : none.shutdowns(),
                 ages.containsKey(FactGroup.DISKS) ? disks() : none.disks(),

@@ -57,7 +57,7 @@ final class FactsCodec {
                 case ALLOCATION -> {
                     var shards = facts.allocation();
                     avro.setAllocation(new AllocationFacts(micros, shards.relocating(), shards.initializing(),
-                            shards.unassigned(), shards.delayed(), shards.colour().name()));
+                            shards.unassigned(), shards.delayed(), shards.status().name()));
                 }
                 case SHUTDOWNS -> avro.setShutdowns(new ShutdownFacts(micros, listed(facts.shutdowns(),
                         (node, shutdown) -> new NodeShutdown(node, shutdown.type(), shutdown.reason()))));
@@ -153,7 +153,7 @@ final class FactsCodec {
             ages.put(FactGroup.ALLOCATION, AvroValues.duration(avro.getAllocation().getAgeAtSendMicros()));
             allocation = new Allocation(avro.getAllocation().getRelocating(), avro.getAllocation().getInitializing(),
                     avro.getAllocation().getUnassigned(), avro.getAllocation().getDelayed(),
-                    ClusterView.Colour.of(avro.getAllocation().getColour()));
+                    ClusterView.HealthStatus.of(avro.getAllocation().getStatus()));
         }
         if (avro.getShutdowns() != null) {
             ages.put(FactGroup.SHUTDOWNS, AvroValues.duration(avro.getShutdowns().getAgeAtSendMicros()));

@@ -17,7 +17,7 @@ import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.core.probe.SearchProgress;
 import io.evenkeel.core.probe.SearchSample;
-import io.evenkeel.events.avro.Colour;
+import io.evenkeel.events.avro.HealthStatus;
 import io.evenkeel.events.avro.Master;
 import io.evenkeel.events.avro.ProbePurpose;
 import io.evenkeel.events.avro.ProbeReason;
@@ -126,7 +126,7 @@ final class ProbeCodec {
                 .setNodesTried(view.nodesTried())
                 .setNodesAnswered(view.nodesAnswered())
                 .setCanary(AvroValues.same(io.evenkeel.events.avro.Proof.class, view.canary()))
-                .setColour(AvroValues.same(Colour.class, view.colour()))
+                .setStatus(AvroValues.same(HealthStatus.class, view.status()))
                 .setMaster(AvroValues.same(Master.class, view.master()))
                 .setMembers(members(view.members()))
                 .setLogin(AvroValues.same(io.evenkeel.events.avro.LoginProblem.class, view.login()))
@@ -153,7 +153,7 @@ final class ProbeCodec {
     private static ClusterView view(io.evenkeel.events.avro.ClusterView avro) {
         return new ClusterView(avro.getNodesTried(), avro.getNodesAnswered(),
                 AvroValues.sameOr(Proof.NOTHING, avro.getCanary()),
-                AvroValues.same(ClusterView.Colour.class, avro.getColour()),
+                AvroValues.same(ClusterView.HealthStatus.class, avro.getStatus()),
                 AvroValues.same(ClusterView.Master.class, avro.getMaster()), members(avro.getMembers()),
                 AvroValues.sameOr(LoginProblem.NONE, avro.getLogin()), cut(avro.getDetail()),
                 avro.getEndpoint() == null

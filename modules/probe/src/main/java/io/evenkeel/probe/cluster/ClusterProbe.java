@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes a cluster: asks several nodes in parallel for a test search, the colour, the master and the members. Sends
+ * Probes a cluster: asks several nodes in parallel for a test search, the status, the master and the members. Sends
  * only requests that a node answers alone or that end with the deadline. A single probe can be wrong: for a second
  * after a master has died, nodes may still report green. HEALTH applies thresholds for that reason. For many threads.
  */
@@ -195,7 +195,7 @@ public final class ClusterProbe implements AutoCloseable {
             asked.forEach(answers -> nodes.add(answers.join()));
         }
 
-        /** Searches in parallel to the other requests, so that a hanging search does not hide colour and master. */
+        /** Searches in parallel to the other requests, so that a hanging search does not hide status and master. */
         CompletableFuture<NodeAnswers> ask(ProbeHttp forSearch, ProbeHttp forState, String url, int tries) {
             var state = later(() -> List.of(deadline.get(forState, url, Elasticsearch.HEALTH),
                     deadline.get(forState, url, Elasticsearch.STATE)));

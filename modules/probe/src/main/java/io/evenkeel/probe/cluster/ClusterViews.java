@@ -1,7 +1,7 @@
 package io.evenkeel.probe.cluster;
 
 import io.evenkeel.core.probe.ClusterView;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.ClusterView.Members;
 import io.evenkeel.core.probe.LoginProblem;
@@ -42,7 +42,7 @@ final class ClusterViews {
                         .map(problem -> OneLine
                                 .line("endpoint " + problem + (nodes.detail().isEmpty() ? "" : "; " + nodes.detail())))
                         .orElse(nodes.detail());
-        return new ClusterView(nodes.nodesTried(), nodes.nodesAnswered(), nodes.canary(), nodes.colour(),
+        return new ClusterView(nodes.nodesTried(), nodes.nodesAnswered(), nodes.canary(), nodes.status(),
                 nodes.master(), nodes.members(), nodes.login(), detail,
                 new ClusterView.Endpoint(endpoint.url(), endpoint.endpointProof()),
                 Stream.concat(through, nodes.searches().stream()).toList(), SearchProgress.UNKNOWN);
@@ -98,7 +98,7 @@ final class ClusterViews {
 
     private static ClusterView unjudged(List<NodeAnswers> nodes, Proof proof, String detail) {
         return new ClusterView(nodes.size(), (int) nodes.stream().filter(NodeAnswers::responded).count(), proof,
-                Colour.UNKNOWN, Master.UNKNOWN, OneLine.line(detail));
+                HealthStatus.UNKNOWN, Master.UNKNOWN, OneLine.line(detail));
     }
 
     private static ClusterView view(List<NodeAnswers> nodes) {
@@ -109,7 +109,7 @@ final class ClusterViews {
                 .filter(node -> node.responded() || responded == 0)
                 .flatMap(node -> node.first().sample().stream())
                 .toList();
-        return new ClusterView(nodes.size(), responded, canary, colour(nodes), master(nodes), members(nodes),
+        return new ClusterView(nodes.size(), responded, canary, status(nodes), master(nodes), members(nodes),
                 canary == Proof.SERVED ? LoginProblem.NONE : login(nodes), detail(nodes, canary), null, searches,
                 SearchProgress.UNKNOWN);
     }
@@ -126,14 +126,14 @@ final class ClusterViews {
                 .orElse(LoginProblem.NONE);
     }
 
-    /** The worst colour that nodes with a master report. A node without a master always reports red. */
-    private static Colour colour(List<NodeAnswers> nodes) {
+    /** The worst status that nodes with a master report. A node without a master always reports red. */
+    private static HealthStatus status(List<NodeAnswers> nodes) {
         var withMaster = nodes.stream().filter(node -> node.masterSeen() == Master.SEEN).toList();
         return (withMaster.isEmpty() ? nodes : withMaster).stream()
-                .map(NodeAnswers::colour)
-                .filter(colour -> colour != Colour.UNKNOWN)
+                .map(NodeAnswers::status)
+                .filter(status -> status != HealthStatus.UNKNOWN)
                 .max(Comparator.naturalOrder())
-                .orElse(Colour.UNKNOWN);
+                .orElse(HealthStatus.UNKNOWN);
     }
 
     private static Master master(List<NodeAnswers> nodes) {

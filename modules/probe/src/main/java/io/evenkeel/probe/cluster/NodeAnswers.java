@@ -1,7 +1,7 @@
 package io.evenkeel.probe.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.Proof;
@@ -83,7 +83,7 @@ record NodeAnswers(TestSearch first, TestSearch best, ProbeResponse health, Prob
      * met a dead node. Another cluster proves nothing about this one.
      */
     Proof endpointProof() {
-        boolean forwards = colour() != Colour.UNKNOWN || masterSeen() != Master.UNKNOWN;
+        boolean forwards = status() != HealthStatus.UNKNOWN || masterSeen() != Master.UNKNOWN;
         return origin() != Origin.OWN || (forwards && canaryProof().isOutage()) ? Proof.NOTHING : canaryProof();
     }
 
@@ -101,8 +101,8 @@ record NodeAnswers(TestSearch first, TestSearch best, ProbeResponse health, Prob
                 && Json.tree(body).path("active_primary_shards").asInt(1) == 0;
     }
 
-    Colour colour() {
-        return Elasticsearch.colour(health);
+    HealthStatus status() {
+        return Elasticsearch.status(health);
     }
 
     Master masterSeen() {

@@ -1,4 +1,4 @@
-/** Probes clusters: whether searches work, colour, master and members. */
+/** Probes clusters: whether searches work, status, master and members. */
 @NullMarked
 package io.evenkeel.probe.cluster;
 

@@ -3,7 +3,7 @@ package io.evenkeel.probe.endpoint;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.http.Response;
@@ -28,7 +28,7 @@ final class LocalNode {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
 
-    private record LastKnown(Colour colour, long atNanos) {}
+    private record LastKnown(HealthStatus status, long atNanos) {}
 
     private final ProbeHttp http;
     private final String url;
@@ -42,8 +42,8 @@ final class LocalNode {
     }
 
     Response health() {
-        var colour = colour(get(Elasticsearch.HEALTH, deadline));
-        return switch (colour) {
+        var status = status(get(Elasticsearch.HEALTH, deadline));
+        return switch (status) {
             case GREEN, YELLOW -> Response.text(200, "OK");
             case RED -> Response.text(503, "Elasticsearch cluster status: red");
             case UNKNOWN -> Response.text(503, "Service Unavailable");
@@ -78,18 +78,18 @@ final class LocalNode {
         return reply(ready, body);
     }
 
-    /** Colour and master as this node sees them. If it does not respond, its last known colour and the age of that. */
+    /** Status and master as this node sees them. If it does not respond, its last known status and the age of that. */
     Response cluster() {
         long end = System.nanoTime() + deadline.toNanos();
         var health = get(Elasticsearch.HEALTH, deadline);
-        var colour = colour(health);
+        var status = status(health);
         var master = get(Elasticsearch.MASTER, Duration.ofNanos(Math.max(1, end - System.nanoTime())));
         boolean healthy =
-                (colour == Colour.GREEN || colour == Colour.YELLOW) && Elasticsearch.master(master) == Master.SEEN;
+                (status == HealthStatus.GREEN || status == HealthStatus.YELLOW) && Elasticsearch.master(master) == Master.SEEN;
         var body = MAPPER.createObjectNode();
-        body.put("status", lower(colour));
+        body.put("status", lower(status));
         body.put("master", lower(Elasticsearch.master(master)));
-        describe(body, health, healthy ? "OK" : cause(colour, master));
+        describe(body, health, healthy ? "OK" : cause(status, master));
         putLastKnown(body);
         return reply(healthy, body);
     }
@@ -98,19 +98,19 @@ final class LocalNode {
         return http.getBrief(url, path, timeout);
     }
 
-    private Colour colour(ProbeResponse response) {
-        var colour = Elasticsearch.colour(response);
-        if (colour != Colour.UNKNOWN) {
-            lastKnown = new LastKnown(colour, System.nanoTime());
+    private HealthStatus status(ProbeResponse response) {
+        var status = Elasticsearch.status(response);
+        if (status != HealthStatus.UNKNOWN) {
+            lastKnown = new LastKnown(status, System.nanoTime());
         }
-        return colour;
+        return status;
     }
 
-    private static String cause(Colour colour, ProbeResponse master) {
+    private static String cause(HealthStatus status, ProbeResponse master) {
         if (Elasticsearch.master(master) != Master.SEEN) {
             return masterCause(master);
         }
-        return colour == Colour.RED ? "STATUS_RED" : "HTTP_STATUS";
+        return status == HealthStatus.RED ? "STATUS_RED" : "HTTP_STATUS";
     }
 
     private static String masterCause(ProbeResponse response) {
@@ -136,7 +136,7 @@ final class LocalNode {
             return;
         }
         long age = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - last.atNanos());
-        body.put("lastKnownStatus", lower(last.colour()));
+        body.put("lastKnownStatus", lower(last.status()));
         body.put("ageMillis", age);
     }
 

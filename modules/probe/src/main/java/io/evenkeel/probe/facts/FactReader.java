@@ -175,8 +175,8 @@ public final class FactReader {
             times.put(FactGroup.ALLOCATION, startedAt);
             return new Allocation(health.path("relocating_shards").asInt(), health.path("initializing_shards").asInt(),
                     health.path("unassigned_shards").asInt(), health.path("delayed_unassigned_shards").asInt(),
-                    ClusterView.Colour.of(health.path("status").asText()));
-        }).orElse(new Allocation(0, 0, 0, 0, ClusterView.Colour.UNKNOWN));
+                    ClusterView.HealthStatus.of(health.path("status").asText()));
+        }).orElse(new Allocation(0, 0, 0, 0, ClusterView.HealthStatus.UNKNOWN));
     }
 
     private ClusterFacts withDisks(ClusterFacts facts, String url, Map<FactGroup, Long> times) {

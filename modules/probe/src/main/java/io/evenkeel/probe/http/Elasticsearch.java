@@ -1,7 +1,7 @@
 package io.evenkeel.probe.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.Proof;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Elasticsearch {
 
-    /** The cluster's colour as this node sees it; red without a master. */
+    /** The cluster's status as this node sees it; red without a master. */
     public static final String HEALTH = "/_cluster/health?local=true&filter_path=status,active_primary_shards";
 
     /**
@@ -83,10 +83,10 @@ public final class Elasticsearch {
     }
 
     /** Reads the body only, since a node without a master returns 200 and red. */
-    public static Colour colour(ProbeResponse response) {
+    public static HealthStatus status(ProbeResponse response) {
         return switch (response) {
-            case ProbeResponse.Failed _ -> Colour.UNKNOWN;
-            case ProbeResponse.Response(_, String body) -> Colour.of(Json.tree(body).path("status").asText());
+            case ProbeResponse.Failed _ -> HealthStatus.UNKNOWN;
+            case ProbeResponse.Response(_, String body) -> HealthStatus.of(Json.tree(body).path("status").asText());
         };
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.probe.ClusterView;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.ClusterView.Members;
 import io.evenkeel.core.probe.Proof;
@@ -54,7 +54,7 @@ final class ClusterProbeTest {
         assertThat(view.searches()).extracting(SearchSample::result)
                 .containsExactly(SearchSample.Result.SERVED, SearchSample.Result.SERVED);
         assertThat(view.with(List.of()))
-                .isEqualTo(new ClusterView(2, 2, Proof.SERVED, Colour.GREEN, Master.SEEN, listed("n1"), ""));
+                .isEqualTo(new ClusterView(2, 2, Proof.SERVED, HealthStatus.GREEN, Master.SEEN, listed("n1"), ""));
         assertThat(view.healthy()).isTrue();
     }
 
@@ -96,7 +96,7 @@ final class ClusterProbeTest {
 
         assertThat(view.nodesAnswered()).isZero();
         assertThat(view.canary().isOutage()).isTrue();
-        assertThat(view.colour()).isEqualTo(Colour.UNKNOWN);
+        assertThat(view.status()).isEqualTo(HealthStatus.UNKNOWN);
         assertThat(view.master()).isEqualTo(Master.UNKNOWN);
         assertThat(view.detail()).contains("CONNECT_REFUSED").contains("READ_TIMEOUT").hasSizeLessThanOrEqualTo(300);
     }
@@ -138,12 +138,12 @@ final class ClusterProbeTest {
 
     @Test
     @Tag("real-time")
-    void aCanaryThatHangsHidesNeitherColourNorMaster() {
+    void aCanaryThatHangsHidesNeitherStatusNorMaster() {
         var view = ask(TIMEOUT, node().hangingCanary());
 
         assertThat(view)
-                .extracting(ClusterView::canary, ClusterView::colour, ClusterView::master, ClusterView::nodesAnswered)
-                .containsExactly(Proof.SILENT, Colour.GREEN, Master.SEEN, 1);
+                .extracting(ClusterView::canary, ClusterView::status, ClusterView::master, ClusterView::nodesAnswered)
+                .containsExactly(Proof.SILENT, HealthStatus.GREEN, Master.SEEN, 1);
     }
 
     @ParameterizedTest
@@ -151,8 +151,8 @@ final class ClusterProbeTest {
             "503 | {\"error\":{\"type\":\"cluster_manager_not_discovered_exception\"}}"})
     void aMissingMasterIsReported(int status, String body) {
         assertThat(ask(PATIENT, node().health(200, "red").state(status, body)))
-                .extracting(ClusterView::master, ClusterView::colour, ClusterView::canary)
-                .containsExactly(Master.ABSENT, Colour.RED, Proof.SERVED);
+                .extracting(ClusterView::master, ClusterView::status, ClusterView::canary)
+                .containsExactly(Master.ABSENT, HealthStatus.RED, Proof.SERVED);
     }
 
     @Test
@@ -181,16 +181,16 @@ final class ClusterProbeTest {
     }
 
     @Test
-    void theColourIsReadFromTheBodyWhateverTheStatusCode() {
-        assertThat(ask(PATIENT, node().health(408, "yellow")).colour()).isEqualTo(Colour.YELLOW);
+    void theStatusIsReadFromTheBodyWhateverTheStatusCode() {
+        assertThat(ask(PATIENT, node().health(408, "yellow")).status()).isEqualTo(HealthStatus.YELLOW);
     }
 
     @Test
     void aNodeWithoutAMasterDoesNotMakeTheClusterRed() {
         var view = ask(PATIENT, node().health(200, "red").state(200, "{}"), node().health(200, "yellow"), node());
 
-        assertThat(view).extracting(ClusterView::colour, ClusterView::master)
-                .containsExactly(Colour.YELLOW, Master.SEEN);
+        assertThat(view).extracting(ClusterView::status, ClusterView::master)
+                .containsExactly(HealthStatus.YELLOW, Master.SEEN);
     }
 
     @Test

@@ -40,8 +40,8 @@ final class HealthEndpointTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"green", "yellow"})
-    void healthIsOkOnGreenAndYellow(String colour) throws Exception {
-        node.health(200, colour);
+    void healthIsOkOnGreenAndYellow(String health) throws Exception {
+        node.health(200, health);
 
         var answer = get(endpoint, "/health");
 
@@ -121,12 +121,12 @@ final class HealthEndpointTest {
     @CsvSource(delimiter = '|',
             value = {"green | {\"master_node\":\"x\"} | 200 | OK", "yellow | {\"master_node\":\"x\"} | 200 | OK",
                     "red | {\"master_node\":\"x\"} | 503 | STATUS_RED", "red | {} | 503 | NO_MASTER"})
-    void theClusterResponseHasACause(String colour, String master, int status, String cause) throws Exception {
-        node.health(200, colour).master(200, master);
+    void theClusterResponseHasACause(String health, String master, int status, String cause) throws Exception {
+        node.health(200, health).master(200, master);
 
         assertThat(get(endpoint, "/health/cluster").statusCode()).isEqualTo(status);
         var body = json("/health/cluster");
-        assertThat(body.path("status").asText()).isEqualTo(colour);
+        assertThat(body.path("status").asText()).isEqualTo(health);
         assertThat(body.path("cause").asText()).isEqualTo(cause);
         assertThat(body.path("ageMillis").asLong(-1)).isBetween(0L, 1000L);
     }

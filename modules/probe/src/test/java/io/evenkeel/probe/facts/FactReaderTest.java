@@ -102,7 +102,7 @@ class FactReaderTest {
         assertThat(facts.membership().members()).containsExactly("d1", "d2", "m1");
         assertThat(facts.membership().voters()).containsExactly("m1");
         assertThat(facts.shutdowns()).isEqualTo(Map.of("d2", new Shutdown("RESTART", "upgrade")));
-        assertThat(facts.allocation()).isEqualTo(new Allocation(1, 2, 4, 3, ClusterView.Colour.YELLOW));
+        assertThat(facts.allocation()).isEqualTo(new Allocation(1, 2, 4, 3, ClusterView.HealthStatus.YELLOW));
         assertThat(facts.disks()).isEqualTo(Map.of("d1", new NodeDisk(600, 300), "d3", new NodeDisk(950, 0)));
         assertThat(facts.scalingGroups())
                 .isEqualTo(Map.of("group", ScalingGroup.complete(List.of("i-1"), List.of("Terminate"), null)));

@@ -150,11 +150,11 @@ public final class FakeElasticsearch implements AutoCloseable {
         return searchTakes(Duration.ofDays(1));
     }
 
-    public FakeElasticsearch health(int status, String colour) {
-        return healthBody(status, "{\"status\":\"" + colour + "\"}");
+    public FakeElasticsearch health(int status, String health) {
+        return healthBody(status, "{\"status\":\"" + health + "\"}");
     }
 
-    /** The whole response to the request for the colour. */
+    /** The whole response to the request for the status. */
     public FakeElasticsearch healthBody(int status, String body) {
         health = new Scripted(status, body);
         return this;

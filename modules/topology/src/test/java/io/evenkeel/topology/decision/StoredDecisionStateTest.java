@@ -101,7 +101,7 @@ class StoredDecisionStateTest {
                 new ClusterFacts.Membership(new TreeSet<>(List.of("d1")), new TreeSet<>(List.of("m1"))),
                 new ClusterFacts.Copies(new TreeMap<>(Map.of("d1", new ClusterFacts.LastCopies(1, List.of("a[0]")))),
                         new ClusterFacts.LastCopies(1, List.of("b[0]")), new TreeSet<>()),
-                new ClusterFacts.Allocation(1, 2, 3, 4, ClusterView.Colour.YELLOW),
+                new ClusterFacts.Allocation(1, 2, 3, 4, ClusterView.HealthStatus.YELLOW),
                 new TreeMap<>(Map.of("d2", new ClusterFacts.Shutdown("RESTART", "upgrade"))),
                 new TreeMap<>(Map.of("d1", new ClusterFacts.NodeDisk(7, 8))),
                 new TreeMap<>(Map.of("group", ScalingGroup.complete(List.of("i-1"), List.of("Launch"), "InProgress"))));

@@ -12,7 +12,7 @@ import io.evenkeel.core.health.policy.ClusterPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.probe.ClusterView;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.ProbeResult.ClusterProbed;
 import io.evenkeel.core.probe.ProbeResult.Timing;
@@ -65,7 +65,7 @@ class RuleErrorStateTest {
     private void probed(int secondsLater) {
         now += secondsLater * 1_000L;
         write(new ClusterProbed(SHOP, new ProbeSource("va", "z1", "agent", "boot", ++counter),
-                new ClusterView(3, 3, Proof.SERVED, Colour.GREEN, Master.SEEN, ""),
+                new ClusterView(3, 3, Proof.SERVED, HealthStatus.GREEN, Master.SEEN, ""),
                 new Timing(Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofSeconds(30))));
     }
 

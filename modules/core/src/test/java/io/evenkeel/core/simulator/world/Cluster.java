@@ -5,7 +5,7 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.probe.ClusterView;
-import io.evenkeel.core.probe.ClusterView.Colour;
+import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.ClusterView.Members;
 import io.evenkeel.core.probe.Proof;
@@ -224,9 +224,9 @@ public final class Cluster {
         int answered = (int) nodes.stream().filter(reached).count();
         boolean master = answered > 0 && hasMaster();
         int missing = dataNodes(node -> !node.serves());
-        var colour =
-                answered == 0 ? Colour.UNKNOWN : missing > 1 ? Colour.RED : missing > 0 ? Colour.YELLOW : Colour.GREEN;
-        var view = new ClusterView(nodes.size(), answered, canary(reached), colour,
+        var status =
+                answered == 0 ? HealthStatus.UNKNOWN : missing > 1 ? HealthStatus.RED : missing > 0 ? HealthStatus.YELLOW : HealthStatus.GREEN;
+        var view = new ClusterView(nodes.size(), answered, canary(reached), status,
                 answered == 0 ? Master.UNKNOWN : master ? Master.SEEN : Master.ABSENT,
                 master ? members(now) : new Members.Unknown(), "");
         return view.canary() == Proof.SERVED && congested.getAsBoolean()

@@ -34,13 +34,13 @@ function paint(cluster) {
 function square(cluster, labelled) {
   if (!canvases.has(cluster)) canvases.set(cluster, paint(cluster));
   const { name, state: health, shards, zones } = cluster;
-  const colour = ['YELLOW', 'RED'].includes(shards?.colour) ? ` · ${shards.colour.toLowerCase()}` : '';
-  const mark = health === 'HEALTHY' ? (colour || zones.some((zone) => Object.keys(zone.notUp).length)) && 'warn' : tone(health);
+  const status = ['YELLOW', 'RED'].includes(shards?.status) ? ` · ${shards.status.toLowerCase()}` : '';
+  const mark = health === 'HEALTHY' ? (status || zones.some((zone) => Object.keys(zone.notUp).length)) && 'warn' : tone(health);
   return html`
     <a class=${mark ? `marked ${mark}` : nothing} href=${address('cluster', name)}
         title="${name}: ${health}, ${nodesUp(zones)}">
       ${canvases.get(cluster)}
-      ${labelled ? html`<div><b>${name}</b><p class="muted">${health}${colour} · ${nodesUp(zones)}</p></div>` : nothing}
+      ${labelled ? html`<div><b>${name}</b><p class="muted">${health}${status} · ${nodesUp(zones)}</p></div>` : nothing}
     </a>`;
 }
 

@@ -71,5 +71,5 @@ export function searchQuality(searches) {
 export function shardStatus(shards) {
   if (!shards) return 'not known';
   const numbers = ['unassigned', 'initializing', 'relocating'].filter((key) => shards[key]).map((key) => `${shards[key]} ${key}`);
-  return html`${badge(shards.colour)} ${numbers.join(', ') || 'all assigned'}`;
+  return html`${badge(shards.status)} ${numbers.join(', ') || 'all assigned'}`;
 }
