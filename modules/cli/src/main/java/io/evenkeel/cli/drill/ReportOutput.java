@@ -74,14 +74,14 @@ final class ReportOutput {
         report.course()
                 .stages()
                 .forEach(reached -> stages.row(reached.stage().title(), ReportTimes.seconds(reached.after())));
-        var clients = new TextTable("CLIENT", "OUTAGE", "ON THE WAY BACK", "FAILED SEARCHES", "FALLBACK", "STALE",
+        var clients = new TextTable("CLIENT", "OUTAGE", "ON THE WAY BACK", "FAILED SEARCHES", "FALLBACK", "OUTDATED",
                 "WRITES", "FAILED", "LOST", "DOUBLED", "LATE");
         for (var client : report.clients()) {
             var writes = client.writes();
             clients.row(client.name(), ReportTimes.seconds(client.outage()),
                     ReportTimes.seconds(client.outageOnWayBack()),
                     client.reads().failed() + " of " + client.reads().total(),
-                    Integer.toString(client.reads().fallback()), Integer.toString(client.reads().stale()),
+                    Integer.toString(client.reads().fallback()), Integer.toString(client.reads().outdated()),
                     writes.acknowledged() + " " + client.kind().label(), Integer.toString(writes.failed()),
                     writes.describeLost(), Integer.toString(writes.doubled()), Integer.toString(writes.late()));
         }

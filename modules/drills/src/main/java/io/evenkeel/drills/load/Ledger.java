@@ -55,7 +55,7 @@ public final class Ledger {
         return unseen.descendingSet().stream().filter(number -> !lost.contains(number)).limit(BATCH).toList();
     }
 
-    /** The newest write that a search at this time must find, or its answer is stale. */
+    /** The newest write that a search at this time must find, or its answer is outdated. */
     synchronized Optional<Integer> due(Instant now) {
         return acknowledged.descendingMap()
                 .entrySet()

@@ -15,9 +15,9 @@ public record Round(Instant startedAt, Instant endedAt, Optional<Answer> answer,
 
     /**
      * @param isFallback it came from the cluster that is not active
-     * @param isStale it lacks a write that is older than {@link Ledger#LATE_AFTER}
+     * @param isOutdated it lacks a write that is older than {@link Ledger#LATE_AFTER}
      */
-    public record Answer(Instant at, boolean isFallback, boolean isStale) {}
+    public record Answer(Instant at, boolean isFallback, boolean isOutdated) {}
 
     /** A time in which the client was not served. */
     public record Outage(Instant from, Instant to) {
@@ -35,8 +35,8 @@ public record Round(Instant startedAt, Instant endedAt, Optional<Answer> answer,
         return answer.filter(Answer::isFallback).isPresent();
     }
 
-    public boolean isStale() {
-        return answer.filter(Answer::isStale).isPresent();
+    public boolean isOutdated() {
+        return answer.filter(Answer::isOutdated).isPresent();
     }
 
     /**

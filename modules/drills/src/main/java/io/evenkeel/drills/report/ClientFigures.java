@@ -31,15 +31,15 @@ public record ClientFigures(String name, WriteKind kind, Duration outage, Durati
 
     /**
      * @param fallback answered by the cluster that was not active
-     * @param stale answered, but without a write that is older than {@link Ledger#LATE_AFTER}
+     * @param outdated answered, but without a write that is older than {@link Ledger#LATE_AFTER}
      * @param longestPause between two answers
      */
-    public record Reads(int total, int failed, int fallback, int stale, Duration longestPause) {
+    public record Reads(int total, int failed, int fallback, int outdated, Duration longestPause) {
 
         /** @param rounds in the order of their starts */
         public static Reads of(List<Round> rounds) {
             return new Reads(rounds.size(), count(rounds, round -> round.answer().isEmpty()),
-                    count(rounds, Round::isFallback), count(rounds, Round::isStale), longestPause(rounds));
+                    count(rounds, Round::isFallback), count(rounds, Round::isOutdated), longestPause(rounds));
         }
 
         private static Duration longestPause(List<Round> rounds) {
@@ -62,7 +62,7 @@ public record ClientFigures(String name, WriteKind kind, Duration outage, Durati
      * @param answered rounds whose search has worked
      * @param served those of them whose write has worked too
      */
-    public record Second(long at, int rounds, int answered, int served, int stale) {}
+    public record Second(long at, int rounds, int answered, int served, int outdated) {}
 
     /** @param recoveredAt null if the drill ended earlier */
     public static ClientFigures of(DrillClient.Plan plan, List<Round> all, Ledger.Counts writes, int moves,
@@ -93,7 +93,7 @@ public record ClientFigures(String name, WriteKind kind, Duration outage, Durati
                 .stream()
                 .map(second -> new Second(second.getKey(), second.getValue().size(),
                         count(second.getValue(), round -> round.answer().isPresent()),
-                        count(second.getValue(), Round::isServed), count(second.getValue(), Round::isStale)))
+                        count(second.getValue(), Round::isServed), count(second.getValue(), Round::isOutdated)))
                 .toList();
     }
 

@@ -9,7 +9,7 @@ record SuccessChart(List<ClientFigures.Second> seconds) {
     static final String LEGEND = """
             <p class="legend">
             <span><i class="served"></i>served</span>
-            <span><i class="stale"></i>served, with a stale answer</span>
+            <span><i class="outdated"></i>served, with an outdated answer</span>
             <span><i class="unwritten"></i>only the write failed</span>
             <span><i class="failed"></i>the search failed</span>
             </p>""";
@@ -26,8 +26,8 @@ record SuccessChart(List<ClientFigures.Second> seconds) {
         }
         return "<svg viewBox=\"0 0 800 110\" role=\"img\" aria-label=\"Share of the calls that were served in each second\">"
                 + area("failed", ClientFigures.Second::rounds) + area("unwritten", ClientFigures.Second::answered)
-                + area("stale", ClientFigures.Second::served)
-                + area("served", second -> Math.max(0, second.served() - second.stale())) + axes() + "</svg>\n";
+                + area("outdated", ClientFigures.Second::served)
+                + area("served", second -> Math.max(0, second.served() - second.outdated())) + axes() + "</svg>\n";
     }
 
     private String area(String style, ToIntFunction<ClientFigures.Second> count) {
