@@ -25,7 +25,7 @@ locals {
       { names = local.data, privileges = ["maintenance"] },
     ] }
     evenkeel-writer  = { indices = [{ names = local.data, privileges = ["read", "write", "monitor", "view_index_metadata", "maintenance"] }] }
-    evenkeel-restore = { cluster = ["manage"], indices = [{ names = local.data, privileges = ["read", "write", "manage"] }] }
+    evenkeel-manage = { cluster = ["manage"], indices = [{ names = local.data, privileges = ["read", "write", "manage"] }] }
     evenkeel-drill   = { indices = [{ names = concat(["evenkeel-drill*"], local.marks), privileges = ["read", "view_index_metadata"] }] }
   }
   users = { for name, role in local.roles : name => { role = role, password_secret = module.passwords.names[name] } }

@@ -98,7 +98,7 @@ module "evenkeel" {
     writer = {
       indices = [for name in keys(local.queued) : { service = "search", name = name }]
       clusters = { for side, endpoint in local.endpoints : side =>
-        merge(local.logins.evenkeel-writer, { urls = [endpoint], restore = local.logins.evenkeel-restore })
+        merge(local.logins.evenkeel-writer, { urls = [endpoint], manage = local.logins.evenkeel-manage })
       }
     }
 

@@ -16,7 +16,7 @@ locals {
   parts = { for name, machine in local.machines : name => jsonencode({
     run    = [var.configuration.clusters, local.services, local.alerts, local.signing_keys, local.given.writer, local.given.drills]
     agent  = [[for cluster in var.configuration.clusters : merge(cluster, { admin = null })], lookup(local.signing_keys, machine.zone, null)]
-    writer = [for login in lookup(local.given.writer, "clusters", {}) : merge(login, { restore = null })]
+    writer = [for login in lookup(local.given.writer, "clusters", {}) : merge(login, { manage = null })]
     serve  = local.given.api
   }[machine.process]) }
 

@@ -215,7 +215,7 @@ run "a_queued_index_gets_two_writers_with_only_their_own_secrets" {
       writer = {
         indices = [{ service = "search", name = "products" }]
         clusters = {
-          primary = { apiKey = { secretsManager = "write" }, restore = { apiKey = { secretsManager = "restore" } } }
+          primary = { apiKey = { secretsManager = "write" }, manage = { apiKey = { secretsManager = "manage" } } }
           standby = { sigv4 = { region = "us-west-2" } }
         }
       }

@@ -24,9 +24,9 @@ public record Writes(List<QueuedIndex> indices, Map<ClusterId, Target> targets, 
 
     /**
      * @param login of the writer, which should not be allowed to create an index
-     * @param restoreLogin of {@code evenkeel restore}, which must
+     * @param manageLogin of {@code evenkeel restore} and {@code evenkeel writes}, which must
      */
-    public record Target(List<URI> urls, Login login, Login restoreLogin, Optional<Path> caCertificate,
+    public record Target(List<URI> urls, Login login, Login manageLogin, Optional<Path> caCertificate,
             Optional<ClientCertificate> clientCertificate) {}
 
     /** The topics that exist only for queued indices, without those that another program owns. */

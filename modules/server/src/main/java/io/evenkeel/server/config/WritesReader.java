@@ -101,7 +101,7 @@ record WritesReader(Topics topics, List<Cluster> clusters, List<Service> service
         }
         var login = ClusterLogin.read(section, urls.size() == 1);
         return new Writes.Target(urls, login,
-                section.has("restore") ? ClusterLogin.read(section.section("restore"), urls.size() == 1) : login,
+                section.has("manage") ? ClusterLogin.read(section.section("manage"), urls.size() == 1) : login,
                 cluster.caCertificate(), cluster.clientCertificate());
     }
 }

@@ -37,12 +37,12 @@ public final class WriterSetup {
     }
 
     public static WriterSettings forRestore(EvenkeelConfig config, ClusterId cluster) {
-        return settings(config, Set.of(cluster), id -> access(target(config, id), Writes.Target::restoreLogin));
+        return settings(config, Set.of(cluster), id -> access(target(config, id), Writes.Target::manageLogin));
     }
 
     /** For {@code evenkeel writes}, which reads and repairs both clusters. */
     public static WriterSettings forRepair(EvenkeelConfig config) {
-        return settings(config, Set.of(), id -> access(target(config, id), Writes.Target::restoreLogin));
+        return settings(config, Set.of(), id -> access(target(config, id), Writes.Target::manageLogin));
     }
 
     private static Writes.Target target(EvenkeelConfig config, ClusterId id) {

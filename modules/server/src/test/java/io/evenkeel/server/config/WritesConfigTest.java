@@ -73,7 +73,7 @@ final class WritesConfigTest {
         var writes =
                 parse("""
                         {indices: [{service: search, name: products, partitions: 3, retention: 1h, epoch: 0}], metrics: {port: 1},
-                         clusters: {a: {urls: ["http://data"], apiKey: "${WRITE}", restore: {apiKey: "${RESTORE}"}}}}""");
+                         clusters: {a: {urls: ["http://data"], apiKey: "${WRITE}", manage: {apiKey: "${MANAGE}"}}}}""");
 
         var index = writes.indices().getFirst();
         assertThat(index.topic().partitions()).isEqualTo(3);
@@ -82,7 +82,7 @@ final class WritesConfigTest {
         var target = requireNonNull(writes.targets().get(PRIMARY));
         assertThat(target.urls()).containsExactly(URI.create("http://data"));
         assertThat(((ClusterLogin) target.login()).authorization()).isEqualTo("ApiKey WRITE");
-        assertThat(((ClusterLogin) target.restoreLogin()).authorization()).isEqualTo("ApiKey RESTORE");
+        assertThat(((ClusterLogin) target.manageLogin()).authorization()).isEqualTo("ApiKey MANAGE");
         assertThat(writes.metrics().port()).isEqualTo(1);
     }
 
