@@ -4,60 +4,60 @@ groups:
     rules:
       - alert: EvenkeelClientErrors
         expr: >
-          sum by (job, service) (rate(evenkeel_client_calls_seconds_count{outcome="error"}[2m]))
-          / sum by (job, service) (rate(evenkeel_client_calls_seconds_count[2m])) > 0.05
+          sum by (job, host) (rate(evenkeel_client_calls_seconds_count{outcome="error"}[2m]))
+          / sum by (job, host) (rate(evenkeel_client_calls_seconds_count[2m])) > 0.05
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: 'More than 5 % of the calls from {{ $labels.job }} to {{ $labels.service }} fail.'
+          summary: 'More than 5 % of the calls from {{ $labels.job }} to {{ $labels.host }} fail.'
           action: Run evenkeel alerts. If the active cluster is healthy, check the DNS, network and login of the application.
       - alert: EvenkeelClientFallbackAnswers
-        expr: sum by (job, service) (rate(evenkeel_client_calls_seconds_count{outcome="fallback"}[2m])) > 0
+        expr: sum by (job, host) (rate(evenkeel_client_calls_seconds_count{outcome="fallback"}[2m])) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'The inactive cluster of {{ $labels.service }} answers searches of {{ $labels.job }}. Results may lag, and direct writes may fail.'
+          summary: 'The inactive cluster of {{ $labels.host }} answers searches of {{ $labels.job }}. Results may lag, and direct writes may fail.'
           action: >-
             Run evenkeel status. If the active cluster has failed, it shows what blocks the failover. If that cluster is
             healthy, check the network between the application and that cluster. Watch the load of the inactive cluster.
       # After a failover, the old cluster needs time to return and to catch up.
       - alert: EvenkeelClientFallbackUnavailable
-        expr: min by (job, service) (evenkeel_client_fallback_available) == 0
+        expr: min by (job, host) (evenkeel_client_fallback_available) == 0
         for: 30m
         labels: {severity: warning}
         annotations:
-          summary: 'Searches of {{ $labels.job }} cannot fall back. They will fail if the active cluster of {{ $labels.service }} fails.'
+          summary: 'Searches of {{ $labels.job }} cannot fall back. They will fail if the active cluster of {{ $labels.host }} fails.'
           action: >-
             Run evenkeel status. It shows whether searches could fall back, and why not. If they could, check the
             application's URL, CA and login for the inactive cluster. Its role needs read on evenkeel-readable-*.
       - alert: EvenkeelClientStaleAnswers
-        expr: sum by (job, service) (rate(evenkeel_client_calls_seconds_count{outcome="stale"}[2m])) > 0
+        expr: sum by (job, host) (rate(evenkeel_client_calls_seconds_count{outcome="stale"}[2m])) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.job }} serves stale answers, because {{ $labels.service }} is unavailable.'
+          summary: '{{ $labels.job }} serves stale answers, because {{ $labels.host }} is unavailable.'
           action: Run evenkeel alerts. Searches will fail when the cached answers expire.
       - alert: EvenkeelClientSlow
-        expr: histogram_quantile(0.99, sum by (job, service, le) (rate(evenkeel_client_calls_seconds_bucket[5m]))) > 2.5
+        expr: histogram_quantile(0.99, sum by (job, host, le) (rate(evenkeel_client_calls_seconds_bucket[5m]))) > 2.5
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: 'More than 1 % of the calls from {{ $labels.job }} to {{ $labels.service }} take over 2.5 s.'
+          summary: 'More than 1 % of the calls from {{ $labels.job }} to {{ $labels.host }} take over 2.5 s.'
           action: Check the load of the active cluster, and whether the application has enough connections.
       - alert: EvenkeelClientRetries
         expr: >
-          sum by (job, service) (rate(evenkeel_client_retries_total[5m]))
-          / sum by (job, service) (rate(evenkeel_client_calls_seconds_count[5m])) > 0.05
+          sum by (job, host) (rate(evenkeel_client_retries_total[5m]))
+          / sum by (job, host) (rate(evenkeel_client_calls_seconds_count[5m])) > 0.05
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.job }} retries more than 5 % of its calls to {{ $labels.service }}.'
+          summary: '{{ $labels.job }} retries more than 5 % of its calls to {{ $labels.host }}.'
           action: Check the active cluster for rejected requests and for nodes that are down.
       - alert: EvenkeelClientFlapping
-        expr: max by (job, service) (increase(evenkeel_client_switches_total[15m])) > 4
+        expr: max by (job, host) (increase(evenkeel_client_switches_total[15m])) > 4
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.job }} switches again and again between addresses of {{ $labels.service }}.'
+          summary: '{{ $labels.job }} switches again and again between addresses of {{ $labels.host }}.'
           action: Check that all name servers agree, and that each answer has all addresses of one cluster.
       - alert: EvenkeelClientQueuedWritesFail
         expr: sum by (job, service) (rate(evenkeel_client_queued_writes_seconds_count{outcome="error"}[2m])) > 0

@@ -102,7 +102,7 @@ def test_the_cache_answers_without_waiting_while_all_is_down(service, connect, c
 @pytest.mark.parametrize("answer, warnings", [("404", 0), ("403", 1)])
 def test_searches_stop_falling_back_when_the_mark_is_gone(service, connect_both, caplog, answer, warnings):
     def is_available():
-        return REGISTRY.get_sample_value("evenkeel_client_fallback_available", {"service": service.host})
+        return REGISTRY.get_sample_value("evenkeel_client_fallback_available", {"host": service.host})
 
     service.primary.play("503+600")
     client = connect_both()

@@ -47,7 +47,7 @@ def test_follows_the_table(service, connect, fault, sent, received, retries, res
     if result == "timeout":
         wait_until(lambda: len(service.primary.connections) <= min(1, service.primary.probes))
     assert len(service.primary.requests) == int(received)
-    assert REGISTRY.get_sample_value("evenkeel_client_retries_total", {"service": service.host}) == int(retries)
+    assert REGISTRY.get_sample_value("evenkeel_client_retries_total", {"host": service.host}) == int(retries)
 
 
 @pytest.mark.parametrize("active, other, mark, sent, moved, result", table("fallback.csv"))
@@ -65,7 +65,7 @@ def test_follows_the_table_of_fallbacks(service, connect, active, other, mark, s
     assert len(service.standby.requests) == int(moved)
     if result == "fallback":
         assert (call.result()["from"], source_of(call.result())) == (STANDBY, ("standby", True, None))
-        labels = {"service": service.host, "outcome": "fallback"}
+        labels = {"host": service.host, "outcome": "fallback"}
         assert REGISTRY.get_sample_value("evenkeel_client_calls_seconds_count", labels) == 1
 
 

@@ -33,7 +33,7 @@ def test_serves_the_last_answer_with_its_age_only_while_the_service_is_down(serv
     assert source_of(during).age > 0
     assert during.body == before.body
     assert source_of(client.search()).age is None
-    labels = {"service": service.host, "outcome": "stale"}
+    labels = {"host": service.host, "outcome": "stale"}
     assert REGISTRY.get_sample_value("evenkeel_client_calls_seconds_count", labels) == 1
 
 

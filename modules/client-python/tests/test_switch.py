@@ -29,7 +29,7 @@ def test_leaves_a_healthy_cluster_closes_its_connections_and_ignores_a_stale_ans
     service.resolve_to(PRIMARY)
 
     assert client.search()["from"] == STANDBY
-    assert REGISTRY.get_sample_value("evenkeel_client_switches_total", {"service": service.host}) == 1
+    assert REGISTRY.get_sample_value("evenkeel_client_switches_total", {"host": service.host}) == 1
 
 
 def test_moves_all_hanging_searches_despite_the_retry_budget(service, connect):

@@ -7,11 +7,11 @@ from prometheus_client import Counter, Gauge, Histogram
 
 _BUCKETS = (0.005, 0.025, 0.1, 0.25, 1, 2.5, 10)
 
-CALLS = Histogram("evenkeel_client_calls_seconds", "Calls, including retries", ["service", "outcome"], buckets=_BUCKETS)
-RETRIES = Counter("evenkeel_client_retries", "Attempts after the first", ["service"])
-SWITCHES = Counter("evenkeel_client_switches", "Moves to another cluster", ["service"])
+CALLS = Histogram("evenkeel_client_calls_seconds", "Calls, including retries", ["host", "outcome"], buckets=_BUCKETS)
+RETRIES = Counter("evenkeel_client_retries", "Attempts after the first", ["host"])
+SWITCHES = Counter("evenkeel_client_switches", "Moves to another cluster", ["host"])
 FALLBACK_AVAILABLE = Gauge(
-    "evenkeel_client_fallback_available", "1 if searches could fall back now", ["service"], multiprocess_mode="livemin"
+    "evenkeel_client_fallback_available", "1 if searches could fall back now", ["host"], multiprocess_mode="livemin"
 )
 QUEUED_WRITES = Histogram(
     "evenkeel_client_queued_writes_seconds", "Writes to Kafka", ["service", "outcome"], buckets=_BUCKETS
@@ -21,10 +21,10 @@ QUEUED_WRITES = Histogram(
 class Meters:
     """Creates the series of one service, so that they start at 0."""
 
-    def __init__(self, service: str) -> None:
-        self.calls = {outcome: CALLS.labels(service, outcome) for outcome in ("ok", "fallback", "stale", "error")}
-        self.retries = RETRIES.labels(service)
-        SWITCHES.labels(service)
+    def __init__(self, host: str) -> None:
+        self.calls = {outcome: CALLS.labels(host, outcome) for outcome in ("ok", "fallback", "stale", "error")}
+        self.retries = RETRIES.labels(host)
+        SWITCHES.labels(host)
 
 
 def _start_again() -> None:

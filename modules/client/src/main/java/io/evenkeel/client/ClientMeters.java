@@ -3,6 +3,7 @@ package io.evenkeel.client;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The metrics of docs/reference/clients.md. All start at 0, so that Prometheus notices their first increase. */
 final class ClientMeters implements AutoCloseable {
     private final MeterRegistry registry;
-    private final String service;
+    private final String host;
     private final Timer ok;
     private final Timer fallback;
     private final Timer stale;
@@ -22,22 +23,22 @@ final class ClientMeters implements AutoCloseable {
     private final Counter switches;
     private volatile @Nullable Gauge fallbackAvailable;
 
-    ClientMeters(MeterRegistry registry, String service) {
+    ClientMeters(MeterRegistry registry, String host) {
         this.registry = registry;
-        this.service = service;
-        ok = timer(registry, "calls", service, "ok");
-        fallback = timer(registry, "calls", service, "fallback");
-        stale = timer(registry, "calls", service, "stale");
-        error = timer(registry, "calls", service, "error");
-        retries = registry.counter("evenkeel.client.retries", "service", service);
-        switches = registry.counter("evenkeel.client.switches", "service", service);
+        this.host = host;
+        ok = timer(registry, "calls", Tags.of("host", host), "ok");
+        fallback = timer(registry, "calls", Tags.of("host", host), "fallback");
+        stale = timer(registry, "calls", Tags.of("host", host), "stale");
+        error = timer(registry, "calls", Tags.of("host", host), "error");
+        retries = registry.counter("evenkeel.client.retries", "host", host);
+        switches = registry.counter("evenkeel.client.switches", "host", host);
     }
 
-    static Timer timer(MeterRegistry registry, String name, String service, String outcome) {
+    static Timer timer(MeterRegistry registry, String name, Tags tags, String outcome) {
         var buckets =
                 IntStream.of(5, 25, 100, 250, 1000, 2500, 10_000).mapToObj(Duration::ofMillis).toArray(Duration[]::new);
         return Timer.builder("evenkeel.client." + name)
-                .tags("service", service, "outcome", outcome)
+                .tags(tags.and("outcome", outcome))
                 .serviceLevelObjectives(buckets)
                 .register(registry);
     }
@@ -45,7 +46,7 @@ final class ClientMeters implements AutoCloseable {
     void watchFallback(BooleanSupplier isAvailable) {
         fallbackAvailable =
                 Gauge.builder("evenkeel.client.fallback.available", () -> isAvailable.getAsBoolean() ? 1 : 0)
-                        .tag("service", service)
+                        .tag("host", host)
                         .register(registry);
     }
 

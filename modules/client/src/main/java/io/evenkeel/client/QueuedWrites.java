@@ -7,6 +7,7 @@ import co.elastic.clients.json.JsonpMapper;
 import co.elastic.clients.json.jackson.JacksonJsonpMapper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
@@ -60,8 +61,8 @@ public final class QueuedWrites implements AutoCloseable {
         }
         this.service = service;
         this.mapper = mapper;
-        stored = ClientMeters.timer(registry, "queued.writes", service.name(), "ok");
-        failed = ClientMeters.timer(registry, "queued.writes", service.name(), "error");
+        stored = ClientMeters.timer(registry, "queued.writes", Tags.of("service", service.name()), "ok");
+        failed = ClientMeters.timer(registry, "queued.writes", Tags.of("service", service.name()), "error");
         int millis = Math.toIntExact(deadline.toMillis());
         var properties = new HashMap<String, Object>(service.properties());
         // The writes to one document stay in order only if all producers choose the same partition for it.

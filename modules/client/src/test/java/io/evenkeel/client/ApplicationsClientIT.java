@@ -246,7 +246,7 @@ final class ApplicationsClientIT {
         clusters.pointNameAt(TwoClusters.STANDBY);
 
         awaitAnswer(example + "/products", "\"cluster\":\"standby\"", "\"fallback\":false", "\"age\":null");
-        awaitAnswer(example + "/metrics", "evenkeel_client_switches_total{service=\"" + TwoClusters.NAME + "\"} 1.0");
+        awaitAnswer(example + "/metrics", "evenkeel_client_switches_total{host=\"" + TwoClusters.NAME + "\"} 1.0");
         awaitAnswer(proxy, "standby");
     }
 
