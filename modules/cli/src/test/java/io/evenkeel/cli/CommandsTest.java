@@ -155,7 +155,7 @@ class CommandsTest {
             "alerts --output json", "orders --output json", "arm * --reason r",
             "arm primary replace --reason r --by ann", "disarm primary failover", "hold * --for forever --reason r",
             "replace primary/d1 --force hold --reason r", "release * --by ann --reason r",
-            "release cluster=quiet --silence"})
+            "alerts unsilence cluster=quiet"})
     void otherCallsAreUnderstood(String line) {
         assertThat(Evenkeel.commandLine().parseArgs(line.split(" ", -1)).subcommand()).isNotNull();
     }

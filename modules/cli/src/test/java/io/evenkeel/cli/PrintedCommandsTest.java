@@ -130,8 +130,9 @@ class PrintedCommandsTest {
                 case "resume" -> assertThat(subject).matches("c\\d+|zone:zone-[abc]|\\*");
                 case "release" -> assertThat(
                         parsed.hasMatchedOption("--id") && (!subject.equals("*") || parsed.hasMatchedOption("--by")
-                                || parsed.hasMatchedOption("--disarm") || parsed.hasMatchedOption("--silence")))
+                                || parsed.hasMatchedOption("--disarm")))
                         .isTrue();
+                case "unsilence" -> assertThat(parsed.hasMatchedOption("--id")).isTrue();
                 case "alerts", "doctor" -> assertThat(subject).isEmpty();
                 default -> throw new AssertionError("unexpected command");
             }

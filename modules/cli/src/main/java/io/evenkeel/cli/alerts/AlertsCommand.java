@@ -6,6 +6,7 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.cli.orders.AcknowledgeCommand;
 import io.evenkeel.cli.orders.SilenceCommand;
+import io.evenkeel.cli.orders.UnsilenceCommand;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.core.remedy.CommandLine;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Spec;
 
 @Command(name = "alerts", header = "List the alerts that fire, or acknowledge or silence them", description = """
         Pages come first, then the oldest. SUPPRESSED says why an alert is not sent. 'why' and 'acknowledge' take the \
-        INCIDENT.""", subcommands = {AcknowledgeCommand.class, SilenceCommand.class, SendTestCommand.class},
+        INCIDENT.""", subcommands = {AcknowledgeCommand.class, SilenceCommand.class, UnsilenceCommand.class, SendTestCommand.class},
         footer = """
                 evenkeel alerts
                 evenkeel alerts acknowledge primary@1795341720000000 --reason looking

@@ -7,15 +7,14 @@ import io.evenkeel.core.order.StandingOrder.Kind;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "release", header = "End a hold, a silence or a disarming that a person has set", description = """
+@Command(name = "release", header = "End a hold or a disarming that a person has set", description = """
         Ends your own orders on the subject, and lists those of others with the command that ends each. To end what \
-        Evenkeel has stopped by itself, use 'evenkeel resume'.""", footer = """
+        Evenkeel has stopped by itself, use 'evenkeel resume'. To end a silence, use 'evenkeel alerts unsilence'.""", footer = """
         evenkeel release primary
         evenkeel release primary --id 3f9a1c2b
         evenkeel release '*' --by ann --reason "the image is fixed\"""")
@@ -25,34 +24,17 @@ public final class ReleaseCommand implements Callable<Integer> {
     private OrderOptions options = new OrderOptions();
     @Parameters(paramLabel = "SUBJECT", description = "as 'evenkeel orders' shows it")
     private String named = "";
-    @ArgGroup
-    private What what = new What();
+    @Option(names = "--disarm",
+            description = "end a 'disarm' order, so that the configuration applies again; to arm, use 'evenkeel arm'")
+    private boolean disarm;
     @Option(names = "--id", paramLabel = "ID", description = "end this order, even if another operator gave it")
     private @Nullable String id;
     @Option(names = "--reason", paramLabel = "TEXT", description = "why; a hold of * needs it and --by")
     private String reason = "";
 
-    /** One of these; none for a hold. */
-    static final class What {
-
-        @Option(names = "--silence", description = "end a 'silence' order")
-        private boolean silence;
-        @Option(names = "--disarm",
-                description = "end a 'disarm' order, so that the configuration applies again; to arm, use 'evenkeel arm'")
-        private boolean disarm;
-
-        private Kind kind() {
-
-            if (silence) {
-                return Kind.SILENCE;
-            }
-            return disarm ? Kind.DISARM : Kind.HOLD;
-        }
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        var kind = what.kind();
+        var kind = disarm ? Kind.DISARM : Kind.HOLD;
         try (var session = options.openSession(options.read())) {
             var subject = kind.subject(named);
             // The name of an account, such as root, is not enough to end the stop of everything.
@@ -63,7 +45,8 @@ public final class ReleaseCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static String left(List<StandingOrder> others) {
+    /** Continues the sentence that says what has ended. */
+    static String left(List<StandingOrder> others) {
         return others.isEmpty()
                 ? ""
                 : ", but orders of other operators are still in force. To end them:"

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         Alerts that were sent before the silence are still resolved.""", footer = """
         evenkeel alerts silence primary/data-1 --reason "known disk" --for 8h
         evenkeel alerts silence 'name=NodeDown,cluster=~prod.*' --reason upgrade
-        evenkeel release primary/data-1 --silence""")
+        evenkeel alerts unsilence primary/data-1""")
 public final class SilenceCommand implements Callable<Integer> {
 
     @Mixin

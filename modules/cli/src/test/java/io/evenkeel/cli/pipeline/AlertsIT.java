@@ -81,9 +81,9 @@ final class AlertsIT {
                 .containsPattern("SEVERITY +SINCE +ALERT +TITLE +INCIDENT +SUPPRESSED")
                 .containsPattern(
                         "warn .*quiet/n1 is down.* +quiet/n1@\\d+ +silenced by ann \\(not verified\\): known disk");
-        assertThat(call(2, "release", "cluster=quiet", "--silence", "--by", "bob", "--config", config)).containsPattern(
-                "evenkeel release cluster=quiet --silence --id [0-9a-f]{8} +# silence of cluster=quiet by ann");
-        call(0, "release", "cluster=quiet", "--silence", "--by", "ann", "--config", config);
+        assertThat(call(2, "alerts", "unsilence", "cluster=quiet", "--by", "bob", "--config", config)).containsPattern(
+                "evenkeel alerts unsilence cluster=quiet --id [0-9a-f]{8} +# silence of cluster=quiet by ann");
+        call(0, "alerts", "unsilence", "cluster=quiet", "--by", "ann", "--config", config);
         await().atMost(LIMIT).untilAsserted(() -> assertThat(hook.taken("quiet")).startsWith("FIRING 1"));
         assertThat(call(0, "orders", "--config", config)).contains("no orders in force");
         assertThat(call(2, "alerts", "silence", "quite", "--reason", "r", "--config", config))
@@ -104,7 +104,7 @@ final class AlertsIT {
                 .contains("everything is on hold until a person releases it");
         assertThat(call(0, "orders", "--config", config)).containsPattern("hold +\\* +never")
                 .containsPattern("hold --silence +loud +in [34] h");
-        assertThat(call(2, "release", "loud", "--silence", "--config", config))
+        assertThat(call(2, "alerts", "unsilence", "loud", "--config", config))
                 .contains("there is no silence of loud", "evenkeel release loud/n1 --id ",
                         "evenkeel release loud --id ", "evenkeel release '*' --by NAME --reason TEXT ")
                 .doesNotContain("disarm");

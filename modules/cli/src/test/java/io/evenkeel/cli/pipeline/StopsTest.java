@@ -213,7 +213,7 @@ final class StopsTest {
     @Test
     void everyOrderAndEveryReleaseOfACommandHasAnAuthorWhoIsNotVerified() {
         for (String line : List.of("hold shop", "release shop", "disarm search", "release search --disarm",
-                "alerts silence shop", "release shop --silence", "disarm shop", "arm shop")) {
+                "alerts silence shop", "alerts unsilence shop", "disarm shop", "arm shop")) {
             pipeline.call(0, line + " --by ann --reason r");
         }
 

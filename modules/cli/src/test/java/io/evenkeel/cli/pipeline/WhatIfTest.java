@@ -88,7 +88,7 @@ final class WhatIfTest {
         assertThat(status.at("/headline/verdict").asText()).isEqualTo("OK");
         assertThat(status.at("/clusters/1/nodes")).hasSize(3);
         assertThat(pipeline.call(2, "status shpo")).contains("There are: shop, spare");
-        pipeline.call(0, "release '*' --silence");
+        pipeline.call(0, "alerts unsilence '*'");
     }
 
     @Test

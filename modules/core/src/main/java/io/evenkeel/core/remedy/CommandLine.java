@@ -75,7 +75,8 @@ public final class CommandLine {
         return switch (kind) {
             case HOLD ->
                 words("release", subject) + (subject.equals(Subject.everything()) ? " --by NAME" + REASON : "");
-            case SILENCE, DISARM -> words("release", subject, "--" + kind.label());
+            case SILENCE -> words("alerts", "unsilence", subject);
+            case DISARM -> words("release", subject, "--disarm");
             case ARM -> throw new IllegalArgumentException("only disarming ends the arming of " + subject);
         };
     }
