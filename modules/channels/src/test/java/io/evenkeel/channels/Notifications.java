@@ -10,11 +10,11 @@ import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.Notification.Kind;
 import io.evenkeel.core.testing.SampleAlerts;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Notifications as the pipeline makes them. */
@@ -56,7 +56,7 @@ public final class Notifications {
 
     /** One alert of every name, and more than are described. */
     public static Notification ofEveryName() {
-        var alerts = Arrays.stream(AlertName.values()).map(SampleAlerts::of).toList();
+        var alerts = Stream.concat(Stream.of(AlertName.values()).map(SampleAlerts::of), SampleAlerts.otherCauses().stream()).toList();
         return new Notification(INCIDENT, 8, Kind.UPDATED, Severity.PAGE, List.of("pager"), new TreeMap<>(),
                 "everything at once", alerts, alerts.size() + 4, 1, null, LINKS, T0, NOW);
     }

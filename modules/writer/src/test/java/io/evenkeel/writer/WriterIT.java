@@ -1,7 +1,7 @@
 package io.evenkeel.writer;
 
 import static io.evenkeel.core.alert.AlertName.RESTORE_NEEDED;
-import static io.evenkeel.core.alert.AlertName.WRITES_DELAYED;
+import static io.evenkeel.core.alert.AlertName.WRITES_LAGGING;
 import static io.evenkeel.core.alert.AlertName.WRITES_STOPPED;
 import static io.evenkeel.writer.testing.TestIndex.eventually;
 import static io.evenkeel.writer.testing.TwoClusters.BOTH;
@@ -74,7 +74,7 @@ final class WriterIT {
         index.change(500);
 
         index.assertApplied(PRIMARY);
-        index.awaitAlert(STANDBY, WRITES_DELAYED, "429 cluster_block_exception");
+        index.awaitAlert(STANDBY, WRITES_LAGGING, "429 cluster_block_exception");
         eventually(() -> assertThat(index.status(STANDBY).lag()).hasValue(500));
         assertThat(index.backlog(STANDBY).writes()).isEqualTo(500);
         assertThat(index.backlog(STANDBY).oldest()).isBetween(blockedAt, Instant.now());
@@ -83,7 +83,7 @@ final class WriterIT {
         index.assertApplied(STANDBY);
         assertThat(index.members(STANDBY)).isEqualTo(members);
         assertThat(index.deadLetters(STANDBY)).isEmpty();
-        eventually(() -> assertThat(index.status(STANDBY).alerts()).containsEntry(WRITES_DELAYED, Optional.empty()));
+        eventually(() -> assertThat(index.status(STANDBY).alerts()).containsEntry(WRITES_LAGGING, Optional.empty()));
     }
 
     @Test

@@ -24,7 +24,7 @@ public final class SilenceCommand implements Callable<Integer> {
     @Parameters(paramLabel = "SUBJECT", description = """
             cluster id (with all in it), CLUSTER/NODE, * for everything, or conditions on \
             labels, separated by commas: LABEL=VALUE, LABEL!=VALUE, LABEL=~REGEX, LABEL!~REGEX. Labels: name, \
-            severity, cluster, service, zone, node, vantage, channel""")
+            severity, cluster, service, zone, node, vantage, channel, part""")
     private Subject subject;
     @Option(names = "--for", paramLabel = "DURATION", defaultValue = Silences.DEFAULT_DURATION,
             converter = OrderDuration.class, description = "when it expires, 1s to 30d; default: ${DEFAULT-VALUE}")

@@ -1,6 +1,6 @@
 package io.evenkeel.cli.writer;
 
-import static io.evenkeel.core.alert.AlertName.WRITES_DELAYED;
+import static io.evenkeel.core.alert.AlertName.WRITES_LAGGING;
 import static io.evenkeel.writer.testing.TestIndex.eventually;
 import static io.evenkeel.writer.testing.TwoClusters.BOTH;
 import static io.evenkeel.writer.testing.TwoClusters.PRIMARY;
@@ -185,7 +185,7 @@ final class WriterProcessFaultIT {
         index.call(STANDBY, "POST", "/_close", "");
         index.write("gone", "{}");
         eventually(() -> assertThat(get(port, "/ready")).contains("standby/" + index.name, "index_closed_exception"));
-        awaitReport(WRITES_DELAYED, Alert.Status.FIRING);
+        awaitReport(WRITES_LAGGING, Alert.Status.FIRING);
         index.assertApplied(PRIMARY);
 
         writers.getFirst().pause();
@@ -198,7 +198,7 @@ final class WriterProcessFaultIT {
 
         eventually(() -> assertThat(get(port, "/ready")).isEqualTo("ready\n"));
         index.assertApplied(PRIMARY, STANDBY);
-        awaitReport(WRITES_DELAYED, Alert.Status.RESOLVED);
+        awaitReport(WRITES_LAGGING, Alert.Status.RESOLVED);
         assertThat(get(port, "/metrics")).containsPattern("evenkeel_writer_applied_total.cluster=\"standby\".* [1-9]");
     }
 

@@ -2,9 +2,7 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -74,13 +72,11 @@ public enum AlertName {
     CLEANUP_OVERDUE("CleanupOverdue"),
     /** Evenkeel cannot set or remove the mark that lets searches fall back. */
     MARK_STUCK("MarkStuck"),
-    /** Queued writes wait, because a cluster or Kafka does not take them. */
-    WRITES_DELAYED("WritesDelayed"),
     /** Queued writes became dead letters. */
     WRITES_REJECTED("WritesRejected"),
     /** An index has not taken its next write for a minute, or more writes would damage it. */
     WRITES_STOPPED("WritesStopped"),
-    /** Both clusters are behind the topic of a queued index. */
+    /** Queued writes wait: one cluster does not take them, or both are behind the topic. */
     WRITES_LAGGING("WritesLagging"),
     /** A comparison has found documents that differ between the clusters. */
     DOCUMENTS_DIFFER("DocumentsDiffer"),
@@ -94,17 +90,11 @@ public enum AlertName {
     ZONE_IMPAIRED("ZoneImpaired"),
     /** Too many nodes needed a replacement, so none is replaced. */
     BRAKE_TRIPPED("BrakeTripped"),
-    /** HEALTH does not check some of the clusters. */
-    HEALTH_STALLED("HealthStalled"),
-    /** A part of {@code run} makes no progress, although Kafka answers. */
+    /** A part of {@code run} makes no progress. {@link Labels#PART} names it. */
     PIPELINE_STALLED("PipelineStalled"),
     /** Evenkeel can judge no cluster. */
     BLIND("Blind"),
-    /** No process carries out what Evenkeel decides. */
-    ACTIONS_STALLED("ActionsStalled"),
-    /** No channel delivers pages. */
-    PAGERS_FAILED("PagersFailed"),
-    /** A channel does not deliver notifications. */
+    /** A channel does not deliver notifications. Without {@link Labels#CHANNEL}: no channel delivers pages. */
     CHANNEL_FAILED("ChannelFailed"),
     /** The configuration file of a {@code run} process differs from the policy in force. */
     POLICY_DIFFERS("PolicyDiffers"),
@@ -125,9 +115,6 @@ public enum AlertName {
     /** A drill was killed, or could not undo its fault. */
     DRILL_INTERRUPTED("DrillInterrupted");
 
-    private static final Set<AlertName> BLINDNESS =
-            EnumSet.of(HEALTH_STALLED, PIPELINE_STALLED, BLIND, ACTIONS_STALLED, PAGERS_FAILED, CLOCK_JUMPED);
-
     private final String label;
 
     AlertName(String label) {
@@ -137,14 +124,19 @@ public enum AlertName {
     /** Evenkeel does not notice failures, cannot act or reaches nobody. Any channel that works must say so. */
     public static boolean isBlindness(Alert alert) {
         return alert.severity() == Alert.Severity.PAGE
-                && BLINDNESS.stream().anyMatch(name -> name.label.equals(alert.label(Labels.NAME)));
+                && (isOneOf(alert, PIPELINE_STALLED, BLIND, CLOCK_JUMPED) || reachesNoPager(alert));
     }
 
     /**
      * Whether it says that no action would be carried out, whatever the gates answer.
      */
     public static boolean stopsActions(Alert alert) {
-        return isOneOf(alert, HOLD_FILE, ACTIONS_STALLED);
+        return isOneOf(alert, HOLD_FILE) || (isOneOf(alert, PIPELINE_STALLED) && alert.label(Labels.PART).equals(RunProblems.ACTIONS));
+    }
+
+    /** Whether it says that every channel for pages has failed. */
+    public static boolean reachesNoPager(Alert alert) {
+        return isOneOf(alert, CHANNEL_FAILED) && alert.label(Labels.CHANNEL).isEmpty();
     }
 
     /**

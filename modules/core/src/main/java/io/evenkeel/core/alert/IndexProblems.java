@@ -57,12 +57,17 @@ public record IndexProblems(ServiceId service, String index) {
 
     private ProblemReported firing(AlertName name, Severity severity, String what, List<String> lines, Remedy next) {
         return ProblemReported
-                .firing(name, service + "/" + index, severity, "index " + index + " of " + service + " " + what, lines,
+                .firing(name, source(), severity, "index " + index + " of " + service + " " + what, lines,
                         next)
                 .withLabel(Labels.SERVICE, service.value());
     }
 
+    /** It differs from that of {@link WriterProblems}, even if a cluster has the name of the service. */
+    private String source() {
+        return "service/" + service + "/" + index;
+    }
+
     private ProblemReported resolved(AlertName name, String what) {
-        return ProblemReported.resolved(name, service + "/" + index, "index " + index + " " + what);
+        return ProblemReported.resolved(name, source(), "index " + index + " " + what);
     }
 }

@@ -16,13 +16,15 @@ public final class Labels {
     public static final String NODE = "node";
     public static final String VANTAGE = "vantage";
     public static final String CHANNEL = "channel";
+    /** The part of {@code run} that is stalled, such as {@code health} or {@code actions}. */
+    public static final String PART = "part";
     /** The name of the running drill that explains the alert. */
     public static final String DRILL = "drill";
     /** {@code page}, {@code warn} or {@code info}. Not stored, but derived from {@link Alert#severity}. */
     public static final String SEVERITY = "severity";
 
     public static final List<String> ALL =
-            List.of(NAME, SEVERITY, CLUSTER, SERVICE, ZONE, NODE, VANTAGE, CHANNEL, DRILL);
+            List.of(NAME, SEVERITY, CLUSTER, SERVICE, ZONE, NODE, VANTAGE, CHANNEL, PART, DRILL);
 
     private Labels() {}
 

@@ -13,6 +13,7 @@ import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
@@ -119,9 +120,9 @@ final class ObserverAlerts {
         checkHealth();
         checkVerdicts();
         expireLosses();
-        check("blind", AlertName.BLIND, isBlind(),
+        check("blind", Labels.of(AlertName.BLIND), isBlind(),
                 AlertTexts.blind(state.clusters().values(), state.vantages().values()));
-        check("actions", AlertName.ACTIONS_STALLED,
+        check("actions", stalled(RunProblems.ACTIONS),
                 state.begun()
                         .rows()
                         .entrySet()
@@ -130,9 +131,13 @@ final class ObserverAlerts {
                                 && begun.getValue().isBefore(step.now().minus(CLAIM_WITHIN))),
                 AlertTexts.actionsStalled());
         var pagers = step.policy().pagers();
-        check("pagers", AlertName.PAGERS_FAILED,
+        check("pagers", Labels.of(AlertName.CHANNEL_FAILED),
                 !pagers.isEmpty() && pagers.stream().allMatch(channel -> state.begun().contains(CHANNEL + channel)),
                 AlertTexts.noPager(pagers));
+    }
+
+    private static SortedMap<String, String> stalled(String part) {
+        return Labels.of(AlertName.PIPELINE_STALLED, Labels.PART, part);
     }
 
     private void expireLosses() {
@@ -165,7 +170,7 @@ final class ObserverAlerts {
         var since = begin(subject);
         if (step.hasLasted(since, BLIND_AFTER)) {
             step.report(new Problem(subject, new IncidentId("verdicts", since).toString(), Severity.PAGE,
-                    Labels.of(AlertName.HEALTH_STALLED),
+                    stalled(RunProblems.HEALTH),
                     AlertText.of(
                             "Evenkeel has no state for " + String.join(", ", missing) + ". Failures there go unnoticed",
                             new Remedy.Diagnose(), "Start agents that have these clusters in their configuration"),
@@ -181,7 +186,7 @@ final class ObserverAlerts {
     }
 
     /** Until it has lasted for two minutes, the alert only explains others. */
-    private void check(String part, AlertName name, boolean isWrong, AlertText text) {
+    private void check(String part, SortedMap<String, String> labels, boolean isWrong, AlertText text) {
         String subject = "*/" + part;
         if (!isWrong) {
             state.begun().remove(subject);
@@ -191,7 +196,7 @@ final class ObserverAlerts {
         var since = begin(subject);
         boolean isLong = step.hasLasted(since, BLIND_AFTER);
         step.report(new Problem(subject, new IncidentId(part, since).toString(), isLong ? Severity.PAGE : Severity.INFO,
-                Labels.of(name), text, since));
+                labels, text, since));
     }
 
     private Instant begin(String key) {
@@ -236,7 +241,7 @@ final class ObserverAlerts {
         var since = begin(subject);
         if (step.hasLasted(since, CATCH_UP) && !state.open().contains(subject)) {
             step.report(new Problem(subject, new IncidentId("health", since).toString(), Severity.PAGE,
-                    Labels.of(AlertName.HEALTH_STALLED),
+                    stalled(RunProblems.HEALTH),
                     AlertTexts.stalled(state.unchecked(limit), stalled.get(), step.now()), since));
         }
     }

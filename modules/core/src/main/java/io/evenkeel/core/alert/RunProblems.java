@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** The problems that a {@code run} process reports about itself. */
 public final class RunProblems {
 
+    static final String HEALTH = "health";
+    static final String ACTIONS = "actions";
     public static final String ALERT = "alert";
     public static final String TICKS = "ticks";
     public static final String TRANSACTIONS = "transactions";
@@ -119,7 +121,7 @@ public final class RunProblems {
 
     private static ProblemReported stall(String part, Severity severity, String title, String... lines) {
         return ProblemReported.firing(AlertName.PIPELINE_STALLED, part, severity, title, List.of(lines),
-                new Remedy.Diagnose());
+                new Remedy.Diagnose()).withLabel(Labels.PART, part);
     }
 
     private static String upper(String part) {

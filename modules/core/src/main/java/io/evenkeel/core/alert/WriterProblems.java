@@ -21,7 +21,7 @@ public record WriterProblems(ServiceId service, ClusterId cluster, String index)
         }
         var doctor = new Remedy.Diagnose();
         return switch (name) {
-            case WRITES_DELAYED -> firing(name, Severity.WARN, "gets no writes. They wait in Kafka", reason, doctor);
+            case WRITES_LAGGING -> firing(name, Severity.WARN, "gets no writes. They wait in Kafka", reason, doctor);
             case WRITES_REJECTED -> firing(name, Severity.WARN, "has rejected writes. They became dead letters", reason,
                     new Remedy.ListDeadLetters(index));
             case COMPARISON_FAILING -> firing(name, Severity.WARN, "cannot be compared with the other cluster", reason,

@@ -4,7 +4,7 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -12,13 +12,11 @@ import java.util.stream.Stream;
  * A bigger failure explains smaller ones: while a source fires, targets with the same labels are not sent. An alert
  * never inhibits itself.
  *
- * @param sources names of alerts, as {@link AlertName#label}
- * @param targets names of alerts
  * @param equal labels that source and target must both have, with the same value
  */
-record Inhibition(Set<String> sources, Set<String> targets, List<String> equal) {
+record Inhibition(Predicate<Alert> sources, Predicate<Alert> targets, List<String> equal) {
 
-    private static final Set<String> NODE = names(AlertName.NODE_DOWN, AlertName.NODE_UNREACHABLE,
+    private static final Predicate<Alert> NODE = names(AlertName.NODE_DOWN, AlertName.NODE_UNREACHABLE,
             AlertName.NODE_FLAPPING, AlertName.NODE_UNKNOWN, AlertName.REPLACEMENT_INCOMPLETE);
 
     /** The alert with the widest cause inhibits the others. */
@@ -27,7 +25,7 @@ record Inhibition(Set<String> sources, Set<String> targets, List<String> equal) 
                     names(AlertName.VANTAGE_SILENT, AlertName.VANTAGE_UNRELIABLE, AlertName.CLUSTER_UNKNOWN,
                             AlertName.NODE_UNKNOWN),
                     List.of()),
-            new Inhibition(names(AlertName.PAGERS_FAILED), names(AlertName.CHANNEL_FAILED), List.of()),
+            new Inhibition(AlertName::reachesNoPager, names(AlertName.CHANNEL_FAILED), List.of()),
             new Inhibition(names(AlertName.CLUSTER_FAILED, AlertName.CLUSTER_OVERLOADED, AlertName.CLUSTER_QUORUM_LOST,
                     AlertName.STORM), NODE, List.of(Labels.CLUSTER)),
             new Inhibition(names(AlertName.CLUSTER_FAILED, AlertName.CLUSTER_QUORUM_LOST),
@@ -35,28 +33,27 @@ record Inhibition(Set<String> sources, Set<String> targets, List<String> equal) 
                             AlertName.FACTS_MISSING),
                     List.of(Labels.CLUSTER)),
             new Inhibition(names(AlertName.CLUSTER_FAILED),
-                    names(AlertName.NODE_UNHEALTHY, AlertName.WRITES_DELAYED, AlertName.MARK_STUCK),
+                    names(AlertName.NODE_UNHEALTHY, AlertName.WRITES_LAGGING, AlertName.MARK_STUCK),
                     List.of(Labels.CLUSTER)),
             new Inhibition(names(AlertName.CLUSTER_UNKNOWN), names(AlertName.NODE_UNKNOWN), List.of(Labels.CLUSTER)),
             new Inhibition(names(AlertName.ZONE_IMPAIRED), NODE, List.of(Labels.ZONE)));
 
     Inhibition {
-        sources = Set.copyOf(sources);
-        targets = Set.copyOf(targets);
         equal = List.copyOf(equal);
     }
 
-    private static Set<String> names(AlertName... names) {
-        return Stream.of(names).map(AlertName::label).collect(Collectors.toUnmodifiableSet());
+    private static Predicate<Alert> names(AlertName... names) {
+        var labels = Stream.of(names).map(AlertName::label).collect(Collectors.toUnmodifiableSet());
+        return alert -> labels.contains(alert.label(Labels.NAME));
     }
 
     boolean isSource(Alert alert) {
-        return sources.contains(alert.label(Labels.NAME));
+        return sources.test(alert);
     }
 
     /** Whether it inhibits an alert while a source with the same labels fires. */
     boolean mayInhibit(Alert alert) {
-        return targets.contains(alert.label(Labels.NAME)) && !isSource(alert) && hasLabels(alert);
+        return targets.test(alert) && !isSource(alert) && hasLabels(alert);
     }
 
     boolean hasLabels(Alert alert) {

@@ -353,7 +353,7 @@ class NotificationRulesTest {
         world.pass(Duration.ofMinutes(3));
         assertThat(world.sent).extracting(Notification::id)
                 .containsExactly("heartbeat#1", "heartbeat#2", "heartbeat#3");
-        world.fires(AlertName.HEALTH_STALLED, "*/health", Severity.PAGE);
+        world.fires(AlertName.PIPELINE_STALLED, "*/health", Severity.PAGE);
         world.pass(Duration.ofMinutes(3));
         assertThat(world.sent).extracting(Notification::kind).filteredOn(Kind.HEARTBEAT::equals).hasSize(3);
     }

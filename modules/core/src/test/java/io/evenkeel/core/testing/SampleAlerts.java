@@ -272,10 +272,7 @@ public final class SampleAlerts {
                     OperationProgress.Status.OVERDUE, "Elasticsearch refuses: primary answers 401");
             case PIPELINE_STALLED -> sample.report(RunProblems.stalled("decision", "host-1",
                     List.of("evenkeel.decision-inputs.v1-0"), "is REBALANCING"));
-            case HEALTH_STALLED -> sample.stalled();
             case CLOCK_JUMPED -> sample.clockWentBack();
-            case WRITES_DELAYED ->
-                sample.report(PRODUCTS.report(name, "the cluster does not answer: Connection refused"));
             case WRITES_REJECTED -> sample.report(PRODUCTS.report(name,
                     "partition 3, offset 812: 400 document_parsing_exception: failed to parse field [price]"));
             case WRITES_STOPPED -> sample.report(PRODUCTS.report(name,
@@ -293,18 +290,30 @@ public final class SampleAlerts {
             case BLIND -> sample.vantage(VantageState.SILENT, "no results for 94 s")
                     .cluster(ClusterState.UNKNOWN, 0, "0 of 3 vantages report", null)
                     .pass(Duration.ofMinutes(3));
-            case ACTIONS_STALLED -> sample
-                    .on(new AlertInput.Decided(new ActionVerdict(INCIDENT, "search", Action.FAIL_OVER, Verdict.ACT,
-                            "all 14 gates passed", List.of(), "request-1", T0, null, 2L, "r1", List.of())))
-                    .pass(Duration.ofMinutes(3));
-            case PAGERS_FAILED -> sample
-                    .on(new AlertInput.Delivered(new Delivery(INCIDENT, 1, "pager", "pager", Delivery.Outcome.FAILING,
-                            9, null, "HTTP 503", T0)))
-                    .pass(Duration.ofMinutes(3));
             case CHANNEL_FAILED -> sample.on(new AlertInput.Delivered(new Delivery(INCIDENT, 1, "chat", "pager",
                     Delivery.Outcome.HANDED_OVER, 9, null, "HTTP 404: channel_not_found", T0)));
         };
-        return raised.alerts.reversed()
+        return raised.last(name);
+    }
+
+    /** The further causes of alerts that have several. */
+    public static List<Alert> otherCauses() {
+        var request = new ActionVerdict(INCIDENT, "search", Action.FAIL_OVER, Verdict.ACT, "all 14 gates passed",
+                List.of(), "request-1", T0, null, 2L, "r1", List.of());
+        var failing = new Delivery(INCIDENT, 1, "pager", "pager", Delivery.Outcome.FAILING, 9, null, "HTTP 503", T0);
+        var refused = PRODUCTS.report(AlertName.WRITES_LAGGING, "the cluster does not answer: Connection refused");
+        return List.of(new SampleAlerts().stalled().about("*/health"),
+                new SampleAlerts().on(new AlertInput.Decided(request)).pass(Duration.ofMinutes(3)).about("*/actions"),
+                new SampleAlerts().on(new AlertInput.Delivered(failing)).pass(Duration.ofMinutes(3)).about("*/pagers"),
+                new SampleAlerts().report(refused).last(AlertName.WRITES_LAGGING));
+    }
+
+    private Alert about(String subject) {
+        return alerts.reversed().stream().filter(alert -> alert.subject().equals(subject)).findFirst().orElseThrow();
+    }
+
+    private Alert last(AlertName name) {
+        return alerts.reversed()
                 .stream()
                 .filter(alert -> alert.label(Labels.NAME).equals(name.label()))
                 .findFirst()

@@ -280,8 +280,8 @@ class AlertsConfigTest {
                     beat: {type: heartbeat, url: {env: DEADMAN_URL}}
                     "no name!": {type: sns, topicArn: t}
                   route: {channels: []}
-                """, "evenkeel.yaml:10:43: alerts.channels.a.backup: must not form a loop", "a -> b -> c -> b",
-                "evenkeel.yaml:13:43: alerts.channels.d.backup: must name another channel in this file (a, b, beat, c",
+                """, "evenkeel.yaml:10:41: alerts.channels.a.backup: must not form a loop", "a -> b -> c -> b",
+                "evenkeel.yaml:13:41: alerts.channels.d.backup: must name another channel in this file (a, b, beat, c",
                 "was 'nobody'", "alerts.channels.e.backup: must not be a channel for heartbeats only",
                 "alerts.channels.g.backup: must not be a channel for heartbeats only, was 'metric'",
                 "alerts.channels.f.backup: must not form a loop: f -> f",
@@ -305,7 +305,7 @@ class AlertsConfigTest {
                           eventChannels: [a, metric, pager]
                         """,
                 "evenkeel.yaml:11:5: alerts.route.channels: is missing",
-                "evenkeel.yaml:11:14: alerts.route.groupBy: label must be one of name, severity, cluster, service, zone, node, vantage, channel, drill, was 'clutser'",
+                "evenkeel.yaml:11:14: alerts.route.groupBy: label must be one of name, severity, cluster, service, zone, node, vantage, channel, part, drill, was 'clutser'",
                 "alerts.route.routes[0].channels: must list channels of this file (a, beat, metric, pager), was 'b'",
                 "alerts.route.routes[0].match: must have a condition",
                 "alerts.route.routes[1].channels: must not list a channel for heartbeats only, was 'metric'",

@@ -95,7 +95,7 @@ public final class CopyStatus {
     synchronized void clearObstacle() {
         if (obstacle != null || !hasWorked) {
             LOG.atInfo().addKeyValue("index", copy.id()).log("writes are applied");
-            Stream.of(AlertName.WRITES_DELAYED, AlertName.WRITES_STOPPED, AlertName.RESTORE_NEEDED)
+            Stream.of(AlertName.WRITES_LAGGING, AlertName.WRITES_STOPPED, AlertName.RESTORE_NEEDED)
                     .forEach(alert -> alerts.put(alert, Optional.empty()));
         }
         obstacle = null;
@@ -108,9 +108,9 @@ public final class CopyStatus {
         boolean lasts = stalledSince != null && !clock.instant().isBefore(stalledSince.plus(STALL_PAGES_AFTER));
         return switch (kind) {
             case UNAVAILABLE ->
-                Optional.of(AlertName.WRITES_DELAYED).filter(_ -> blockedFor().compareTo(OUTAGE_ALERT_AFTER) >= 0);
+                Optional.of(AlertName.WRITES_LAGGING).filter(_ -> blockedFor().compareTo(OUTAGE_ALERT_AFTER) >= 0);
             case STALLED -> Optional.of(AlertName.WRITES_STOPPED).filter(_ -> lasts);
-            case REFUSED -> Optional.of(lasts ? AlertName.WRITES_STOPPED : AlertName.WRITES_DELAYED);
+            case REFUSED -> Optional.of(lasts ? AlertName.WRITES_STOPPED : AlertName.WRITES_LAGGING);
             case UNSAFE -> Optional.of(AlertName.WRITES_STOPPED);
             case NEEDS_RESTORE -> Optional.of(AlertName.RESTORE_NEEDED);
         };

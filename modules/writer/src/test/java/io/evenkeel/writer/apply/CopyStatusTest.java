@@ -35,7 +35,7 @@ final class CopyStatusTest {
 
         now = now.plus(Duration.ofMinutes(5));
         status.setObstacle(DOWN);
-        assertThat(status.alerts()).containsEntry(AlertName.WRITES_DELAYED, Optional.of("down"));
+        assertThat(status.alerts()).containsEntry(AlertName.WRITES_LAGGING, Optional.of("down"));
     }
 
     @Test
