@@ -45,7 +45,7 @@ class ApprovalsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"ATTEMPTS", "ARMED", "DISARM"})
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"ATTEMPTS", "ARMED"})
     void aGateThatRefusesIsNamed(GateName gate) {
         assertRefused(Verdict.REFUSE, List.of(GateAnswer.no(gate, "never")), gate + ": never");
     }

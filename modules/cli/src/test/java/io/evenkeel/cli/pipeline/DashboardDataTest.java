@@ -158,7 +158,7 @@ final class DashboardDataTest {
 
         pipeline.end(pipeline.call(1, "can-failover search")
                 .lines()
-                .filter(line -> line.contains("to pass disarm"))
+                .filter(line -> line.contains("to pass armed"))
                 .findFirst()
                 .orElseThrow());
 

@@ -50,8 +50,8 @@ final class StopsTest {
         HOLD_OF_A_NODE("hold", "hold shop/d0"),
         HOLD_OF_EVERYTHING("hold", "hold '*'"),
         HOLD_THAT_SILENCES("hold", "hold shop --silence"),
-        DISARM("disarm", "disarm shop replace"),
-        DISARM_OF_EVERYTHING("disarm", "disarm '*'");
+        DISARM("armed", "disarm shop replace"),
+        DISARM_OF_EVERYTHING("armed", "disarm '*'");
 
         private final String gate;
         private final String command;
@@ -269,7 +269,7 @@ final class StopsTest {
         }
         blocked("search", "hold");
         pipeline.end(hold);
-        blocked("search", "disarm");
+        blocked("search", "armed");
         pipeline.end(disarm);
         var waiting = blocked("search", "approval");
         assertThat(pipeline.switched()).isEmpty();

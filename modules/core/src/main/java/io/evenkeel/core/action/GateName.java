@@ -44,8 +44,7 @@ public enum GateName {
     FAIL_OVER_AFTER("The cluster must have failed for longer than a restart takes"),
     FAIL_OVER_COOL_DOWN("The last failover must be long enough ago"),
     APPROVAL("A person must approve the action, if the configuration requires that"),
-    DISARM("Evenkeel must not be disarmed for this subject"),
-    ARMED("The dry run must have ended for this subject"),
+    ARMED("The dry run must have ended for this subject, and no order may disarm it"),
     DEADLINE("The decision to act must be recent"),
     UNKNOWN("Only a newer version of Evenkeel knows this gate");
 
@@ -72,7 +71,7 @@ public enum GateName {
 
     /** Whether it blocks because Evenkeel is in dry run. */
     public boolean isDryRun() {
-        return this == DISARM || this == ARMED;
+        return this == ARMED;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.Verdict;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Times;
 import java.time.Instant;
 import java.util.Comparator;
@@ -62,6 +63,11 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
         var block = new GateAnswer(GateName.UNKNOWN, GateAnswer.Answer.NO, reason);
         return new KnownDecision(incident, Verdict.WAIT, Stream.concat(lasting().stream(), Stream.of(block)).toList(),
                 attempt);
+    }
+
+    /** False if a person has disarmed Evenkeel: an alert must then name that person. */
+    static boolean isOnlyDryRun(GateAnswer block) {
+        return block.gate().isDryRun() && block.remedies().stream().noneMatch(Remedy.Release.class::isInstance);
     }
 
     static boolean isOrder(GateAnswer block) {

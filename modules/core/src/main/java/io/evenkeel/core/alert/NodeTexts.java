@@ -79,7 +79,7 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
             lines.add("To let Evenkeel replace it: " + CommandLine.of(first.remedies()));
         }
         String cause =
-                first.gate() == GateName.ARMED ? "Evenkeel is in dry run for " + node.node().cluster() : first.detail();
+                KnownDecision.isOnlyDryRun(first) ? "Evenkeel is in dry run for " + node.node().cluster() : first.detail();
 
         return AlertText.of(node.node() + " is down and is NOT replaced: " + cause, lines,
                 ordered || first.remedies().isEmpty() ? List.of(why()) : first.remedies());

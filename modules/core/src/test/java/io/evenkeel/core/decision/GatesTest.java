@@ -67,7 +67,7 @@ class GatesTest {
                         "role", "group", "master-quorum", "zone", "storm", "cluster-state", "other-data-nodes",
                         "in-flight", "at-once", "per-zone", "per-hour", "foreign-operation", "membership",
                         "voting-configuration", "instance", "capacity", "last-copy", "allocation", "disk-headroom",
-                        "attempts", "replace-after", "replace-cool-down", "approval", "disarm", "armed");
+                        "attempts", "replace-after", "replace-cool-down", "approval", "armed");
         assertThat(world.last().gates()).allMatch(GateAnswer::isYes);
     }
 
@@ -77,7 +77,7 @@ class GatesTest {
         assertThat(world.last().gates()).extracting(answer -> answer.gate().label())
                 .containsExactly("rule-error", "hold", "evidence", "votes", "witness", "input-lag", "active-cluster",
                         "standby", "catch-up", "follower", "attempts", "fail-over-after", "fail-over-cool-down", "approval",
-                        "disarm", "armed");
+                        "armed");
     }
 
     @Test

@@ -220,7 +220,7 @@ class OrderedSwitchTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"BRAKE", "DISARM", "ARMED", "ACTIVE_CLUSTER"})
+    @EnumSource(names = {"BRAKE", "ARMED", "ACTIVE_CLUSTER"})
     void someGatesCannotBeForced(GateName gate) {
         assertThatIllegalArgumentException().isThrownBy(() -> switchTo(STANDBY, gate));
     }

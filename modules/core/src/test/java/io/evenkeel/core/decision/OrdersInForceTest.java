@@ -119,7 +119,7 @@ class OrdersInForceTest {
         assertThat(Gates.beforeTheCall(world.requests.getFirst(), List.of(disarmed), world.now))
                 .filteredOn(answer -> !answer.isYes())
                 .extracting(answer -> answer.gate().label())
-                .containsExactly("disarm");
+                .containsExactly("armed");
     }
 
     @Test

@@ -66,7 +66,7 @@ final class DrillScenarios {
         expect(startDrill("stop-node", "0s"), 1, "has set a hold of primary");
         stage.command("release", "primary");
         stage.act("a person disarms Evenkeel", () -> stage.command("disarm", "*", "--reason", "lab"));
-        expect(startDrill("switch-and-back", "0s"), 1, "the gate disarm blocks a switch");
+        expect(startDrill("switch-and-back", "0s"), 1, "the gate armed blocks a switch");
         stage.command("release", "*", "--disarm");
         stage.act("kill -9 the writer", lab.writer()::kill9);
         String answer = expect(startDrill("switch-and-back", "20s"), 1, "writer");

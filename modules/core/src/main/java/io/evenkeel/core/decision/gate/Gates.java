@@ -37,24 +37,23 @@ public final class Gates {
             node -> FactGates.of(node).foreignOperation(), node -> FactGates.of(node).membership(),
             node -> FactGates.of(node).votingConfiguration(), NodeGates::machine, node -> FactGates.of(node).capacity(),
             NodeGates::lastCopy, node -> FactGates.of(node).allocation(), node -> FactGates.of(node).diskHeadroom(),
-            PaceGates::attempts, PaceGates::replaceAfter, PaceGates::replaceCoolDown, ModeGates::approval, OrderGates::disarm,
-            ModeGates::armed);
+            PaceGates::attempts, PaceGates::replaceAfter, PaceGates::replaceCoolDown, ModeGates::approval, ModeGates::armed);
 
     private static final List<Gate<GateContext.Failover>> FAILOVER =
             List.of(OrderGates::hold, EvidenceGates::clusterHasFailed, EvidenceGates::clusterVotes,
                     EvidenceGates::witness, EvidenceGates::inputLag, ServiceGates::activeCluster, ServiceGates::standby,
                     DataGates::catchUp, DataGates::follower, PaceGates::attempts, PaceGates::failOverAfter,
-                    PaceGates::failOverCoolDown, ModeGates::approval, OrderGates::disarm, ModeGates::armed);
+                    PaceGates::failOverCoolDown, ModeGates::approval, ModeGates::armed);
 
     private static final List<Gate<GateContext.OrderedSwitch>> SWITCH = List.of(EvidenceGates::ruleError,
             OrderGates::hold, EvidenceGates::inputLag, ServiceGates::activeCluster, ServiceGates::standby,
-            DataGates::catchUp, DataGates::follower, OrderGates::disarm, ModeGates::armedForOrder);
+            DataGates::catchUp, DataGates::follower, ModeGates::armedForOrder);
 
     private static final List<Gate<GateContext.OrderedReplacement>> ORDERED_REPLACEMENT = List.of(
             EvidenceGates::ruleError, BlastRadiusGates::brake, OrderGates::hold, EvidenceGates::inputLag,
             NodeGates::orderedRole, NodeGates::group, NodeGates::masterQuorum, BlastRadiusGates::clusterState,
             BlastRadiusGates::otherDataNodes, NodeGates::noneInFlight, node -> FactGates.of(node).foreignOperation(),
-            NodeGates::machine, node -> FactGates.of(node).capacity(), OrderGates::disarm, ModeGates::armedForOrder);
+            NodeGates::machine, node -> FactGates.of(node).capacity(), ModeGates::armedForOrder);
 
     /**
      * The shards of a dead node cannot be moved, so it must really be dead, and have no last copy. For a living node,
@@ -74,7 +73,7 @@ public final class Gates {
 
     /** Whether the action is past its dry run. */
     public static boolean isArmed(GateContext context) {
-        return ModeGates.armedForOrder(context).isYes() && OrderGates.disarm(context).isYes();
+        return ModeGates.armedForOrder(context).isYes();
     }
 
     /** What the gate catch-up knows about the cluster that would get the traffic. */

@@ -11,6 +11,8 @@ import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.remedy.Remedy;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Is Evenkeel armed here, and must a person approve first? */
 final class ModeGates {
@@ -23,7 +25,7 @@ final class ModeGates {
         if (!context.safety().approval().contains(fault.action())) {
             return yes(GateName.APPROVAL, "not needed");
         }
-        if (armedBy(context).isEmpty() || !OrderGates.disarm(context).isYes()) {
+        if (!armedForOrder(context).isYes()) {
             return yes(GateName.APPROVAL, "needed once it is armed");
         }
         if (fault.requests().delay() != null) {
@@ -49,18 +51,25 @@ final class ModeGates {
     }
 
     static GateAnswer armed(GateContext.Automatic context) {
-        return armedBy(context).map(by -> yes(GateName.ARMED, by)).orElseGet(() -> {
-            var fault = context.fault();
-            var runs = context.state().dryRunsIncluding(fault, context.now());
-            return no(GateName.ARMED, "dry run: would have acted " + runs.times() + " times here since " + runs.since())
-                    .endedBy(arm(context));
+        return armed(context, () -> {
+            var runs = context.state().dryRunsIncluding(context.fault(), context.now());
+            return "dry run: would have acted " + runs.times() + " times here since " + runs.since();
         });
     }
 
     /** An order in dry run does not count among the actions that Evenkeel would have taken. */
     static GateAnswer armedForOrder(GateContext context) {
-        return armedBy(context).map(by -> yes(GateName.ARMED, by))
-                .orElseGet(() -> no(GateName.ARMED, "Evenkeel is in dry run").endedBy(arm(context)));
+        return armed(context, () -> "Evenkeel is in dry run");
+    }
+
+    private static GateAnswer armed(GateContext context, Supplier<String> dryRun) {
+        var disarm = OrderGates.disarm(context);
+        var armedBy = armedBy(context);
+        if (armedBy.isPresent()) {
+            return disarm.isYes() ? yes(GateName.ARMED, armedBy.get()) : disarm;
+        }
+        return no(GateName.ARMED, disarm.isYes() ? dryRun.get() : disarm.detail() + "; it is not armed either")
+                .endedBy(Stream.concat(disarm.remedies().stream(), Stream.of(arm(context))).toList());
     }
 
     private static Remedy.Order arm(GateContext context) {

@@ -42,8 +42,8 @@ final class OrderGates {
     static GateAnswer disarm(OrdersInForce orders, Action action, List<String> subjects) {
         var disarms = orders.disarming(action, subjects);
         return disarms.isEmpty()
-                ? GateAnswer.yes(GateName.DISARM, "no order disarms this action")
-                : GateAnswer.no(GateName.DISARM, described(disarms, "has disarmed", orders.now()))
+                ? GateAnswer.yes(GateName.ARMED, "no order disarms this action")
+                : GateAnswer.no(GateName.ARMED, described(disarms, "has disarmed", orders.now()))
                         .endedBy(remedies(disarms));
     }
 
