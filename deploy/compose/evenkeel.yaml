@@ -21,8 +21,8 @@ services:
     primary: primary
     standby: standby
     dns: {strategy: health-check, healthCheckId: 72ad814a-ceb0-3a85-9908-9fcdcc5e9dd4, checkRecords: false}
+    indices: [{name: products, filledBy: queue, partitions: 3}]
 writer:
-  indices: [{service: search, name: products, partitions: 3}]
   metrics: {host: 0.0.0.0}
 decision: {armed: true, replaceAfter: 5s, failOverAfter: 5s, standbyHealthyFor: 5s}
 api: {host: 0.0.0.0, allowPlaintext: true, tokens: [{name: you, token: {env: DASHBOARD_TOKEN}, access: act}]}

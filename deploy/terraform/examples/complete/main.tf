@@ -33,7 +33,8 @@ locals {
     }
   }[var.size]
 
-  services  = [{ name = "search", primary = "primary", standby = "standby", dns = module.service.dns }]
+  services  = [{ name = "search", primary = "primary", standby = "standby", dns = module.service.dns, indices = local.listed }]
+  listed    = [for name in keys(local.queued) : { name = name, filledBy = "queue" }]
   endpoints = { for side, record in aws_route53_record.cluster : side => "https://${record.name}:9200" }
   logins    = { for user, secret in module.passwords.names : user => { user = user, password = { secretsManager = secret } } }
 }
@@ -96,7 +97,6 @@ module "evenkeel" {
     services = local.services
 
     writer = {
-      indices = [for name in keys(local.queued) : { service = "search", name = name }]
       clusters = { for side, endpoint in local.endpoints : side =>
         merge(local.logins.evenkeel-writer, { urls = [endpoint], manage = local.logins.evenkeel-manage })
       }

@@ -28,7 +28,9 @@ locals {
   rollout = flatten([for process in ["run", "agent", "writer", "serve"] : formatlist("${process}-%s", local.zones[process])])
 
   # Other consumers may apply an index to both clusters.
-  written_indices = [for index in lookup(local.given.writer, "indices", []) : index if length(lookup(index, "groups", {})) < 2]
+  written_indices = flatten([for service in local.services :
+    [for index in try(service.indices, []) : index.name if index.filledBy == "queue" && length(try(index.groups, {})) < 2]
+  ])
 
   services        = lookup(var.configuration, "services", [])
   metric_services = [for service in local.services : service if try(service.dns.strategy, null) == "cloudwatch-alarm"]

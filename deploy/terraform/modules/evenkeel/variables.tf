@@ -5,7 +5,7 @@ variable "name" {
 }
 
 variable "configuration" {
-  description = "The content of evenkeel.yaml, without vantages and without secret values. With api, there is a machine for serve. With writer.indices, there are two for the writer."
+  description = "The content of evenkeel.yaml, without vantages and without secret values. With api, there is a machine for serve. With a queued index, there are two for the writer."
   type        = any
 
   validation {
@@ -25,9 +25,9 @@ variable "configuration" {
 
   validation {
     condition = alltrue([for service in lookup(var.configuration, "services", []) :
-      lookup(service, "checkData", true) == (contains(keys(service), "catchUp") || contains(try(var.configuration.writer.indices[*].service, []), service.name))
+      lookup(service, "checkData", true) == (length(try(service.indices, [])) > 0)
     ])
-    error_message = "Each service needs catchUp or an index in writer.indices, so that no traffic moves to an empty standby. Only a service with neither may, and must, have checkData = false."
+    error_message = "Each service needs indices, so that no traffic moves to an empty standby. Only a service without them may, and must, have checkData = false."
   }
 
   validation {

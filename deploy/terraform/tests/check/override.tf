@@ -1,6 +1,6 @@
 locals {
   services = [
-    { name = "search", primary = "primary", standby = "standby", dns = module.service.dns },
+    { name = "search", primary = "primary", standby = "standby", dns = module.service.dns, indices = local.listed },
     { name = "shop", primary = "primary", standby = "standby", dns = module.shop.dns, checkData = false },
   ]
 }

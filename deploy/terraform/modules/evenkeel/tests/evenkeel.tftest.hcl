@@ -211,9 +211,8 @@ run "a_queued_index_gets_two_writers_with_only_their_own_secrets" {
     opensearch_domains = ["arn:aws:es:us-west-2:123456789012:domain/standby"]
     secret_files       = { kafka-password = { secret = "kafka" }, "api.key" = { secret = "tls", processes = ["serve"] } }
     configuration = merge(var.configuration, {
-      services = [{ name = "search", dns = { strategy = "health-check" } }]
+      services = [{ name = "search", dns = { strategy = "health-check" }, indices = [{ name = "products", filledBy = "queue" }] }]
       writer = {
-        indices = [{ service = "search", name = "products" }]
         clusters = {
           primary = { apiKey = { secretsManager = "write" }, manage = { apiKey = { secretsManager = "manage" } } }
           standby = { sigv4 = { region = "us-west-2" } }

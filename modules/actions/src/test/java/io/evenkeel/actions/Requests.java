@@ -30,8 +30,8 @@ final class Requests {
 
     static ActionRequest failOver(long serviceVersion) {
         var command = new FailOver(SERVICE, PRIMARY, STANDBY, serviceVersion);
-        return new ActionRequest("incident-2/" + serviceVersion, "incident-2", command, T0, T0.plusSeconds(300), serviceVersion, "rev",
-                "primary is FAILED");
+        return new ActionRequest("incident-2/" + serviceVersion, "incident-2", command, T0, T0.plusSeconds(300),
+                serviceVersion, "rev", "primary is FAILED");
     }
 
     static ActionOutcome outcome(ActionRequest request, Status status, int attempt) {

@@ -128,10 +128,8 @@ class PrintedCommandsTest {
                 case "arm", "can-failover", "switch" -> subjects.check(Subject.parse(subject));
                 case "silence" -> Silences.check(Subject.parse(subject), clusters, nodes::values);
                 case "resume" -> assertThat(subject).matches("c\\d+|zone:zone-[abc]|\\*");
-                case "release" -> assertThat(
-                        parsed.hasMatchedOption("--id") && (!subject.equals("*") || parsed.hasMatchedOption("--by")
-                                || parsed.hasMatchedOption("--disarm")))
-                        .isTrue();
+                case "release" -> assertThat(parsed.hasMatchedOption("--id") && (!subject.equals("*")
+                        || parsed.hasMatchedOption("--by") || parsed.hasMatchedOption("--disarm"))).isTrue();
                 case "unsilence" -> assertThat(parsed.hasMatchedOption("--id")).isTrue();
                 case "alerts", "doctor" -> assertThat(subject).isEmpty();
                 default -> throw new AssertionError("unexpected command");

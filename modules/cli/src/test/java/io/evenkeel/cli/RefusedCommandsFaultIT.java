@@ -95,7 +95,7 @@ final class RefusedCommandsFaultIT {
                     primary: primary
                     standby: standby
                     dns: {strategy: health-check, healthCheckId: ID, hostedZoneId: ID, recordName: search.example.com}
-                writer: {indices: [{service: search, name: products}]}
+                    indices: [{name: products, filledBy: queue}]
                 """.formatted(kafka.listener().bootstrapServers(),
                 SecuredListener.properties(kafka.listener()
                         .clientSettings("ann", cause == Cause.PASSWORD ? "wrong" : "secret",

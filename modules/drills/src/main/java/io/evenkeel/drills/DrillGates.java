@@ -67,9 +67,9 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
     private Optional<String> whyForbidden() {
         return Optional.ofNullable(site.isLab() ? null : switch (fault.scope()) {
             case NODE -> null;
-            case SWITCH -> Site.hasDirectWrites(site.service()) && site.service().catchUp() == null
+            case SWITCH -> Site.hasDirectWrites(site.service()) && site.service().external() == null
                     ? "a switch could lose writes of your applications, because " + site.service().id()
-                            + " has neither catchUp nor queued writes"
+                            + " lists no indices"
                     : null;
             case CLUSTER, REGION -> "only the lab allows a drill to break a whole cluster. Use switch-and-back";
             case DNS -> Site.hasDirectWrites(site.service())

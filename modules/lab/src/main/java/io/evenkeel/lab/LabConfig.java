@@ -41,6 +41,7 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
 
     private String text() {
         String queueLag = fast(", maxLag: 20s");
+        String external = "timeField: " + Indices.TIME_FIELD + fast(", maxLag: " + Durations.text(LabPlan.MAX_LAG));
         return """
                 # Written by evenkeel lab: armed, and with short times unless --real-times is given.
                 kafka:
@@ -73,11 +74,12 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                     primary: primary
                     standby: standby
                     dns: %s
-                    catchUp: {indices: [%s, %s], timeField: %s%s}
+                    indices:
+                      - {name: %s, filledBy: external, %s}
+                      - {name: %s, filledBy: external, %s}
+                      - {name: products, filledBy: queue, partitions: 3%s}
+                      - {name: %s, filledBy: queue, partitions: 1%s}
                 writer:
-                  indices:
-                    - {service: search, name: products, partitions: 3%s}
-                    - {service: search, name: %s, partitions: 1%s}
                   clusters: %s
                   metrics: {port: 0}
                 decision:
@@ -121,9 +123,8 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                 awsRegion(LabPlan.REGION) + access.clusterSettings(LabPlan.PRIMARY), url(LabPlan.balancerHost()),
                 PrimaryCluster.NAME, seeds(), masters(), LabPlan.DATA_GROUP, Indices.CANARY_INDEX, pace(),
                 awsRegion(LabPlan.STANDBY_REGION) + access.clusterSettings(LabPlan.STANDBY), Lab.STANDBY_NAME,
-                standbyUrl(), standbyUrl(), Indices.CANARY_INDEX, pace(), dns(), Indices.ORDERS_INDEX,
-                Indices.DRILL_INDEX, Indices.TIME_FIELD, fast(", maxLag: " + Durations.text(LabPlan.MAX_LAG)), queueLag,
-                Indices.QUEUED_DRILL_INDEX, queueLag, access.writerSettings(),
+                standbyUrl(), standbyUrl(), Indices.CANARY_INDEX, pace(), dns(), Indices.ORDERS_INDEX, external,
+                Indices.DRILL_INDEX, external, queueLag, Indices.QUEUED_DRILL_INDEX, queueLag, access.writerSettings(),
                 fast("\n  replaceAfter: " + Durations.text(LabPlan.REPLACE_AFTER)
                         + "\n  failOverAfter: 6s\n  standbyHealthyFor: 5s"),
                 folder, receiver.pagerUrl(), folder.resolve("pager.key"), folder.resolve("chat.url"),

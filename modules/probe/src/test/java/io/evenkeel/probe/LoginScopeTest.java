@@ -11,7 +11,9 @@ import io.evenkeel.core.cluster.NodeTarget.Phase;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;
@@ -168,7 +170,8 @@ final class LoginScopeTest {
     void aComparisonSendsNoLoginToATarget() {
         var side = new DataProbe.Cluster(CLUSTER, http, ClusterIdentity.NEW, () -> List.of(stranger.url()));
 
-        new DataProbe(new ServiceId("search"), new CatchUp(List.of("orders"), "at", CatchUp.MAX_LAG), List.of(side))
+        new DataProbe(new ServiceId("search"),
+                ExternalIndices.of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG)), List.of(side))
                 .compare(Instant.EPOCH);
 
         assertThat(stranger.requests()).anyMatch(request -> request.startsWith("/orders/"));

@@ -8,7 +8,9 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
@@ -134,7 +136,7 @@ final class ProbesFaultIT {
                     new Documents(2, copied.newest()), now.minusSeconds(300)), IndexData.missing("absent"),
                     IndexData.missing("absent-*"));
             assertThat(sides.getLast().index("orders")).isEqualTo(new IndexData("orders", true, copied, copied, null));
-            assertThat(compare("typo", now, primary, standby).problem()).contains("Check catchUp.timeField");
+            assertThat(compare("typo", now, primary, standby).problem()).contains("Check its timeField");
             assertThat(compare("at", now.minusSeconds(3600), primary, standby).problem()).contains("in the future");
             Indices.call(primary, "POST", "/orders/_close", "");
             assertThat(compare("at", now, primary, standby).sides()).containsExactly(sides.getLast());
@@ -200,8 +202,8 @@ final class ProbesFaultIT {
                 .map(node -> new DataProbe.Cluster(new ClusterId("c" + node.getPort()), http, ClusterIdentity.NEW,
                         () -> List.of(node.toString())))
                 .toList();
-        var catchUp = new CatchUp(List.of("orders", "absent", "absent-*"), timeField, CatchUp.MAX_LAG);
-        return new DataProbe(new ServiceId("search"), catchUp, clusters).compare(now);
+        var external = ExternalIndices.of(new ExternalIndex("orders", timeField, DecisionPolicy.MAX_LAG), new ExternalIndex("absent", "other", Duration.ofHours(1)), new ExternalIndex("absent-*", "other", Duration.ofSeconds(1)));
+        return new DataProbe(new ServiceId("search"), external, clusters).compare(now);
     }
 
     private static URI startAlone(LabProcesses processes) {

@@ -2,7 +2,8 @@ package io.evenkeel.actions.elasticsearch;
 
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,7 @@ import java.util.Map;
 /**
  * Compares both clusters after the old one has stopped taking writes. Only equal counts and newest times are enough.
  */
-record CatchUpCheck(ClusterSession from, ClusterSession to, ServiceId service, CatchUp catchUp) {
+record CatchUpCheck(ClusterSession from, ClusterSession to, ServiceId service, ExternalIndices external) {
 
     /** @param newest milliseconds since 1970; 0 without documents */
     private record Contents(long documents, long newest) {
@@ -22,37 +23,37 @@ record CatchUpCheck(ClusterSession from, ClusterSession to, ServiceId service, C
     }
 
     CallResult read() throws CallFailedException {
-        for (String index : catchUp.indices()) {
+        for (var index : external.entries()) {
             var wanted = contents(from, index);
             var found = contents(to, index);
             if (!found.equals(wanted)) {
-                return new CallResult.Pending(
-                        index + " has " + wanted + " on " + from.cluster() + ", and " + found + " on " + to.cluster());
+                return new CallResult.Pending(index.name() + " has " + wanted + " on " + from.cluster() + ", and "
+                        + found + " on " + to.cluster());
             }
         }
-        var writable = new WriteBlocks(from, service).writable(catchUp.indices());
+        var writable = new WriteBlocks(from, service).writable(external.names());
         return writable.isEmpty()
                 ? new CallResult.Done(to.cluster() + " has all writes")
                 : new CallResult.Blocked(from.cluster() + " accepts writes to " + String.join(", ", writable)
                         + ": the index is new, or somebody has removed the block");
     }
 
-    private Contents contents(ClusterSession session, String index) throws CallFailedException {
-        String path = ClusterSession.path(List.of(index));
+    private Contents contents(ClusterSession session, ExternalIndex index) throws CallFailedException {
+        String path = ClusterSession.path(List.of(index.name()));
         var refreshed = session.send("POST", path + "/_refresh?ignore_unavailable=true", null);
         var query = Map.of("size", 0, "track_total_hits", true, "aggs",
-                Map.of("newest", Map.of("max", Map.of("field", catchUp.timeField()))));
+                Map.of("newest", Map.of("max", Map.of("field", index.timeField()))));
         var found = session.send("POST", path + "/_search?ignore_unavailable=true&allow_partial_search_results=false",
                 query);
         var total = found.at("/hits/total/value");
         if (refreshed.at("/_shards/failed").asInt() > 0 || !total.isNumber()) {
             throw new CallFailedException(
-                    new CallResult.TryLater(session.cluster() + " cannot count all shards of " + index));
+                    new CallResult.TryLater(session.cluster() + " cannot count all shards of " + index.name()));
         }
         var newest = found.at("/aggregations/newest/value");
         if (total.asLong() > 0 && !newest.isNumber()) {
-            throw new CallFailedException(new CallResult.Blocked("no document of " + index + " on " + session.cluster()
-                    + " has the time field " + catchUp.timeField()));
+            throw new CallFailedException(new CallResult.Blocked("no document of " + index.name() + " on "
+                    + session.cluster() + " has the time field " + index.timeField()));
         }
         return new Contents(total.asLong(), newest.asLong());
     }

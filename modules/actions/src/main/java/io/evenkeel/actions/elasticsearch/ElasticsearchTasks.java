@@ -7,8 +7,8 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.Command.ClusterTask;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.facts.QueueProbe;
 import java.time.Duration;
 import java.util.List;
@@ -50,8 +50,8 @@ public final class ElasticsearchTasks implements ClusterTasks {
     public Optional<Effect> effect(ClusterTask task, String policyRevision) {
         var service = policies.apply(policyRevision).flatMap(policy -> policy.service(task.subject()));
         return switch (task.kind()) {
-            case BLOCK_WRITES -> service.map(DecisionPolicy.Service::catchUp)
-                    .map(CatchUp::indices)
+            case BLOCK_WRITES -> service.map(DecisionPolicy.Service::external)
+                    .map(ExternalIndices::names)
                     .flatMap(indices -> effect(task, on -> blocks(on, task).readBlock(indices),
                             on -> blocks(on, task).block(indices)));
             case AWAIT_CATCH_UP ->
@@ -98,17 +98,17 @@ public final class ElasticsearchTasks implements ClusterTasks {
                 return new CallResult.TryLater(to.cluster() + " cannot refresh all shards of " + queue.index());
             }
         }
-        var catchUp = service.catchUp();
-        return catchUp == null
+        var external = service.external();
+        return external == null
                 ? new CallResult.Done(to.cluster() + " has all earlier writes")
-                : compare(to, move, catchUp);
+                : compare(to, move, external);
     }
 
-    private CallResult compare(ClusterSession to, Command.FailOver move, CatchUp catchUp) {
+    private CallResult compare(ClusterSession to, Command.FailOver move, ExternalIndices external) {
         var access = clusters.get(move.from());
         return access == null
                 ? new CallResult.Blocked("this process does not know " + move.from())
-                : send(access, from -> new CatchUpCheck(from, to, move.service(), catchUp).read());
+                : send(access, from -> new CatchUpCheck(from, to, move.service(), external).read());
     }
 
     private CallResult send(AdminAccess access, Requests requests) {

@@ -93,9 +93,10 @@ final class ProcessWorld implements AutoCloseable {
     }
 
     static ActionRequest failover(String id, String service, long serviceVersion) {
-        var command = new FailOver(new ServiceId(service), ActionProcess.PRIMARY, new ClusterId("standby"), serviceVersion);
-        return new ActionRequest(id, "incident", command, Instant.now(), Instant.now().plusSeconds(600), serviceVersion, "rev",
-                "test");
+        var command =
+                new FailOver(new ServiceId(service), ActionProcess.PRIMARY, new ClusterId("standby"), serviceVersion);
+        return new ActionRequest(id, "incident", command, Instant.now(), Instant.now().plusSeconds(600), serviceVersion,
+                "rev", "test");
     }
 
     HeldCalls hold(ActionRequest request, String action, HeldCalls.Moment moment) {

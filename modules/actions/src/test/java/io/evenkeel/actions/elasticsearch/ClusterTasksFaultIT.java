@@ -13,8 +13,9 @@ import io.evenkeel.core.action.Command.ClusterTask.Kind;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.facts.QueueProbe;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.events.login.Login;
@@ -104,7 +105,7 @@ final class ClusterTasksFaultIT {
         var clusters =
                 Stream.of(REAL, TWIN).map(cluster -> new AdminAccess(cluster, urls, Login.NONE, () -> tls)).toList();
         var service = new DecisionPolicy.Service(SERVICE, REAL, TWIN,
-                new CatchUp(List.of("orders-*"), "at", CatchUp.MAX_LAG));
+                ExternalIndices.of(new ExternalIndex("orders-*", "at", DecisionPolicy.MAX_LAG)));
         Command change = switch (kind) {
             case BLOCK_WRITES, AWAIT_CATCH_UP, UNBLOCK_WRITES -> new Command.FailOver(SERVICE, REAL, TWIN, 1);
             case EXCLUDE_NODE, AWAIT_DRAINED, REMOVE_EXCLUSION ->

@@ -41,10 +41,10 @@ public final class InMemoryPreflight implements PreflightProbe {
     private ScalingGroup group = ScalingGroup.complete(List.of(), List.of(), null);
     private Optional<Outcome> node =
             Optional.of(new Outcome.Failure(FailureReason.CONNECT_REFUSED, "connection refused"));
-    private Optional<ClusterView> standby =
-            Optional.of(new ClusterView(1, 1, Proof.SERVED, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN, ""));
-    private Optional<ClusterView> active = Optional
-            .of(new ClusterView(1, 0, Proof.GONE, ClusterView.HealthStatus.UNKNOWN, ClusterView.Master.UNKNOWN, "refused"));
+    private Optional<ClusterView> standby = Optional
+            .of(new ClusterView(1, 1, Proof.SERVED, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN, ""));
+    private Optional<ClusterView> active = Optional.of(
+            new ClusterView(1, 0, Proof.GONE, ClusterView.HealthStatus.UNKNOWN, ClusterView.Master.UNKNOWN, "refused"));
     private @Nullable String trouble;
     private Runnable afterCheck = () -> {};
     private int checks;

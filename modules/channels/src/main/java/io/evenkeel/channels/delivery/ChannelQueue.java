@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <li>Notifications of an incident stay in order. Incidents with a page go first, then the oldest.
  * <li>While the channel fails or has reached its rate limit, only the newest notification of an incident is kept. A
  * problem that is resolved before anybody was notified is then sent once, as resolved.
- * <li>If the channel has failed for its {@code backupAfter}, the next channel takes over. The first one is tried
- * again whenever its backoff has expired. If no other channel works either, the receipt FAILING reports this once.
+ * <li>If the channel has failed for its {@code backupAfter}, the next channel takes over. The first one is tried again
+ * whenever its backoff has expired. If no other channel works either, the receipt FAILING reports this once.
  * </ul>
  */
 final class ChannelQueue {

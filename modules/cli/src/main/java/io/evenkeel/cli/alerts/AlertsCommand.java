@@ -22,7 +22,8 @@ import picocli.CommandLine.Spec;
 
 @Command(name = "alerts", header = "List the alerts that fire, or acknowledge or silence them", description = """
         Pages come first, then the oldest. SUPPRESSED says why an alert is not sent. 'why' and 'acknowledge' take the \
-        INCIDENT.""", subcommands = {AcknowledgeCommand.class, SilenceCommand.class, UnsilenceCommand.class, SendTestCommand.class},
+        INCIDENT.""",
+        subcommands = {AcknowledgeCommand.class, SilenceCommand.class, UnsilenceCommand.class, SendTestCommand.class},
         footer = """
                 evenkeel alerts
                 evenkeel alerts acknowledge primary@1795341720000000 --reason looking

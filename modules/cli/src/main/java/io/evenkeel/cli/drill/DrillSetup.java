@@ -3,7 +3,7 @@ package io.evenkeel.cli.drill;
 import io.evenkeel.actions.FailoverRehearsal;
 import io.evenkeel.client.KafkaService;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.ExternalIndex;
 import io.evenkeel.drills.Drill;
 import io.evenkeel.drills.Fault;
 import io.evenkeel.drills.Site;
@@ -73,7 +73,7 @@ final class DrillSetup implements AutoCloseable {
                 .findFirst();
         if (queue.isEmpty() && !policy.queues().isEmpty()) {
             throw refused(service.id() + " has queued writes, so a drill needs its own queued index. Create " + INDEX
-                    + "-queued in both clusters, and add it to writer.indices");
+                    + "-queued in both clusters, and add it to the indices of the service with filledBy: queue");
         }
         var url = url(recordName());
         var clients = new ArrayList<DrillClient.Plan>();
@@ -98,7 +98,13 @@ final class DrillSetup implements AutoCloseable {
                 new KafkaService(service.id().value(),
                         new KafkaSettings(config.kafka().clientSettings()).admin("evenkeel-drill"),
                         config.kafka().topicPrefix()),
-                service.catchUp().map(CatchUp::timeField).orElse("at"), DEADLINE);
+                service.external()
+                        .stream()
+                        .filter(index -> index.covers(INDEX))
+                        .map(ExternalIndex::timeField)
+                        .findFirst()
+                        .orElse("at"),
+                DEADLINE);
     }
 
     private ServiceAccess.Side side(ClusterId id) {

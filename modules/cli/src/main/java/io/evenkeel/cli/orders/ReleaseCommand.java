@@ -14,10 +14,11 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "release", header = "End a hold or a disarming that a person has set", description = """
         Ends your own orders on the subject, and lists those of others with the command that ends each. To end what \
-        Evenkeel has stopped by itself, use 'evenkeel resume'. To end a silence, use 'evenkeel alerts unsilence'.""", footer = """
-        evenkeel release primary
-        evenkeel release primary --id 3f9a1c2b
-        evenkeel release '*' --by ann --reason "the image is fixed\"""")
+        Evenkeel has stopped by itself, use 'evenkeel resume'. To end a silence, use 'evenkeel alerts unsilence'.""",
+        footer = """
+                evenkeel release primary
+                evenkeel release primary --id 3f9a1c2b
+                evenkeel release '*' --by ann --reason "the image is fixed\"""")
 public final class ReleaseCommand implements Callable<Integer> {
 
     @Mixin

@@ -9,10 +9,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "resume", header = "End what Evenkeel has stopped by itself", description = """
-        For a cluster, it ends a storm, a rule error, an overdue replacement and the cool-down after a replacement. Evenkeel then \
-        replaces the failing nodes one after the other, if all other gates pass. For an impaired zone, use zone:NAME. \
-        For the brake, which trips after too many incidents, use '*'. To end a hold, use 'evenkeel release'.""",
+@Command(name = "resume", header = "End what Evenkeel has stopped by itself",
+        description = """
+                For a cluster, it ends a storm, a rule error, an overdue replacement and the cool-down after a replacement. Evenkeel then \
+                replaces the failing nodes one after the other, if all other gates pass. For an impaired zone, use zone:NAME. \
+                For the brake, which trips after too many incidents, use '*'. To end a hold, use 'evenkeel release'.""",
         footer = """
                 evenkeel resume '*' --reason "the image is fixed"
                 evenkeel resume primary --reason "power is back"

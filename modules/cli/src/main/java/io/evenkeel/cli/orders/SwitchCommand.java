@@ -15,14 +15,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "switch", header = "Move the traffic of a service, to its standby or back", description = """
-        Checks the gates, and shows each step until a search through the name of the service works on the new side. \
-        With catchUp, it first blocks writes on the old side, and waits until the new side has them all. The exit \
-        code is 1 if the switch was refused or given up.""", footer = """
-        evenkeel switch search --to standby --reason "maintenance"
-        evenkeel switch search --unblock --reason "clients have moved"
-        evenkeel switch search --to primary --reason "repaired" --dry-run
-        evenkeel switch search --to standby --reason "Kafka is down" --direct""")
+@Command(name = "switch", header = "Move the traffic of a service, to its standby or back",
+        description = """
+                Checks the gates, and shows each step until a search through the name of the service works on the new side. \
+                For external indices, it first blocks writes on the old side, and waits until the new side has them all. The exit \
+                code is 1 if the switch was refused or given up.""",
+        footer = """
+                evenkeel switch search --to standby --reason "maintenance"
+                evenkeel switch search --unblock --reason "clients have moved"
+                evenkeel switch search --to primary --reason "repaired" --dry-run
+                evenkeel switch search --to standby --reason "Kafka is down" --direct""")
 public final class SwitchCommand implements Callable<Integer> {
     private static final Duration CATCH_UP_WITHIN = Duration.ofMinutes(2);
     private static final Duration NAME_MOVES_WITHIN = Duration.ofMinutes(15);

@@ -33,7 +33,8 @@ public final class UnsilenceCommand implements Callable<Integer> {
         try (var session = options.openSession(options.read())) {
             var subject = Kind.SILENCE.subject(named);
             var ended = session.orders().release(Kind.SILENCE, subject, options.by(), reason, id);
-            options.print(ActiveOrders.name(Kind.SILENCE, subject) + " has ended" + ReleaseCommand.left(ended.remaining()));
+            options.print(
+                    ActiveOrders.name(Kind.SILENCE, subject) + " has ended" + ReleaseCommand.left(ended.remaining()));
         }
         return 0;
     }

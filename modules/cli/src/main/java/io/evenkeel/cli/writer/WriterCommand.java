@@ -11,7 +11,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 @Command(name = "writer", header = "Apply queued writes to the primary and the standby", description = """
-        Consumes the topic of each index in writer.indices, and writes to each cluster at its own pace. \
+        Consumes the topic of each queued index, and writes to each cluster at its own pace. \
         Several processes share the partitions. Serves /metrics and /ready on port 9466.""", footer = """
         evenkeel writer --config evenkeel.yaml""")
 public final class WriterCommand implements Callable<Integer> {
@@ -28,7 +28,7 @@ public final class WriterCommand implements Callable<Integer> {
         var settings = WriterSetup.forWriter(read);
         if (settings.ownCopies().isEmpty()) {
             throw new ParameterException(spec.commandLine(), config.file()
-                    + ": writer.indices must list at least one index without groups, such as {service: search, name: products}");
+                    + ": a service must list a queued index without groups, such as indices: [{name: products, filledBy: queue}]");
         }
         WriterProcess.run(read, settings);
         return 0;

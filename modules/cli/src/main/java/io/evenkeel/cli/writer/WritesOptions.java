@@ -88,7 +88,8 @@ final class WritesOptions {
 
     private List<QueuedIndex> select(List<QueuedIndex> indices, @Nullable String name) {
         if (indices.isEmpty()) {
-            throw wrongUse(config.file() + " has no queued index. See writer.indices");
+            throw wrongUse(
+                    config.file() + " has no queued index. Add one to the indices of a service, with filledBy: queue");
         }
         var selected = indices.stream()
                 .filter(index -> name == null || name.equals(index.name()) || name.equals(fullName(index)))

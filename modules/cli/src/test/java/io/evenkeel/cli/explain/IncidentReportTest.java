@@ -29,17 +29,21 @@ class IncidentReportTest {
     void theReportShowsTheGatesFactsAndHistoryOfTheNewestDecision() {
         var text = new StringWriter();
         var out = new PrintWriter(text);
-        new IncidentReport(out, T0.plusSeconds(5)).print(List.of(
-                decision(Verdict.REFUSE, "zone: zone impaired", List.of(), null),
-                decision(Verdict.WAIT, "replace-after: 1 s of 60 s",
-                        List.of(new GateAnswer(GateName.HOLD, Answer.YES, "none"),
-                                new GateAnswer(GateName.REPLACE_AFTER, Answer.WAIT, "1 s of 60 s", T0.plusSeconds(59))),
-                        T0.plusSeconds(59))));
+        new IncidentReport(out, T0.plusSeconds(5))
+                .print(List
+                        .of(decision(Verdict.REFUSE, "zone: zone impaired", List.of(), null),
+                                decision(
+                                        Verdict.WAIT, "replace-after: 1 s of 60 s", List
+                                                .of(new GateAnswer(GateName.HOLD, Answer.YES, "none"),
+                                                        new GateAnswer(GateName.REPLACE_AFTER, Answer.WAIT,
+                                                                "1 s of 60 s", T0.plusSeconds(59))),
+                                        T0.plusSeconds(59))));
         assertThat(text.toString().lines().map(line -> line.strip().replaceAll(" {2,}", " | "))).containsExactly(
-                "primary/d1: replace WAIT since 2026-11-22T10:00:00Z, 5.0 s ago", "because | replace-after: 1 s of 60 s",
-                "next check | 2026-11-22T10:00:59Z, in 54 s", "request | none", "facts | copies 4.0 s", "policy | r1",
-                "", "GATE | ANSWER | MAY CHANGE | BECAUSE", "hold | passes | none",
-                "replace-after | waits | in 54 s | 1 s of 60 s", "", "AT | SUBJECT | ACTION | VERDICT | REASON",
+                "primary/d1: replace WAIT since 2026-11-22T10:00:00Z, 5.0 s ago",
+                "because | replace-after: 1 s of 60 s", "next check | 2026-11-22T10:00:59Z, in 54 s", "request | none",
+                "facts | copies 4.0 s", "policy | r1", "", "GATE | ANSWER | MAY CHANGE | BECAUSE",
+                "hold | passes | none", "replace-after | waits | in 54 s | 1 s of 60 s", "",
+                "AT | SUBJECT | ACTION | VERDICT | REASON",
                 "2026-11-22T10:00:00Z | primary/d1 | replace | REFUSE | zone: zone impaired",
                 "2026-11-22T10:00:00Z | primary/d1 | replace | WAIT | replace-after: 1 s of 60 s");
     }

@@ -123,8 +123,9 @@ final class DashboardClientIT {
                     region + "abc".charAt(i % 3), List.of(role), "group", List.of(VANTAGE), NodeTarget.Phase.EXPECTED));
             report(agent, node, new ProbeResult.Outcome.Success());
         }
-        send(agent, TOPICS.probeResults(), new ProbeResult.ClusterProbed(cluster, source(),
-                new ClusterView(3, 3, Proof.SERVED, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN, "").with(List
+        send(agent, TOPICS.probeResults(), new ProbeResult.ClusterProbed(cluster, source(), new ClusterView(3, 3,
+                Proof.SERVED, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN, "")
+                .with(List
                         .of(new SearchSample("http://127.0.0.1:1", SearchSample.Result.SERVED, Duration.ofMillis(12)))),
                 TIMING));
     }

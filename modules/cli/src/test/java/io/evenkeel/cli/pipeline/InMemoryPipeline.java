@@ -3,8 +3,8 @@ package io.evenkeel.cli.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.actions.ActionHandlers;
-import io.evenkeel.actions.HoldFile;
 import io.evenkeel.actions.ClusterTasks;
+import io.evenkeel.actions.HoldFile;
 import io.evenkeel.actions.InlineActions;
 import io.evenkeel.actions.InstanceHealth;
 import io.evenkeel.actions.PreflightCheck;

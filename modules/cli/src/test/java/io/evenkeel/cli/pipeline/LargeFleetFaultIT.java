@@ -154,7 +154,8 @@ final class LargeFleetFaultIT {
     private void reportHealthy(EventPublisher agent, ClusterId cluster) {
         nodes(cluster).forEach(node -> report(agent, node, new ProbeResult.Outcome.Success()));
         send(agent, TOPICS.probeResults(), new ProbeResult.ClusterProbed(cluster, source(),
-                new ClusterView(3, 3, Proof.SERVED, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN, ""), TIMING));
+                new ClusterView(3, 3, Proof.SERVED, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN, ""),
+                TIMING));
     }
 
     private void report(EventPublisher agent, NodeId node, ProbeResult.Outcome outcome) {

@@ -404,7 +404,8 @@ final class LostStateFaultIT {
     private ProbeResult result(String cluster, Proof proof) {
         boolean works = proof == Proof.SERVED;
         return new ProbeResult.ClusterProbed(new ClusterId(cluster), source(),
-                new ClusterView(3, works ? 3 : 0, proof, works ? ClusterView.HealthStatus.GREEN : ClusterView.HealthStatus.UNKNOWN,
+                new ClusterView(3, works ? 3 : 0, proof,
+                        works ? ClusterView.HealthStatus.GREEN : ClusterView.HealthStatus.UNKNOWN,
                         works ? ClusterView.Master.SEEN : ClusterView.Master.UNKNOWN, ""),
                 TIMING);
     }

@@ -168,10 +168,9 @@ final class ManagedDomainClientIT {
             bench.run("run", "{name: a, zone: a}", item(PRIMARY, primary) + item(STANDBY, standby),
                     """
                             services:
-                              - {name: search, primary: primary, standby: standby, catchUp: {indices: [orders-*], timeField: at, maxLag: 20s},
+                              - {name: search, primary: primary, standby: standby, indices: [{name: orders-*, filledBy: external, timeField: at, maxLag: 20s}, {name: products, filledBy: queue, partitions: 1}],
                                  dns: {strategy: health-check, healthCheckId: %s, hostedZoneId: %s, recordName: search.lab, resolver: "127.0.0.1:%d"}}
                             writer:
-                              indices: [{service: search, name: products, partitions: 1}]
                               clusters: {primary: {sigv4: {region: us-east-1}}, standby: {sigv4: {region: us-west-2}}}
                               metrics: {enabled: false}
                             agent: {health: {enabled: false}, metrics: {enabled: false}}

@@ -142,7 +142,7 @@ final class SecuredDoctorFaultIT {
                     primary: primary
                     standby: standby
                     dns: {strategy: health-check, healthCheckId: h, checkRecords: false}
-                    catchUp: {indices: [%s], timeField: at}
+                    indices: [{name: %s, filledBy: external, timeField: at}]
                 """.formatted(node.url(), distribution.certificate(), keyFile(ApiKey.AGENT), keyFile(admin), compared));
         var printed = new StringWriter();
         var out = new PrintWriter(printed, true);

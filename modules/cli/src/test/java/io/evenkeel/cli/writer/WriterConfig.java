@@ -29,9 +29,9 @@ final class WriterConfig {
                 schemaRegistry: {url: "%s", autoRegister: true}
                 vantages: [{name: a, zone: a}]
                 clusters: [{id: primary, seeds: ["%s"], %s}, {id: standby, seeds: ["%s"], %s}]
-                services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false}}]
+                services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
+                            indices: [{name: %s, filledBy: queue, partitions: %d, epoch: %d, groups: %s, mode: %s}]}]
                 writer:
-                  indices: [{service: search, name: %s, partitions: %d, epoch: %d, groups: %s, mode: %s}]
                   clusters: {primary: {%s}, standby: {%s}}
                   metrics: {port: %d}
                 """

@@ -274,7 +274,7 @@ final class WriterProcessFaultIT {
                 .replace("--index products", "--index products-000001")
                 .replaceAll("products|backups", index.name);
         String config = WriterConfig.of(index, clusters, registry.url().toString(), 0);
-        String withoutQueue = config.replaceFirst(" *indices: .*\n", "").replace("dns:", "checkData: false, dns:");
+        String withoutQueue = config.replaceFirst("indices: \\[.*?]", "checkData: false");
         int port = 0;
         for (String line : block.split("\n(?! |done)", -1)) {
             if (line.startsWith("systemctl enable")) {

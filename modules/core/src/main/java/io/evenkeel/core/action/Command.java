@@ -89,7 +89,8 @@ public sealed interface Command {
      * @param serviceVersion version of the failover transition; a request with an older one is refused
      * @param forShare whether the reason is a share of failed searches. Then it is stopped only if all searches work
      */
-    record FailOver(ServiceId service, ClusterId from, ClusterId to, long serviceVersion, boolean forShare) implements Command {
+    record FailOver(ServiceId service, ClusterId from, ClusterId to, long serviceVersion, boolean forShare)
+            implements Command {
 
         public FailOver(ServiceId service, ClusterId from, ClusterId to, long serviceVersion) {
             this(service, from, to, serviceVersion, false);

@@ -131,7 +131,8 @@ public enum AlertName {
      * Whether it says that no action would be carried out, whatever the gates answer.
      */
     public static boolean stopsActions(Alert alert) {
-        return isOneOf(alert, HOLD_FILE) || (isOneOf(alert, PIPELINE_STALLED) && alert.label(Labels.PART).equals(RunProblems.ACTIONS));
+        return isOneOf(alert, HOLD_FILE)
+                || (isOneOf(alert, PIPELINE_STALLED) && alert.label(Labels.PART).equals(RunProblems.ACTIONS));
     }
 
     /** Whether it says that every channel for pages has failed. */

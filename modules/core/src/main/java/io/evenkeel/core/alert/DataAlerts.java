@@ -4,8 +4,8 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.decision.state.DataVerdict;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 
-/** The alerts about the data of a service with {@code catchUp} or queued indices. */
+/** The alerts about the data of a service with external or queued indices. */
 final class DataAlerts {
 
     private static final List<AlertName> NAMES =
@@ -31,19 +31,19 @@ final class DataAlerts {
 
     void onTick() {
         for (var service : step.policy().services()) {
-            var catchUp = service.catchUp();
+            var external = service.external();
             var status = state.services().get(service.id().value());
             if (!service.checksData()) {
                 forget(service.id());
             } else if (status != null && !status.isSwitching()) {
-                checkLag(service, catchUp == null ? service.queues().getFirst().maxAge() : catchUp.maxAge(),
+                checkLag(service, external == null ? service.queues().getFirst().maxAge() : external.maxAge(),
                         status.active());
-                if (catchUp == null) {
+                if (external == null) {
                     resolve(AlertName.WRITES_SPLIT, service.id(), service.id() + " has only queued indices");
                     resolve(AlertName.INDEX_LOST, service.id(), service.id() + " has only queued indices");
                 } else {
-                    checkSplit(service, catchUp, status.active());
-                    checkLoss(service, catchUp, status.active());
+                    checkSplit(service, external, status.active());
+                    checkLoss(service, external, status.active());
                 }
                 checkFollowers(service, status.active());
             }
@@ -80,7 +80,7 @@ final class DataAlerts {
     }
 
     /** Waits for another comparison, because a deletion that is being replicated looks the same. */
-    private void checkSplit(Service service, CatchUp catchUp, ClusterId active) {
+    private void checkSplit(Service service, ExternalIndices external, ClusterId active) {
         var name = AlertName.WRITES_SPLIT;
         var old = service.other(active);
         var move = state.moves().get(service.id().value());
@@ -89,7 +89,7 @@ final class DataAlerts {
         if (indices.isEmpty()) {
             resolve(name, service.id(), active + " has the newest writes of " + old);
         } else {
-            reportAfter(catchUp.interval().multipliedBy(2), name, Severity.PAGE, service.id(),
+            reportAfter(external.interval().multipliedBy(2), name, Severity.PAGE, service.id(),
                     AlertText.of(
                             "Clients of " + service.id() + " wrote to " + old + " after traffic moved. " + active
                                     + " lacks these writes",
@@ -99,7 +99,7 @@ final class DataAlerts {
     }
 
     /** Waits for another comparison, because a new index has no shards at first. The writer checks queued indices. */
-    private void checkLoss(Service service, CatchUp catchUp, ClusterId active) {
+    private void checkLoss(Service service, ExternalIndices external, ClusterId active) {
         var name = AlertName.INDEX_LOST;
         var loss = state.comparisons().describeOwnLoss(service, active);
         if (loss.isEmpty() || !works(active)) {
@@ -107,7 +107,7 @@ final class DataAlerts {
             return;
         }
         var other = service.other(active);
-        reportAfter(catchUp.interval().multipliedBy(2), name, Severity.PAGE, service.id(),
+        reportAfter(external.interval().multipliedBy(2), name, Severity.PAGE, service.id(),
                 Labels.of(name, Labels.CLUSTER, active.value()),
                 AlertText.of(service.id() + " lacks data on " + active + ": " + loss.get(),
                         new Remedy.CheckFailover(service.id()),

@@ -101,7 +101,8 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List
                             : use.otherState().toString());
             case FAIL_OVER_COOL_DOWN -> "the last failover was too recent";
             case APPROVAL -> "it waits for your approval";
-            case ARMED -> KnownDecision.isOnlyDryRun(block) ? "Evenkeel is in dry run for " + use.service() : block.detail();
+            case ARMED ->
+                KnownDecision.isOnlyDryRun(block) ? "Evenkeel is in dry run for " + use.service() : block.detail();
             default -> block.detail();
         };
     }

@@ -78,8 +78,9 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
         if (ordered && !first.remedies().isEmpty()) {
             lines.add("To let Evenkeel replace it: " + CommandLine.of(first.remedies()));
         }
-        String cause =
-                KnownDecision.isOnlyDryRun(first) ? "Evenkeel is in dry run for " + node.node().cluster() : first.detail();
+        String cause = KnownDecision.isOnlyDryRun(first)
+                ? "Evenkeel is in dry run for " + node.node().cluster()
+                : first.detail();
 
         return AlertText.of(node.node() + " is down and is NOT replaced: " + cause, lines,
                 ordered || first.remedies().isEmpty() ? List.of(why()) : first.remedies());

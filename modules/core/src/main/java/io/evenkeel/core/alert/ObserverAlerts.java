@@ -241,8 +241,8 @@ final class ObserverAlerts {
         var since = begin(subject);
         if (step.hasLasted(since, CATCH_UP) && !state.open().contains(subject)) {
             step.report(new Problem(subject, new IncidentId("health", since).toString(), Severity.PAGE,
-                    stalled(RunProblems.HEALTH),
-                    AlertTexts.stalled(state.unchecked(limit), stalled.get(), step.now()), since));
+                    stalled(RunProblems.HEALTH), AlertTexts.stalled(state.unchecked(limit), stalled.get(), step.now()),
+                    since));
         }
     }
 }

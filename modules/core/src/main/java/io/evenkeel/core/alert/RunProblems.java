@@ -120,8 +120,9 @@ public final class RunProblems {
     }
 
     private static ProblemReported stall(String part, Severity severity, String title, String... lines) {
-        return ProblemReported.firing(AlertName.PIPELINE_STALLED, part, severity, title, List.of(lines),
-                new Remedy.Diagnose()).withLabel(Labels.PART, part);
+        return ProblemReported
+                .firing(AlertName.PIPELINE_STALLED, part, severity, title, List.of(lines), new Remedy.Diagnose())
+                .withLabel(Labels.PART, part);
     }
 
     private static String upper(String part) {

@@ -42,8 +42,8 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
         public static List<Gap> of(Service service, ClusterId to) {
             var gaps = new ArrayList<Gap>();
             service.describeUnchecked(to)
-                    .ifPresent(
-                            text -> gaps.add(new Gap(text, "replace checkData: false with catchUp or a queued index")));
+                    .ifPresent(text -> gaps
+                            .add(new Gap(text, "replace checkData: false with the indices of the service")));
             if (service.metric() != null && !service.hasRoute53Checks()) {
                 gaps.add(new Gap(
                         "nothing moves traffic while Evenkeel is down or in dry run, because dns.route53Checks is off",

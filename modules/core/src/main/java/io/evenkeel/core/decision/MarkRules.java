@@ -158,7 +158,8 @@ final class MarkRules {
         }
         return Gates.isStandbyReady(move)
                 ? Optional.empty()
-                : Optional.of(cluster + " has not been HEALTHY for " + Durations.text(move.policy().standbyHealthyFor()));
+                : Optional
+                        .of(cluster + " has not been HEALTHY for " + Durations.text(move.policy().standbyHealthyFor()));
     }
 
     private Optional<String> obstacle(ClusterId active) {
@@ -166,8 +167,7 @@ final class MarkRules {
             return Optional.of(cluster + " is the active cluster");
         }
         if (!service.checksData()) {
-            return Optional.of("the data of " + cluster + " is not checked: " + service.id()
-                    + " has neither catchUp nor queued indices");
+            return Optional.of("the data of " + cluster + " is not checked: " + service.id() + " lists no indices");
         }
         if (!Gates.isArmed(move)) {
             return Optional.of("the failover of " + service.id() + " is in dry run");

@@ -213,8 +213,8 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
                 return Optional.of(status.active());
             }
         }
-        boolean latches = armed && policy.route53Checks() && isSilent() && leadsTo(service.standby()) && !hasRecentFailback()
-                && (known == null || traffic(known.status()) != Traffic.FAILING_BACK);
+        boolean latches = armed && policy.route53Checks() && isSilent() && leadsTo(service.standby())
+                && !hasRecentFailback() && (known == null || traffic(known.status()) != Traffic.FAILING_BACK);
         return latches ? Optional.of(service.standby()) : Optional.empty();
     }
 

@@ -166,7 +166,7 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
     private static Optional<String> whyNotBlocked(GateContext.OrderedSwitch move, Instruction.Start start) {
         var from = move.state().cluster(move.from());
         if (!move.service().checksData()) {
-            return Optional.of(move.service().id() + " has no catchUp");
+            return Optional.of(move.service().id() + " lists no indices");
         }
         if (from.acceptsNoWrites()) {
             return Optional.of(from.cluster() + " is " + from.state());

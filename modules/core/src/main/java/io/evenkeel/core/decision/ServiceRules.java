@@ -93,7 +93,8 @@ final class ServiceRules {
 
     private boolean isCoolingDown(ServiceSituation known) {
         var last = known.lastFailoverAt();
-        return last != null && step.now().isBefore(step.state().clock().gaps().after(last, step.policy().failOverCoolDown()));
+        return last != null
+                && step.now().isBefore(step.state().clock().gaps().after(last, step.policy().failOverCoolDown()));
     }
 
     void giveUp(Switch move, String reason) {

@@ -175,7 +175,7 @@ public record ClusterFacts(ClusterId cluster, @Nullable String agent, SortedMap<
     /** Facts without any group. */
     public static ClusterFacts none(ClusterId cluster) {
         return new ClusterFacts(cluster, null, new TreeMap<>(), new Membership(new TreeSet<>(), new TreeSet<>()),
-                new Copies(new TreeMap<>()), new Allocation(0, 0, 0, 0, ClusterView.HealthStatus.UNKNOWN), new TreeMap<>(),
-                new TreeMap<>(), new TreeMap<>());
+                new Copies(new TreeMap<>()), new Allocation(0, 0, 0, 0, ClusterView.HealthStatus.UNKNOWN),
+                new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
     }
 }

@@ -9,7 +9,7 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the two clusters of a service had of the indices of {@code catchUp} at the same time.
+ * What the two clusters of a service had of the external indices at the same time.
  *
  * @param age time from the first read until the record was sent
  * @param sides the clusters that could be read

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one cluster has of an entry of {@code catchUp.indices}.
+ * What one cluster has of an external index.
  *
  * @param due the documents that are older than {@code maxLag}, so that the other cluster should have them
  * @param newestUncopied of the newest due documents, the time of the newest that the other cluster lacks; null if it

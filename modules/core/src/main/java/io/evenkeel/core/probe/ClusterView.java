@@ -50,10 +50,7 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Healt
 
         /** @param status as Elasticsearch reports it */
         public static HealthStatus of(String status) {
-            return Stream.of(values())
-                    .filter(each -> each.name().equalsIgnoreCase(status))
-                    .findFirst()
-                    .orElse(UNKNOWN);
+            return Stream.of(values()).filter(each -> each.name().equalsIgnoreCase(status)).findFirst().orElse(UNKNOWN);
         }
     }
 
@@ -62,19 +59,20 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Healt
     }
 
     /** Without the members. */
-    public ClusterView(int nodesTried, int nodesAnswered, Proof canary, HealthStatus status, Master master, String detail) {
+    public ClusterView(int nodesTried, int nodesAnswered, Proof canary, HealthStatus status, Master master,
+            String detail) {
         this(nodesTried, nodesAnswered, canary, status, master, new Members.Unknown(), detail);
     }
 
     /** Without an endpoint, and without a problem with the login. */
-    public ClusterView(int nodesTried, int nodesAnswered, Proof canary, HealthStatus status, Master master, Members members,
-            String detail) {
+    public ClusterView(int nodesTried, int nodesAnswered, Proof canary, HealthStatus status, Master master,
+            Members members, String detail) {
         this(nodesTried, nodesAnswered, canary, status, master, members, LoginProblem.NONE, detail, null);
     }
 
     /** Without single searches. */
-    public ClusterView(int nodesTried, int nodesAnswered, Proof canary, HealthStatus status, Master master, Members members,
-            LoginProblem login, String detail, @Nullable Endpoint endpoint) {
+    public ClusterView(int nodesTried, int nodesAnswered, Proof canary, HealthStatus status, Master master,
+            Members members, LoginProblem login, String detail, @Nullable Endpoint endpoint) {
         this(nodesTried, nodesAnswered, canary, status, master, members, login, detail, endpoint, List.of(),
                 SearchProgress.UNKNOWN);
     }
@@ -130,7 +128,8 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Healt
 
     /** The canary works, there is a master, and the status is green or yellow. */
     public boolean healthy() {
-        return canaryWorks() && master == Master.SEEN && (status == HealthStatus.GREEN || status == HealthStatus.YELLOW);
+        return canaryWorks() && master == Master.SEEN
+                && (status == HealthStatus.GREEN || status == HealthStatus.YELLOW);
     }
 
     /** The canary works, and nothing is known to be missing. The cluster may refuse to report its status. */

@@ -10,16 +10,21 @@ import org.junit.jupiter.api.Test;
 final class AlertNameTest {
 
     private static final List<Alert> ALL =
-            Stream.concat(Stream.of(AlertName.values()).map(SampleAlerts::of), SampleAlerts.otherCauses().stream()).toList();
+            Stream.concat(Stream.of(AlertName.values()).map(SampleAlerts::of), SampleAlerts.otherCauses().stream())
+                    .toList();
 
     @Test
     void eachStallIsBlindnessButASingleFailedChannelIsNot() {
-        assertThat(ALL).filteredOn(AlertName::isBlindness).extracting(Alert::subject).containsExactlyInAnyOrder("*/health",
-                "*/PipelineStalled/decision", "*/blind", "*/actions", "*/pagers", "*/clock");
+        assertThat(ALL).filteredOn(AlertName::isBlindness)
+                .extracting(Alert::subject)
+                .containsExactlyInAnyOrder("*/health", "*/PipelineStalled/decision", "*/blind", "*/actions", "*/pagers",
+                        "*/clock");
     }
 
     @Test
     void onlyAHoldFileAndAStallOfActionsStopActions() {
-        assertThat(ALL).filteredOn(AlertName::stopsActions).extracting(Alert::subject).containsExactlyInAnyOrder("*/HoldFile/host-1", "*/actions");
+        assertThat(ALL).filteredOn(AlertName::stopsActions)
+                .extracting(Alert::subject)
+                .containsExactlyInAnyOrder("*/HoldFile/host-1", "*/actions");
     }
 }

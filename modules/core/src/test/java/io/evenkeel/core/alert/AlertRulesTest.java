@@ -423,7 +423,8 @@ class AlertRulesTest {
             now = T0.plusSeconds(second);
             apply(new AlertInput.Shared(new DecisionInput.Ticked()));
         }
-        assertThat(alerts).extracting(alert -> alert.label(Labels.NAME) + " " + alert.label(Labels.PART)).containsExactly("PipelineStalled health");
+        assertThat(alerts).extracting(alert -> alert.label(Labels.NAME) + " " + alert.label(Labels.PART))
+                .containsExactly("PipelineStalled health");
     }
 
     @Test

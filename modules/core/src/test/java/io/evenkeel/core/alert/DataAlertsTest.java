@@ -10,8 +10,10 @@ import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionWorld;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
-import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
@@ -34,7 +36,7 @@ class DataAlertsTest {
 
     private static final Instant T0 = Instant.parse("2026-11-22T10:00:00Z");
     private static final Service SEARCH = new Service(new ServiceId("search"), PRIMARY, STANDBY,
-            new CatchUp(List.of("orders"), "at", CatchUp.MAX_LAG));
+            ExternalIndices.of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG)));
 
     private final AlertState state = new AlertState(_ -> 0);
     private final List<Alert> alerts = new ArrayList<>();
@@ -61,7 +63,8 @@ class DataAlertsTest {
 
     @Test
     void aQueuedIndexThatNoWriterAppliesWarns() {
-        service = new Service(SEARCH.id(), PRIMARY, STANDBY).with(List.of(new WriteQueue("products", CatchUp.MAX_LAG)));
+        service = new Service(SEARCH.id(), PRIMARY, STANDBY)
+                .with(List.of(new WriteQueue("products", DecisionPolicy.MAX_LAG)));
         for (int round = 0; round < 20; round++) {
             apply(new DecisionInput.QueueRead(new QueueReading(SEARCH.id(), STANDBY, "products", Duration.ZERO,
                     new QueueReading.Backlog(7, T0, 0), false, null, null)));
@@ -73,7 +76,8 @@ class DataAlertsTest {
 
     @Test
     void thePageOfAFailoverSaysHowManyDocumentsDiffer() {
-        service = new Service(SEARCH.id(), PRIMARY, STANDBY).with(List.of(new WriteQueue("products", CatchUp.MAX_LAG)));
+        service = new Service(SEARCH.id(), PRIMARY, STANDBY)
+                .with(List.of(new WriteQueue("products", DecisionPolicy.MAX_LAG)));
         apply(new DecisionInput.QueueRead(new QueueReading(SEARCH.id(), STANDBY, "products", Duration.ZERO,
                 new QueueReading.Backlog(0, null, 0), false, null, new QueueReading.Comparison(300, 2, null))));
         cluster(PRIMARY, ClusterState.FAILED);

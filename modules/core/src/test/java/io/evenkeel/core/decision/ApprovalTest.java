@@ -82,9 +82,9 @@ class ApprovalTest {
         var policy = POLICY.withArmed(true).with(POLICY.safety().withApproval(Set.of(Action.FAIL_OVER)));
         var services = List.of(new DecisionPolicy.Service(new ServiceId("ads"), PRIMARY, STANDBY),
                 new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY));
-        var asked = new DecisionWorld(
-                new DecisionPolicy(policy.revision(), true, policy.replaceAfter(), policy.standbyHealthyFor(), policy.failOverCoolDown(),
-                        policy.replaceWithin(), policy.maxAttempts(), policy.failover(), services, policy.safety()));
+        var asked = new DecisionWorld(new DecisionPolicy(policy.revision(), true, policy.replaceAfter(),
+                policy.standbyHealthyFor(), policy.failOverCoolDown(), policy.replaceWithin(), policy.maxAttempts(),
+                policy.failover(), services, policy.safety()));
         asked.cluster(PRIMARY, ClusterState.FAILED).later(600);
         assertThat(asked.verdicts()).filteredOn(decision -> decision.subject().equals("search"))
                 .last()

@@ -55,8 +55,8 @@ class CapacityGatesTest {
 
     private static DecisionPolicy policy() {
         var usual = POLICY.withArmed(true).with(POLICY.safety().with(FactUse.REQUIRED));
-        return new DecisionPolicy("r1", true, REPLACE_AFTER, usual.standbyHealthyFor(), usual.failOverCoolDown(), usual.replaceWithin(),
-                usual.maxAttempts(), usual.failover(), usual.services(), usual.safety());
+        return new DecisionPolicy("r1", true, REPLACE_AFTER, usual.standbyHealthyFor(), usual.failOverCoolDown(),
+                usual.replaceWithin(), usual.maxAttempts(), usual.failover(), usual.services(), usual.safety());
     }
 
     private DecisionWorld seen(DecisionWorld next) {

@@ -9,9 +9,10 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexData;
@@ -22,12 +23,13 @@ import io.evenkeel.core.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DataGatesTest {
 
-    private static final Service SEARCH =
-            new Service(SERVICE, PRIMARY, STANDBY, new CatchUp(List.of("orders"), "at", CatchUp.MAX_LAG));
+    private static final Service SEARCH = new Service(SERVICE, PRIMARY, STANDBY,
+            ExternalIndices.of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG)));
 
     private final DecisionWorld world =
             new DecisionWorld(DecisionPolicy.defaults("r1", List.of(SEARCH)).withArmed(true));
@@ -68,6 +70,24 @@ class DataGatesTest {
         compare(side(STANDBY, 9));
         failPrimary();
         assertThat(world.requests).hasSize(1);
+    }
+
+    @Test
+    void eachIndexMayLagByItsOwnMaxLag() {
+        var indices = ExternalIndices.of(new ExternalIndex("logs", "at", Duration.ofHours(1)),
+                new ExternalIndex("orders", "at", Duration.ofMinutes(1)));
+        var mixed = new DecisionWorld(DecisionPolicy.defaults("r1", List.of(new Service(SERVICE, PRIMARY, STANDBY, indices))).withArmed(true));
+        var none = new Documents(0, null);
+        var sides = Stream.of(PRIMARY, STANDBY).map(cluster -> {
+            var all = new Documents(9, mixed.now.minusSeconds(cluster.equals(STANDBY) ? 600 : 0));
+            return new Side(cluster, indices.names().stream().map(name -> new IndexData(name, true, all, cluster.equals(STANDBY) ? all : none, null)).toList(), List.of());
+        }).toList();
+
+        mixed.apply(new DecisionInput.DataCompared(new DataComparison(SERVICE, Duration.ZERO, sides, null), mixed.now))
+                .cluster(PRIMARY, ClusterState.FAILED).later(600);
+
+        assertThat(mixed.last().reason()).contains("orders").doesNotContain("logs");
+        assertThat(indices.interval()).hasSeconds(15);
     }
 
     private void compareFrom(String vantage, Side... sides) {

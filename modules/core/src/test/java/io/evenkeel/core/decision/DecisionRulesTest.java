@@ -313,8 +313,8 @@ class DecisionRulesTest {
     void aFailoverIsNotRequestedAgainWhileAProcessMayStillCarryItOut() {
         var usual = world.policy;
         var hasty = new DecisionWorld(new DecisionPolicy("r1", true, usual.replaceAfter(), usual.standbyHealthyFor(),
-                usual.failOverCoolDown(), Duration.ofSeconds(1), usual.maxAttempts(), usual.failover(), usual.services())
-                .with(usual.safety()));
+                usual.failOverCoolDown(), Duration.ofSeconds(1), usual.maxAttempts(), usual.failover(),
+                usual.services()).with(usual.safety()));
         hasty.cluster(PRIMARY, ClusterState.FAILED).later(60);
         assertThat(hasty.requests).hasSize(1);
     }

@@ -76,8 +76,8 @@ class GatesTest {
         world.cluster(PRIMARY, ClusterState.FAILED);
         assertThat(world.last().gates()).extracting(answer -> answer.gate().label())
                 .containsExactly("rule-error", "hold", "evidence", "votes", "witness", "input-lag", "active-cluster",
-                        "standby", "catch-up", "follower", "attempts", "fail-over-after", "fail-over-cool-down", "approval",
-                        "armed");
+                        "standby", "catch-up", "follower", "attempts", "fail-over-after", "fail-over-cool-down",
+                        "approval", "armed");
     }
 
     @Test

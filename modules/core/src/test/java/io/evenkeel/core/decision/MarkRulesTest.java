@@ -12,9 +12,10 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.SearchFallback.Availability;
 import io.evenkeel.core.decision.event.Mark;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
@@ -36,8 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MarkRulesTest {
 
-    private static final Service SEARCH =
-            new Service(SERVICE, PRIMARY, STANDBY, new CatchUp(List.of("orders"), "at", CatchUp.MAX_LAG));
+    private static final Service SEARCH = new Service(SERVICE, PRIMARY, STANDBY,
+            ExternalIndices.of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG)));
     private static final Service UNCHECKED = new Service(SERVICE, PRIMARY, STANDBY);
 
     private DecisionWorld world = world(SEARCH, true);
@@ -98,7 +99,7 @@ class MarkRulesTest {
     void aStandbyWhoseDataIsNotCheckedNeverGetsIt() {
         world = world(UNCHECKED, true).later(3600);
 
-        assertMark(STANDBY, LEAVE, "neither catchUp nor queued indices");
+        assertMark(STANDBY, LEAVE, "lists no indices");
     }
 
     @Test
@@ -274,12 +275,12 @@ class MarkRulesTest {
                 new QueueReading(SERVICE, STANDBY, "products", Duration.ZERO, backlog, false, null, null)));
     }
 
-    /** With the active cluster, the comparisons of catchUp end. The queue is still read. */
+    /** With the active cluster, the comparisons of external indices end. The queue is still read. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aWriterThatStopsAfterTheDeathOfTheActiveClusterRemovesItAfterAMinute(boolean hasCatchUp) {
+    void aWriterThatStopsAfterTheDeathOfTheActiveClusterRemovesItAfterAMinute(boolean hasExternal) {
         var queues = List.of(new WriteQueue("products", Duration.ofSeconds(30)));
-        world = world((hasCatchUp ? SEARCH : UNCHECKED).with(queues), true);
+        world = world((hasExternal ? SEARCH : UNCHECKED).with(queues), true);
         compare(9, 9);
         compare(7, 7).hold("primary").cluster(PRIMARY, ClusterState.FAILED).later(600);
         readQueue(30);

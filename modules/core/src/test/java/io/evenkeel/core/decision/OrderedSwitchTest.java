@@ -16,8 +16,9 @@ import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.gate.Gates;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -36,12 +37,15 @@ class OrderedSwitchTest {
 
     private static final String UNBLOCK_PRIMARY = "remove the write block of search from primary";
 
-    private DecisionWorld world = new DecisionWorld(DecisionPolicy
-            .defaults("r1",
-                    List.of(new DecisionPolicy.Service(SERVICE, PRIMARY, STANDBY,
-                            new CatchUp(List.of("orders"), "at", CatchUp.MAX_LAG))))
-            .withArmed(true)
-            .with(POLICY.failover()));
+    private DecisionWorld world =
+            new DecisionWorld(
+                    DecisionPolicy
+                            .defaults("r1",
+                                    List.of(new DecisionPolicy.Service(SERVICE, PRIMARY, STANDBY,
+                                            ExternalIndices
+                                                    .of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG)))))
+                            .withArmed(true)
+                            .with(POLICY.failover()));
 
     private void compare(long onPrimary, long onStandby) {
         var sides = List.of(side(PRIMARY, onPrimary), side(STANDBY, onStandby));

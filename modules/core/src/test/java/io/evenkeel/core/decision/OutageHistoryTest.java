@@ -8,9 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
@@ -31,8 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What happened before an outage blocks its failover only if the other side may lack data. */
 class OutageHistoryTest {
 
-    private static final Service SEARCH =
-            new Service(SERVICE, PRIMARY, STANDBY, new CatchUp(List.of("orders"), "at", CatchUp.MAX_LAG));
+    private static final Service SEARCH = new Service(SERVICE, PRIMARY, STANDBY,
+            ExternalIndices.of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG)));
 
     private final DecisionWorld world = new DecisionWorld(DecisionPolicy.defaults("r1", List.of(SEARCH))
             .withArmed(true)
@@ -40,7 +41,7 @@ class OutageHistoryTest {
 
     /** One document is written each second. The cluster has those up to this time. */
     private Side side(ClusterId cluster, Instant upTo, boolean partial) {
-        var due = world.now.minus(CatchUp.MAX_LAG);
+        var due = world.now.minus(DecisionPolicy.MAX_LAG);
         return new Side(cluster, List
                 .of(new IndexData("orders", true, documents(upTo), documents(upTo.isBefore(due) ? upTo : due), null)),
                 List.of(), partial);

@@ -179,7 +179,8 @@ class RegionScenariosTest {
             var service = new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY, null, Placement.UNKNOWN,
                     new MetricPolicy("us-west-2", MetricPolicy.PERIOD, route53Checks));
             var scope = OrderScope.of(order, List.of(PRIMARY, STANDBY), List.of(service));
-            assertThat(route53Checks ? scope.possible() : scope.stopped()).anyMatch(line -> line.startsWith("Route 53"));
+            assertThat(route53Checks ? scope.possible() : scope.stopped())
+                    .anyMatch(line -> line.startsWith("Route 53"));
         }
     }
 

@@ -36,7 +36,8 @@ final class HealthWorld {
     static final List<Vantage> VANTAGES =
             List.of(new Vantage("va", "z1"), new Vantage("vb", "z2"), new Vantage("vc", "z3"));
     static final ClusterView GREEN = new ClusterView(5, 5, Proof.SERVED, HealthStatus.GREEN, Master.SEEN, "");
-    static final ClusterView DEAD = new ClusterView(5, 0, Proof.FAILED, HealthStatus.UNKNOWN, Master.UNKNOWN, "refused");
+    static final ClusterView DEAD =
+            new ClusterView(5, 0, Proof.FAILED, HealthStatus.UNKNOWN, Master.UNKNOWN, "refused");
     static final ClusterView RED = new ClusterView(5, 5, Proof.SERVED, HealthStatus.RED, Master.SEEN, "");
     static final ClusterView MASTERLESS = new ClusterView(5, 3, Proof.SERVED, HealthStatus.RED, Master.ABSENT, "");
 

@@ -41,7 +41,8 @@ class LyingVantageTest {
             new HealthWorld().expect(HealthWorld.data("d1")).rounds(2, "d1", true).clusterRounds(2, GREEN);
 
     private static ClusterView refusing(Members members, LoginProblem login) {
-        return new ClusterView(2, 1, Proof.ALIVE, HealthStatus.UNKNOWN, Master.UNKNOWN, members, login, "refused", null);
+        return new ClusterView(2, 1, Proof.ALIVE, HealthStatus.UNKNOWN, Master.UNKNOWN, members, login, "refused",
+                null);
     }
 
     private static Members listed(String... nodes) {

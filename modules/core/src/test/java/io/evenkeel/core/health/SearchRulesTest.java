@@ -49,9 +49,10 @@ class SearchRulesTest {
         for (int second = 0; second < seconds; second += 4) {
             world.tick(Duration.ofSeconds(4));
             HealthWorld.VANTAGES.forEach(vantage -> world.clusterProbed(vantage,
-                    new ClusterView(3, 3, Proof.SERVED, HealthStatus.GREEN, Master.SEEN, new ClusterView.Members.Unknown(),
-                            LoginProblem.NONE, "", new ClusterView.Endpoint(ENDPOINT, Proof.SERVED),
-                            searches.apply(vantage), SearchProgress.UNKNOWN)));
+                    new ClusterView(3, 3, Proof.SERVED, HealthStatus.GREEN, Master.SEEN,
+                            new ClusterView.Members.Unknown(), LoginProblem.NONE, "",
+                            new ClusterView.Endpoint(ENDPOINT, Proof.SERVED), searches.apply(vantage),
+                            SearchProgress.UNKNOWN)));
         }
     }
 

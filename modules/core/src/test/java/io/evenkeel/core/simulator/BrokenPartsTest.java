@@ -487,8 +487,9 @@ class BrokenPartsTest {
     }
 
     private static DecisionPolicy changed(DecisionPolicy real, boolean armed, Duration replaceAfter) {
-        return new DecisionPolicy(real.revision(), armed, replaceAfter, real.standbyHealthyFor(), real.failOverCoolDown(),
-                real.replaceWithin(), real.maxAttempts(), real.failover(), real.services(), real.safety());
+        return new DecisionPolicy(real.revision(), armed, replaceAfter, real.standbyHealthyFor(),
+                real.failOverCoolDown(), real.replaceWithin(), real.maxAttempts(), real.failover(), real.services(),
+                real.safety());
     }
 
     private static ClusterFacts withoutCopies(ClusterFacts real) {

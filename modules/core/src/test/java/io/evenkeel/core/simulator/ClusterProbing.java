@@ -83,8 +83,8 @@ final class ClusterProbing extends EventQueue.Event {
     }
 
     private ClusterView unanswered(Proof proof, String detail) {
-        return new ClusterView(cluster.nodes().size(), 0, proof, ClusterView.HealthStatus.UNKNOWN, ClusterView.Master.UNKNOWN,
-                detail);
+        return new ClusterView(cluster.nodes().size(), 0, proof, ClusterView.HealthStatus.UNKNOWN,
+                ClusterView.Master.UNKNOWN, detail);
     }
 
     /** Once until a node answers again, as the agent does. */

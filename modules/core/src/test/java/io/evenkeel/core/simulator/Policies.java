@@ -1,14 +1,14 @@
 package io.evenkeel.core.simulator;
 
 import io.evenkeel.core.action.Action;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.simulator.WorldMode.Arming;
 import io.evenkeel.core.simulator.world.World;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -18,7 +18,8 @@ final class Policies {
     private static final String REVISION = "simulated";
 
     /** Every other service has it. */
-    static final CatchUp CATCH_UP = new CatchUp(List.of("orders"), "at", CatchUp.MAX_LAG);
+    static final ExternalIndices EXTERNAL =
+            ExternalIndices.of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG));
 
     private Policies() {}
 
@@ -26,7 +27,7 @@ final class Policies {
         var services = world.services()
                 .stream()
                 .map(service -> new DecisionPolicy.Service(service.id(), service.primary().id(), service.standby().id(),
-                        world.services().indexOf(service) % 2 == 0 ? CATCH_UP : null))
+                        world.services().indexOf(service) % 2 == 0 ? EXTERNAL : null))
                 .toList();
         var usual = SafetyPolicy.defaults();
         var safety = usual.with(mode.facts()).withApproval(mode.approval() ? Set.of(Action.values()) : Set.of());

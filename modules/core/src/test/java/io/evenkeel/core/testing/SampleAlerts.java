@@ -35,8 +35,9 @@ import io.evenkeel.core.decision.event.Steering;
 import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.event.Verdict;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.drill.DrillRun;
@@ -82,8 +83,10 @@ public final class SampleAlerts {
     private static final String DATA_2 = "primary/data-2@1795342503250000";
 
     private static final AlertPolicy POLICY =
-            new AlertPolicy(List.of(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY,
-                    new ClusterId("standby"), new CatchUp(List.of("orders"), "at", CatchUp.MAX_LAG))), Set.of("pager"));
+            new AlertPolicy(
+                    List.of(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, new ClusterId("standby"),
+                            ExternalIndices.of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG)))),
+                    Set.of("pager"));
 
     private final AlertState state = new AlertState(_ -> 0);
     private final List<Alert> alerts = new ArrayList<>();

@@ -31,7 +31,8 @@ class ReportTest {
             WriteKind.DIRECT, "evenkeel-drill", true);
 
     /**
-     * One round a second from 2 s before the fault. A point is served, an x has failed, and an f is an outdated fallback.
+     * One round a second from 2 s before the fault. A point is served, an x has failed, and an f is an outdated
+     * fallback.
      */
     private static ClientFigures figures(String history, int recoveredAfter) {
         var rounds = IntStream.range(0, history.length()).mapToObj(i -> {

@@ -51,7 +51,8 @@ final class SoakFaultIT {
         try (var products = new ProductClient(lab); var application = Applications.withEvenkeel(lab.addresses())) {
             var writes = new SteadyWrites(products, 5);
             try (writes) {
-                for (int round = 0; round < HeapGrowth.LEAST_ROUNDS || Instant.now().isBefore(begin.plus(length)); round++) {
+                for (int round = 0; round < HeapGrowth.LEAST_ROUNDS
+                        || Instant.now().isBefore(begin.plus(length)); round++) {
                     playRound(Instant.now().isAfter(begin.plus(length.dividedBy(2))));
                     stage.await("the application is served",
                             () -> application.whyNotServed(Duration.ofSeconds(2)).isEmpty(), LIMIT);

@@ -2,7 +2,8 @@ package io.evenkeel.probe.data;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexData;
@@ -22,8 +23,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Reads what both clusters of a service have of the indices of {@code catchUp}. It changes and judges nothing. */
-public record DataProbe(ServiceId service, CatchUp catchUp, List<Cluster> clusters) {
+/** Reads what both clusters of a service have of the external indices. It changes and judges nothing. */
+public record DataProbe(ServiceId service, ExternalIndices external, List<Cluster> clusters) {
 
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
     private static final int NODES_TRIED = 5;
@@ -64,7 +65,7 @@ public record DataProbe(ServiceId service, CatchUp catchUp, List<Cluster> cluste
                 .limit(NODES_TRIED)
                 .filter(url -> isMember(cluster, url))
                 .findFirst()
-                .map(url -> new IndexReader(cluster.http(), url, catchUp.timeField()));
+                .map(url -> new IndexReader(cluster.http(), url));
     }
 
     /** A seed may lead to the other cluster, which would then be compared with itself. */
@@ -80,20 +81,20 @@ public record DataProbe(ServiceId service, CatchUp catchUp, List<Cluster> cluste
         var indices = new ArrayList<IndexData>();
         var followers = new ArrayList<String>();
         boolean partial = false;
-        for (String index : catchUp.indices()) {
-            var due = reader.readUpTo(index, now.minus(catchUp.maxLag()));
+        for (var index : external.entries()) {
+            var due = reader.readUpTo(index, now.minus(index.maxLag()));
             var hits = reader.readAll(index);
             var all = hits.documents();
             partial |= due.partial() || hits.partial();
             requireUsableTime(index, all, now);
             var uncopied = other.flatMap(there -> findUncopied(there, index, due)).orElse(null);
-            indices.add(new IndexData(index, due.indexExists(), all, due.documents(), uncopied));
-            followers.addAll(reader.findFollowers(index));
+            indices.add(new IndexData(index.name(), due.indexExists(), all, due.documents(), uncopied));
+            followers.addAll(reader.findFollowers(index.name()));
         }
         return new Side(cluster, indices, followers, partial);
     }
 
-    private static Optional<Instant> findUncopied(IndexReader other, String index, IndexReader.Hits due) {
+    private static Optional<Instant> findUncopied(IndexReader other, ExternalIndex index, IndexReader.Hits due) {
         try {
             return other.findNewestLacking(index, due);
         } catch (IOException _) {
@@ -102,15 +103,15 @@ public record DataProbe(ServiceId service, CatchUp catchUp, List<Cluster> cluste
         }
     }
 
-    private void requireUsableTime(String index, Documents all, Instant now) throws IOException {
+    private void requireUsableTime(ExternalIndex index, Documents all, Instant now) throws IOException {
         var newest = all.newest();
         if (all.count() > 0 && newest == null) {
-            throw new IOException("no document of " + index + " has the date field " + catchUp.timeField()
-                    + ". Check catchUp.timeField");
+            throw new IOException("no document of " + index.name() + " has the date field " + index.timeField()
+                    + ". Check its timeField");
         }
         // Such documents become due too late, which would hide a lag.
-        if (newest != null && newest.isAfter(now.plus(catchUp.maxLag()).plus(catchUp.maxAge()))) {
-            throw new IOException(catchUp.timeField() + " of a document in " + index
+        if (newest != null && newest.isAfter(now.plus(index.maxLag()).plus(external.maxAge()))) {
+            throw new IOException(index.timeField() + " of a document in " + index.name()
                     + " is in the future. Check the document, and the clocks of writers and agents");
         }
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.evenkeel.core.decision.policy.ExternalIndex;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.json.Json;
@@ -24,7 +25,7 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads indices through one node. A result without some shards is marked as partial. */
-public record IndexReader(ProbeHttp http, String url, String timeField) {
+public record IndexReader(ProbeHttp http, String url) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int SAMPLE_SIZE = 50;
@@ -42,23 +43,24 @@ public record IndexReader(ProbeHttp http, String url, String timeField) {
     }
 
     /** Sends each kind of request once, to find out whether the cluster allows it. */
-    public void rehearse(String index) throws IOException {
+    public void rehearse(ExternalIndex index) throws IOException {
         var _ = readAll(index);
-        var _ = findFollowers(index);
+        var _ = findFollowers(index.name());
     }
 
-    Hits readAll(String index) throws IOException {
+    Hits readAll(ExternalIndex index) throws IOException {
         return search(index, Map.of("match_all", Map.of()), 1);
     }
 
     /** Includes documents without a time. */
-    Hits readUpTo(String index, Instant time) throws IOException {
-        var newer = Map.of("range", Map.of(timeField, Map.of("gt", time.toEpochMilli(), "format", "epoch_millis")));
+    Hits readUpTo(ExternalIndex index, Instant time) throws IOException {
+        var newer =
+                Map.of("range", Map.of(index.timeField(), Map.of("gt", time.toEpochMilli(), "format", "epoch_millis")));
         return search(index, Map.of("bool", Map.of("must_not", newer)), SAMPLE_SIZE);
     }
 
     /** The time of the newest of these documents that is absent or older here; empty if none is. */
-    Optional<Instant> findNewestLacking(String index, Hits sample) throws IOException {
+    Optional<Instant> findNewestLacking(ExternalIndex index, Hits sample) throws IOException {
         var ids = new ArrayList<String>();
         int length = 0;
         for (String id : sample.times().keySet()) {
@@ -100,23 +102,23 @@ public record IndexReader(ProbeHttp http, String url, String timeField) {
         return settings.path(FOLLOWING).asBoolean() || settings.has(LEADER);
     }
 
-    private Hits search(String index, Map<String, ?> query, int size) throws IOException {
+    private Hits search(ExternalIndex index, Map<String, ?> query, int size) throws IOException {
         var request = Map.of("query", query, "size", size, "track_total_hits", true, "_source", false, "sort",
-                Map.of(timeField, Map.of("order", "desc", "unmapped_type", "date")), "docvalue_fields",
-                List.of(Map.of("field", timeField, "format", "epoch_millis")));
-        var response =
-                send(index, "_search?allow_partial_search_results=true&source_content_type=application/json&source="
+                Map.of(index.timeField(), Map.of("order", "desc", "unmapped_type", "date")), "docvalue_fields",
+                List.of(Map.of("field", index.timeField(), "format", "epoch_millis")));
+        var response = send(index.name(),
+                "_search?allow_partial_search_results=true&source_content_type=application/json&source="
                         + encode(request));
         if (hasNoShard(response)) {
             return new Hits(true, true, 0, new LinkedHashMap<>());
         }
-        var result = parse(index, response);
+        var result = parse(index.name(), response);
         if (!result.isMissingNode() && result.path("timed_out").asBoolean(true)) {
-            throw new IOException(index + ": incomplete search result");
+            throw new IOException(index.name() + ": incomplete search result");
         }
         var times = new LinkedHashMap<String, Instant>();
         for (var hit : result.at("/hits/hits")) {
-            var time = hit.path("fields").path(timeField).path(0);
+            var time = hit.path("fields").path(index.timeField()).path(0);
             if (time.isValueNode() && !time.isNull()) {
                 // The value of a date_nanos field has a fraction.
                 long millis = new BigDecimal(time.asText()).longValue();

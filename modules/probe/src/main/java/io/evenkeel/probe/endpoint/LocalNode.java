@@ -84,8 +84,8 @@ final class LocalNode {
         var health = get(Elasticsearch.HEALTH, deadline);
         var status = status(health);
         var master = get(Elasticsearch.MASTER, Duration.ofNanos(Math.max(1, end - System.nanoTime())));
-        boolean healthy =
-                (status == HealthStatus.GREEN || status == HealthStatus.YELLOW) && Elasticsearch.master(master) == Master.SEEN;
+        boolean healthy = (status == HealthStatus.GREEN || status == HealthStatus.YELLOW)
+                && Elasticsearch.master(master) == Master.SEEN;
         var body = MAPPER.createObjectNode();
         body.put("status", lower(status));
         body.put("master", lower(Elasticsearch.master(master)));

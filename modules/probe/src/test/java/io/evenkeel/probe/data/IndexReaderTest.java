@@ -19,7 +19,7 @@ class IndexReaderTest {
                      "open": {"settings": {"index.plugins.replication.follower.leader_index": "primary:open"}},
                      "plain": {"settings": {"index.xpack.ccr.following_index": "false"}}}""");
 
-            assertThat(new IndexReader(http, node.url(), "at").findFollowers("*")).containsExactly("elastic", "open");
+            assertThat(new IndexReader(http, node.url()).findFollowers("*")).containsExactly("elastic", "open");
         }
     }
 }

@@ -7,7 +7,6 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.health.policy.HealthPolicy;
@@ -85,13 +84,13 @@ final class ConfigReader {
         var discoveryInterval = root.duration("discoveryInterval", Duration.ofSeconds(10), SECOND, HOUR);
         String pipelineRegion = DnsReader.region(kafkaSection, null);
         var services = new ArrayList<Service>();
+        var indices = new IndicesReader(new Topics(kafka.topicPrefix()));
         for (var section : root.sections("services")) {
-            services.add(service(section, clusters, pipelineRegion));
+            services.add(service(section, clusters, pipelineRegion, indices));
             failovers.read(services.getLast().id(), section);
         }
         var health = health(clusterSections, clusters, services, replaceAfter, failovers);
-        var writes = new WritesReader(new Topics(kafka.topicPrefix()), clusters, services).read(root.section("writer"));
-        requireDataChecks(root.sections("services"), services, writes);
+        var writes = WritesReader.read(root.section("writer"), indices.queued(), clusters);
         var decision = decision(decisionSection, replaceAfter, services, writes, failovers);
         var actions = actions(root.section("actions"));
         var alertsReader = new AlertsReader(decision.services(), kafka.topicPrefix());
@@ -251,7 +250,8 @@ final class ConfigReader {
                 section.texts("roles"));
     }
 
-    private static Service service(Section section, List<Cluster> clusters, @Nullable String pipelineRegion) {
+    private static Service service(Section section, List<Cluster> clusters, @Nullable String pipelineRegion,
+            IndicesReader indices) {
         var id = checked(section, "name", section.text("name"), ServiceId::new, new ServiceId("missing"));
         var primary = clusterOf(section, "primary", clusters);
         var standby = clusterOf(section, "standby", clusters);
@@ -266,9 +266,7 @@ final class ConfigReader {
         var placement = new Placement(regionOf(primary, clusters).orElse(pipelineRegion),
                 regionOf(standby, clusters).orElse(pipelineRegion), pipelineRegion);
         return new Service(id, primary, standby, new DnsReader(dns, primary, standby).read(placement),
-                dns.textOrNull("role"), resolver,
-                section.has("catchUp") ? Optional.of(catchUp(section.section("catchUp"))) : Optional.empty(),
-                placement);
+                dns.textOrNull("role"), resolver, indices.read(section, id, primary, standby), placement);
     }
 
     /** Empty for a cluster in the Region of {@code run}. */
@@ -277,30 +275,6 @@ final class ConfigReader {
                 .filter(it -> it.id().equals(id))
                 .flatMap(it -> Stream.ofNullable(it.aws().region()))
                 .findFirst();
-    }
-
-    /** An empty standby passes all other gates. So only the user may decide that nothing checks its data. */
-    private static void requireDataChecks(List<Section> sections, List<Service> services, Writes writes) {
-        for (int i = 0; i < services.size(); i++) {
-            var service = services.get(i);
-            boolean isChecked = service.catchUp().isPresent() || !writes.queuesOf(service.id()).isEmpty();
-            if (sections.get(i).flag("checkData", true) != isChecked) {
-                sections.get(i)
-                        .complain("checkData", isChecked
-                                ? "must not be false, because the service has catchUp or a queued index"
-                                : "nothing checks that " + service.standby()
-                                        + " has the data. Add catchUp, or an index in writer.indices. To fail over even to an empty standby, set checkData: false");
-            }
-        }
-    }
-
-    private static CatchUp catchUp(Section section) {
-        var indices = section.texts("indices");
-        if (indices.isEmpty() || !indices.stream().allMatch(index -> index.matches("[a-z0-9.][a-z0-9._*-]*"))) {
-            section.complain("indices", "must list names or patterns such as orders or logs-*, was " + indices);
-        }
-        return new CatchUp(indices, section.text("timeField"),
-                section.duration("maxLag", CatchUp.MAX_LAG, SECOND, DAY));
     }
 
     private static ClusterId clusterOf(Section section, String key, List<Cluster> clusters) {
@@ -313,8 +287,8 @@ final class ConfigReader {
         return checked(section, key, text, ClusterId::new, new ClusterId("missing"));
     }
 
-    private static DecisionPolicy decision(Section section, Duration replaceAfter, List<Service> services, Writes writes,
-            FailoverReader failovers) {
+    private static DecisionPolicy decision(Section section, Duration replaceAfter, List<Service> services,
+            Writes writes, FailoverReader failovers) {
         return new DecisionPolicy(PolicySet.NO_REVISION, section.flag("armed", false), replaceAfter,
                 section.duration("standbyHealthyFor", Duration.ofSeconds(60), Duration.ZERO, DAY),
                 section.duration("failOverCoolDown", Duration.ofMinutes(30), Duration.ZERO, Duration.ofDays(7)),

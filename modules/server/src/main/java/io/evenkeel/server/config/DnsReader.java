@@ -62,9 +62,8 @@ record DnsReader(Section section, ClusterId primary, ClusterId standby) {
         if (!Collections.disjoint(section.texts("primaryValues"), section.texts("standbyValues"))) {
             section.complain("standbyValues", "must differ from primaryValues, so that the name shows the side");
         }
-        return new Dns.CloudWatchAlarm(
-                new MetricPolicy(Objects.requireNonNullElse(region, "missing"), period, section.flag("route53Checks", true)),
-                section.text("recordName"), values, healthChecks());
+        return new Dns.CloudWatchAlarm(new MetricPolicy(Objects.requireNonNullElse(region, "missing"), period,
+                section.flag("route53Checks", true)), section.text("recordName"), values, healthChecks());
     }
 
     private Map<ClusterId, String> healthChecks() {

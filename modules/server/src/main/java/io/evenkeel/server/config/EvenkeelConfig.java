@@ -5,8 +5,9 @@ import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.policy.PolicySet;
@@ -60,11 +61,11 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
         return clusters.stream().map(Cluster::id).toList();
     }
 
-    /** The comparisons of all services that use this cluster. */
-    public List<CatchUp> catchUpsOf(ClusterId cluster) {
+    /** The external indices of all services that use this cluster. */
+    public List<ExternalIndex> externalIn(ClusterId cluster) {
         return services.stream()
                 .filter(service -> service.policy().uses(cluster))
-                .flatMap(service -> service.catchUp().stream())
+                .flatMap(service -> service.external().stream())
                 .toList();
     }
 
@@ -142,13 +143,14 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
      * @param resolver name server that the clients of the service use, {@code host:port}; null for that of the host
      */
     public record Service(ServiceId id, ClusterId primary, ClusterId standby, Dns dns, @Nullable String role,
-            @Nullable String resolver, Optional<CatchUp> catchUp, Placement placement) {
+            @Nullable String resolver, List<ExternalIndex> external, Placement placement) {
 
         /**
-         * Only its clusters, its place and its {@code catchUp}. {@link EvenkeelConfig#policies} has the whole policy.
+         * Only its clusters, its place and its external indices. {@link EvenkeelConfig#policies} has the whole policy.
          */
         public DecisionPolicy.Service policy() {
-            return new DecisionPolicy.Service(id, primary, standby, catchUp.orElse(null), placement,
+            return new DecisionPolicy.Service(id, primary, standby,
+                    external.isEmpty() ? null : new ExternalIndices(external), placement,
                     dns instanceof Dns.CloudWatchAlarm alarm ? alarm.metric() : null);
         }
     }

@@ -5,8 +5,8 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
-import io.evenkeel.probe.http.ClientCertificate;
 import io.evenkeel.events.login.Login;
+import io.evenkeel.probe.http.ClientCertificate;
 import io.evenkeel.writer.QueuedIndex;
 import java.net.URI;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The section {@code writer}.
+ * The queued indices of all services, and the section {@code writer}.
  *
  * @param targets how to write to each cluster of the file
  */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.actions.aws.SigV4Login;
 import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.policy.ExternalIndex;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.events.login.AwsRefusal;
 import io.evenkeel.events.login.Login;
@@ -50,13 +51,11 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
             new FactReader(subject, http, ClusterIdentity.NEW, _ -> List.of(), System::nanoTime).read(List.of(url))
                     .ifPresent(facts -> problems.addAll(facts.problems().values()));
         }
-        for (var catchUp : config.catchUpsOf(cluster.id())) {
-            for (String index : catchUp.indices()) {
-                try {
-                    new IndexReader(http, url, catchUp.timeField()).rehearse(index);
-                } catch (IOException failed) {
-                    problems.add(String.valueOf(failed.getMessage()));
-                }
+        for (var index : config.externalIn(cluster.id())) {
+            try {
+                new IndexReader(http, url).rehearse(index);
+            } catch (IOException failed) {
+                problems.add(String.valueOf(failed.getMessage()));
             }
         }
         return problems.stream()
@@ -68,7 +67,7 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
 
     /** The privileges are those that the documentation lists. */
     List<Finding> privileges() throws JsonProcessingException {
-        var direct = config.catchUpsOf(cluster.id()).stream().flatMap(catchUp -> catchUp.indices().stream()).toList();
+        var direct = config.externalIn(cluster.id()).stream().map(ExternalIndex::name).toList();
         var queued = config.copiesIn(cluster.id()).stream().map(copy -> copy.index().name()).toList();
         var written = config.copiesIn(cluster.id())
                 .stream()

@@ -20,8 +20,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Names the indices of each active cluster that neither {@code catchUp} nor a queued index covers. The other cluster
- * may lack them unnoticed, because a search of a pattern without an index succeeds.
+ * Names the indices of each active cluster that no service lists in its {@code indices}. The other cluster may lack
+ * them unnoticed, because a search of a pattern without an index succeeds.
  */
 record CoverageChecks(EvenkeelConfig config) {
 
@@ -94,8 +94,7 @@ record CoverageChecks(EvenkeelConfig config) {
         return Finding.warning(
                 cluster.id() + " has indices that no check covers: " + named + ". If the other cluster lacks them, a"
                         + " search of a pattern gets 200 with no hits there, in a fallback and after a failover",
-                "if applications search them, copy them to the other cluster and add them to catchUp.indices,"
-                        + " or add them to writer.indices")
+                "if applications search them, copy them to the other cluster and add them to the indices of the service")
                 .when(!names.isEmpty());
     }
 
@@ -129,7 +128,7 @@ record CoverageChecks(EvenkeelConfig config) {
     /** Services may share a cluster, and each checks its own indices. */
     private boolean isCovered(Cluster cluster, String name) {
         return name.equals(cluster.canaryIndex())
-                || config.catchUpsOf(cluster.id()).stream().anyMatch(each -> each.covers(name))
+                || config.externalIn(cluster.id()).stream().anyMatch(each -> each.covers(name))
                 || config.copiesIn(cluster.id()).stream().anyMatch(copy -> copy.index().name().equals(name));
     }
 }

@@ -1,9 +1,9 @@
 package io.evenkeel.server.run;
 
 import io.evenkeel.actions.ActionHandlers;
-import io.evenkeel.actions.HoldFile;
 import io.evenkeel.actions.ClusterTasks;
 import io.evenkeel.actions.FailoverRehearsal;
+import io.evenkeel.actions.HoldFile;
 import io.evenkeel.actions.MarkAlias;
 import io.evenkeel.actions.MarkKeeper;
 import io.evenkeel.actions.MarkKeepers;

@@ -138,7 +138,7 @@ public final class ConfigText {
                   - name: search
                     primary: primary
                     standby: standby
-                    checkData: false  # CHANGE: replace it with catchUp, see docs/operate/standby.md
+                    checkData: false  # CHANGE: replace it with indices, see docs/operate/standby.md
                     # CHANGE: docs/operate/route53.md helps you to choose the strategy
                     dns: {strategy: health-check, healthCheckId: ID, hostedZoneId: ID, recordName: NAME}
                 """;

@@ -66,7 +66,8 @@ final class BaselineTest {
 
         assertThat(present.keySet()).as(ADVICE).containsAll(baseline.keySet());
         baseline.forEach((name, before) -> {
-            assertThat(conflicts(present.get(name), before)).as("reading %s of the baseline: %s", name, ADVICE).isEmpty();
+            assertThat(conflicts(present.get(name), before)).as("reading %s of the baseline: %s", name, ADVICE)
+                    .isEmpty();
             assertThat(conflicts(before, present.get(name))).as("the baseline reading %s: %s", name, ADVICE).isEmpty();
         });
     }

@@ -103,8 +103,8 @@ final class StoredTypes {
             if (seen.add(List.of(before, now))) {
                 var names = new TreeSet<>(baseline.get(before).keySet());
                 names.addAll(present.get(now).keySet());
-                names.forEach(name -> conflicts
-                        .addAll(ofMember(now + "." + name, baseline.get(before).get(name), present.get(now).get(name))));
+                names.forEach(name -> conflicts.addAll(
+                        ofMember(now + "." + name, baseline.get(before).get(name), present.get(now).get(name))));
             }
             return conflicts;
         }

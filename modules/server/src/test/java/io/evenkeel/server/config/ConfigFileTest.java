@@ -7,7 +7,8 @@ import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.MetricPolicy;
@@ -181,9 +182,8 @@ class ConfigFileTest {
                 new SafetyPolicy.Storm(13, 14, Duration.ofSeconds(15), Duration.ofSeconds(16)),
                 new SafetyPolicy.Brake(20, Duration.ofSeconds(21)), FactUse.REQUIRED, Duration.ofSeconds(8),
                 new TreeSet<>(Set.of(Action.values()))));
-        assertThat(List.of(decision.replaceAfter(), decision.standbyHealthyFor(), decision.failOverCoolDown(), decision.replaceWithin()))
-                .extracting(Duration::toSeconds)
-                .containsExactly(1L, 2L, 3L, 5L);
+        assertThat(List.of(decision.replaceAfter(), decision.standbyHealthyFor(), decision.failOverCoolDown(),
+                decision.replaceWithin())).extracting(Duration::toSeconds).containsExactly(1L, 2L, 3L, 5L);
         assertThat(decision.maxAttempts()).isEqualTo(7);
         assertThat(decision.failover()).isEqualTo(new FailoverPolicy(Duration.ofSeconds(77), true, true, null));
         assertThat(decision.failover(decision.services().getFirst()))
@@ -355,7 +355,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void catchUpIsPartOfThePolicyAndNamesItsIndices() {
+    void eachExternalIndexHasItsOwnTimeFieldAndLag() {
         String file = SMALLEST + """
                   - {id: standby, seeds: ["http://es-2:9200"]}
                 services:
@@ -363,12 +363,15 @@ class ConfigFileTest {
                     primary: primary
                     standby: standby
                     dns: {strategy: health-check, healthCheckId: h, hostedZoneId: Z1, recordName: es.example.com}
-                    catchUp: {indices: [orders, logs-*], timeField: at, maxLag: 30s}
+                    indices:
+                      - {name: orders, filledBy: external, timeField: at, maxLag: 30s}
+                      - {name: logs-*, filledBy: external, timeField: "@timestamp"}
                 """;
-        assertThat(parse(file).policies().decision().services().getFirst().catchUp())
-                .isEqualTo(new CatchUp(List.of("orders", "logs-*"), "at", Duration.ofSeconds(30)));
+        assertThat(parse(file).policies().decision().services().getFirst().external())
+                .isEqualTo(ExternalIndices.of(new ExternalIndex("orders", "at", Duration.ofSeconds(30)),
+                        new ExternalIndex("logs-*", "@timestamp", Duration.ofMinutes(2))));
         assertThatThrownBy(() -> parse(file.replace("orders", "_all")))
-                .hasMessageContaining("services[0].catchUp.indices: must list names or patterns");
+                .hasMessageContaining("services[0].indices[0].name: must be a name or a pattern");
     }
 
     @Test

@@ -23,11 +23,11 @@ final class WritesConfigTest {
 
     private static final ClusterId PRIMARY = new ClusterId("a");
 
-    private static Writes parse(String writer) {
-        return file(writer).writes();
+    private static Writes parse(String entry) {
+        return file(entry, "{}").writes();
     }
 
-    private static EvenkeelConfig file(String writer) {
+    private static EvenkeelConfig file(String entry, String writer) {
         return ConfigFile.parse("test.yaml",
                 """
                         kafka: {bootstrapServers: "k:9092"}
@@ -35,28 +35,28 @@ final class WritesConfigTest {
                         vantages: [{name: a, zone: a}]
                         clusters: [{id: a, seeds: ["http://a"], apiKey: "${PROBE}"}, {id: b, seeds: ["http://b"]}]
                         services: [{name: search, primary: a, standby: b, dns: {strategy: health-check, healthCheckId: h, checkRecords: false},
-                                    catchUp: {indices: ["order*"], timeField: at}}]
-                        writer:\s"""
-                        + writer,
+                                    indices: [{name: "order*", filledBy: external, timeField: at}, %s]}]
+                        writer: %s"""
+                        .formatted(entry, writer),
                 Optional::of);
     }
 
     /** Otherwise a page would say that the data is not checked, and no alert would follow its lag. */
     @Test
     void theAlertRulesKnowTheQueuedIndices() {
-        var services = file("{indices: [{service: search, name: products}]}").alerts().policy().forAlerts().services();
+        var services = file("{name: products, filledBy: queue}", "{}").alerts().policy().forAlerts().services();
 
         assertThat(services.getFirst().queues()).hasSize(1);
     }
 
     @Test
     void withoutQueuedIndicesNoTopicIsNeeded() {
-        assertThat(parse("{}").topics(new Topics())).isEmpty();
+        assertThat(parse("").topics(new Topics())).isEmpty();
     }
 
     @Test
     void defaults() {
-        var writes = parse("{indices: [{service: search, name: products}]}");
+        var writes = parse("{name: products, filledBy: queue}");
 
         var index = writes.indices().getFirst();
         assertThat(index.topic())
@@ -70,10 +70,10 @@ final class WritesConfigTest {
 
     @Test
     void everyKeyIsRead() {
-        var writes =
-                parse("""
-                        {indices: [{service: search, name: products, partitions: 3, retention: 1h, epoch: 0}], metrics: {port: 1},
-                         clusters: {a: {urls: ["http://data"], apiKey: "${WRITE}", manage: {apiKey: "${MANAGE}"}}}}""");
+        var writes = file("{name: products, filledBy: queue, partitions: 3, retention: 1h, epoch: 0}", """
+                {metrics: {port: 1},
+                 clusters: {a: {urls: ["http://data"], apiKey: "${WRITE}", manage: {apiKey: "${MANAGE}"}}}}""")
+                .writes();
 
         var index = writes.indices().getFirst();
         assertThat(index.topic().partitions()).isEqualTo(3);
@@ -88,8 +88,7 @@ final class WritesConfigTest {
 
     @Test
     void theTopicOfAnotherProgramIsWatchedButNotManaged() {
-        var writes =
-                parse("{indices: [{service: search, name: p, maxLag: 5m, topic: shop, groups: {a: one, b: two}}]}");
+        var writes = parse("{name: p, filledBy: queue, maxLag: 5m, topic: shop, groups: {a: one, b: two}}");
 
         var index = writes.indices().getFirst();
         assertThat(index.topic().name()).isEqualTo("shop");
@@ -100,16 +99,25 @@ final class WritesConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {indices: [{service: serch, name: p}]}                              | must be the name of a service
-            {indices: [{service: search, name: "logs-*"}]}                      | must be one index or alias
-            {indices: [{service: search, name: p}, {service: search, name: p}]} | lists a/p twice
-            {indices: [{service: search, name: orders}]}                        | must not match catchUp.indices
-            {indices: [{service: search, name: p, topic: t, groups: {a: g}}]}   | needs groups for both clusters
-            {indices: [{service: search, name: p, groups: {a: g, b: g}}]}       | must not be the group of the other
-            {indices: [{service: search, name: p, groups: {c: g}}]}             | Allowed: a, b
-            {clusters: {c: {}}}                                                 | Allowed: a, b
+            {name: p}                                              | indices[1].filledBy: must be queue
+            {name: p, filledBy: ccr}                               | was 'ccr'
+            {name: p, filledBy: external}                          | timeField: is missing
+            {name: p, filledBy: external, timeField: at, epoch: 2} | epoch: is not a key here
+            {name: "order*", filledBy: external, timeField: at}    | must be listed once
+            {name: p, filledBy: queue, timeField: at}              | timeField: is not a key here
+            {name: "logs-*", filledBy: queue}                      | must be one index or alias
+            {name: p, filledBy: queue}, {name: p, filledBy: queue} | a/p has a queue already
+            {name: orders, filledBy: queue}                        | must not match the external index order*
+            {name: p, filledBy: queue, topic: t, groups: {a: g}}   | needs groups for both clusters
+            {name: p, filledBy: queue, groups: {a: g, b: g}}       | must not be the group of the other
+            {name: p, filledBy: queue, groups: {c: g}}             | Allowed: a, b
             """)
-    void mistakesAreNamed(String writer, String complaint) {
-        assertThatThrownBy(() -> parse(writer)).hasMessageContaining(complaint);
+    void mistakesAreNamed(String entry, String complaint) {
+        assertThatThrownBy(() -> parse(entry)).hasMessageContaining(complaint);
+    }
+
+    @Test
+    void theWriterKnowsOnlyTheClustersOfTheFile() {
+        assertThatThrownBy(() -> file("", "{clusters: {c: {}}}")).hasMessageContaining("Allowed: a, b");
     }
 }

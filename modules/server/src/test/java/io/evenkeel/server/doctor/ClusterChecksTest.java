@@ -42,9 +42,8 @@ class ClusterChecksTest {
                       - {id: b, seeds: ["http://127.0.0.1:1"]}
                     services:
                       - {name: search, primary: a, standby: b, dns: {strategy: health-check, healthCheckId: h, checkRecords: false},
-                         catchUp: {indices: [orders], timeField: time}}
+                         indices: [{name: orders, filledBy: external, timeField: time}, {name: products, filledBy: queue}]}
                     writer:
-                      indices: [{service: search, name: products}]
                       clusters: {a: {apiKey: "${writer}"}}
                     """;
 
@@ -179,7 +178,7 @@ class ClusterChecksTest {
     @CsvSource(delimiter = '|', value = {"orders | logs-app, reviews, users-1", "logs-*, users-* | orders, reviews",
             "events, rat*, orders | users-1"})
     void indicesThatNoCheckCoversAreNamed(String compared, String uncovered) {
-        var findings = new CoverageChecks(config(FILE.replace("[orders]", "[" + compared + "]"))).beforeStart();
+        var findings = new CoverageChecks(config(withExternal(compared))).beforeStart();
 
         assertThat(findings).singleElement().satisfies(finding -> {
             assertThat(finding.level()).isEqualTo(Finding.Level.WARNING);
@@ -187,9 +186,14 @@ class ClusterChecksTest {
         });
     }
 
+    private static String withExternal(String names) {
+        String entry = "{name: $0, filledBy: external, timeField: time}";
+        return FILE.replace(entry.replace("$0", "orders"), names.replaceAll("[^, ]+", entry));
+    }
+
     @Test
     void aClusterWhoseIndicesAreAllCoveredPasses() {
-        assertThat(new CoverageChecks(config(FILE.replace("[orders]", "[orders, reviews, users-*, logs-app]")))
+        assertThat(new CoverageChecks(config(withExternal("orders, reviews, users-*, logs-app")))
                 .beforeStart()).containsExactly(Finding.OK);
     }
 

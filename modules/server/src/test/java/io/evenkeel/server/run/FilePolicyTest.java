@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.health.policy.HealthPolicy;
@@ -47,20 +48,21 @@ class FilePolicyTest {
 
     @Test
     void aNewFileNeverLeavesThePrimaryOrEndsADataCheckOrRoute53Checks() {
-        var catchUp = new CatchUp(List.of("orders"), "time", CatchUp.MAX_LAG);
-        var inForce = serving("a", "b", catchUp, true);
+        var external = ExternalIndices.of(new ExternalIndex("orders", "time", DecisionPolicy.MAX_LAG));
+        var inForce = serving("a", "b", external, true);
 
-        assertThat(List.of(serving("c", "b", catchUp, true), serving("a", "b", null, true),
-                serving("a", "b", catchUp, false))).noneMatch(file -> FilePolicy.mayReplace(file, inForce));
-        assertThat(List.of(serving("a", "c", catchUp, true), serving("b", "a", catchUp, true)))
+        assertThat(List.of(serving("c", "b", external, true), serving("a", "b", null, true),
+                serving("a", "b", external, false))).noneMatch(file -> FilePolicy.mayReplace(file, inForce));
+        assertThat(List.of(serving("a", "c", external, true), serving("b", "a", external, true)))
                 .allMatch(file -> FilePolicy.mayReplace(file, inForce));
         assertThat(FilePolicy.mayReplace(inForce, serving("a", "b", null, false))).isTrue();
     }
 
-    private static PolicySet serving(String primary, String standby, @Nullable CatchUp catchUp, boolean route53Checks) {
+    private static PolicySet serving(String primary, String standby, @Nullable ExternalIndices external,
+            boolean route53Checks) {
         var service =
                 new DecisionPolicy.Service(new ServiceId("search"), new ClusterId(primary), new ClusterId(standby),
-                        catchUp, Placement.UNKNOWN, new MetricPolicy("us-west-2", MetricPolicy.PERIOD, route53Checks));
+                        external, Placement.UNKNOWN, new MetricPolicy("us-west-2", MetricPolicy.PERIOD, route53Checks));
         return new PolicySet(HealthPolicy.defaults(PolicySet.NO_REVISION), new TreeMap<>(),
                 DecisionPolicy.defaults(PolicySet.NO_REVISION, List.of(service)));
     }

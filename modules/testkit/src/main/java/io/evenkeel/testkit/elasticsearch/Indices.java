@@ -15,7 +15,7 @@ import java.util.List;
 public final class Indices {
 
     public static final String CANARY_INDEX = "evenkeel-canary";
-    /** The index of {@code catchUp}. Applications write it directly. */
+    /** The external index. Applications write it directly. */
     public static final String ORDERS_INDEX = "orders";
     /** The queued index. */
     public static final String PRODUCTS_INDEX = "products";

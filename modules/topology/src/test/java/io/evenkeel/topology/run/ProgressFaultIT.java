@@ -107,9 +107,9 @@ final class ProgressFaultIT {
     }
 
     private static PolicySource policies() {
-        var decision =
-                new DecisionPolicy("r1", true, REPLACE_AFTER, REPLACE_AFTER, Duration.ofMinutes(30), Duration.ofMinutes(15), 3,
-                        FailoverPolicy.DEFAULT, List.of()).with(SafetyPolicy.defaults().with(FactUse.OFF));
+        var decision = new DecisionPolicy("r1", true, REPLACE_AFTER, REPLACE_AFTER, Duration.ofMinutes(30),
+                Duration.ofMinutes(15), 3, FailoverPolicy.DEFAULT, List.of())
+                .with(SafetyPolicy.defaults().with(FactUse.OFF));
         return PolicySource.fixed(new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), decision));
     }
 

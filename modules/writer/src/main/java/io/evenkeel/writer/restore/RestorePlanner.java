@@ -46,7 +46,8 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
             var copy = queued.get(index);
             if (repository == null) {
                 plans.add(copy == null
-                        ? new IndexPlan.Blocked(index, "it has no topic. See writer.indices in the configuration")
+                        ? new IndexPlan.Blocked(index,
+                                "it has no topic, because no service lists it with filledBy: queue")
                         : replayOnly(copy));
             } else {
                 plans.add(copy == null

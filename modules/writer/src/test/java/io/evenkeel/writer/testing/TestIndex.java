@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.json.Json;
@@ -77,7 +77,7 @@ public final class TestIndex implements AutoCloseable {
     public final Admin admin;
     public URI standbyUrl;
     public int epoch = 1;
-    public Duration maxLag = CatchUp.MAX_LAG;
+    public Duration maxLag = DecisionPolicy.MAX_LAG;
     public int partitions = PARTITIONS;
     public QueuedIndex.Mode mode = QueuedIndex.Mode.UPSERT;
     /** See {@link QueuedIndex#groups}. */

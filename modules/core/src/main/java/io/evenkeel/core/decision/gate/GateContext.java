@@ -84,8 +84,8 @@ public sealed interface GateContext {
         }
 
         /**
-         * Since when the fault counts. {@code replaceAfter} and {@code failOverAfter} run from here: what happened during a
-         * hold does not count.
+         * Since when the fault counts. {@code replaceAfter} and {@code failOverAfter} run from here: what happened
+         * during a hold does not count.
          */
         default Instant failingSince() {
             var firstFailure = fault().firstFailureAt();

@@ -37,7 +37,8 @@ public final class Gates {
             node -> FactGates.of(node).foreignOperation(), node -> FactGates.of(node).membership(),
             node -> FactGates.of(node).votingConfiguration(), NodeGates::machine, node -> FactGates.of(node).capacity(),
             NodeGates::lastCopy, node -> FactGates.of(node).allocation(), node -> FactGates.of(node).diskHeadroom(),
-            PaceGates::attempts, PaceGates::replaceAfter, PaceGates::replaceCoolDown, ModeGates::approval, ModeGates::armed);
+            PaceGates::attempts, PaceGates::replaceAfter, PaceGates::replaceCoolDown, ModeGates::approval,
+            ModeGates::armed);
 
     private static final List<Gate<GateContext.Failover>> FAILOVER =
             List.of(OrderGates::hold, EvidenceGates::clusterHasFailed, EvidenceGates::clusterVotes,
@@ -45,9 +46,9 @@ public final class Gates {
                     DataGates::catchUp, DataGates::follower, PaceGates::attempts, PaceGates::failOverAfter,
                     PaceGates::failOverCoolDown, ModeGates::approval, ModeGates::armed);
 
-    private static final List<Gate<GateContext.OrderedSwitch>> SWITCH = List.of(EvidenceGates::ruleError,
-            OrderGates::hold, EvidenceGates::inputLag, ServiceGates::activeCluster, ServiceGates::standby,
-            DataGates::catchUp, DataGates::follower, ModeGates::armedForOrder);
+    private static final List<Gate<GateContext.OrderedSwitch>> SWITCH =
+            List.of(EvidenceGates::ruleError, OrderGates::hold, EvidenceGates::inputLag, ServiceGates::activeCluster,
+                    ServiceGates::standby, DataGates::catchUp, DataGates::follower, ModeGates::armedForOrder);
 
     private static final List<Gate<GateContext.OrderedReplacement>> ORDERED_REPLACEMENT = List.of(
             EvidenceGates::ruleError, BlastRadiusGates::brake, OrderGates::hold, EvidenceGates::inputLag,

@@ -36,7 +36,8 @@ final class ServiceGates {
             return yes(GateName.ACTIVE_CLUSTER, "active on its standby");
         }
         return no(GateName.ACTIVE_CLUSTER,
-                "already failed over at " + status.since() + "; without catchUp, only a person moves traffic back")
+                "already failed over at " + status.since()
+                        + "; with checkData: false, only a person moves traffic back")
                 .endedBy(new Remedy.Switch(context.service().id(), context.to()));
     }
 

@@ -20,12 +20,17 @@ import org.jspecify.annotations.Nullable;
  * @param maxAttempts requests for each incident and action; then a person must act
  */
 public record DecisionPolicy(String revision, boolean armed, Duration replaceAfter, Duration standbyHealthyFor,
-        Duration failOverCoolDown, Duration replaceWithin, int maxAttempts, FailoverPolicy failover, List<Service> services,
-        SafetyPolicy safety) {
+        Duration failOverCoolDown, Duration replaceWithin, int maxAttempts, FailoverPolicy failover,
+        List<Service> services, SafetyPolicy safety) {
 
     /** A reboot takes less. A replacement costs the instance its disk. */
     public static final Duration REPLACE_AFTER = Duration.ofMinutes(5);
 
+    /**
+     * How far an index may be behind by default: twice the interval at which Kafka Connect commits, and at which a
+     * scheduled Logstash input typically runs.
+     */
+    public static final Duration MAX_LAG = Duration.ofMinutes(2);
     /** Time until a request expires, from the append time of the record that caused it. */
     public static final Duration ACT_WITHIN = Duration.ofMinutes(5);
 
@@ -35,12 +40,12 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
     /**
      * A service has one primary and one standby cluster.
      *
-     * @param catchUp null if the indices that applications write directly are not compared
+     * @param external null if it has no external index
      * @param metric null if Evenkeel moves traffic with calls to Route 53
      * @param queues the indices that applications write through Kafka
      * @param failover null if that of all services applies
      */
-    public record Service(ServiceId id, ClusterId primary, ClusterId standby, @Nullable CatchUp catchUp,
+    public record Service(ServiceId id, ClusterId primary, ClusterId standby, @Nullable ExternalIndices external,
             Placement placement, @Nullable MetricPolicy metric, List<WriteQueue> queues,
             @Nullable FailoverPolicy failover) {
         public Service {
@@ -52,13 +57,13 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
             queues = List.copyOf(Objects.requireNonNullElse(queues, List.of()));
         }
 
-        public Service(ServiceId id, ClusterId primary, ClusterId standby, @Nullable CatchUp catchUp,
+        public Service(ServiceId id, ClusterId primary, ClusterId standby, @Nullable ExternalIndices external,
                 Placement placement, @Nullable MetricPolicy metric) {
-            this(id, primary, standby, catchUp, placement, metric, List.of(), null);
+            this(id, primary, standby, external, placement, metric, List.of(), null);
         }
 
-        public Service(ServiceId id, ClusterId primary, ClusterId standby, @Nullable CatchUp catchUp) {
-            this(id, primary, standby, catchUp, Placement.UNKNOWN, null);
+        public Service(ServiceId id, ClusterId primary, ClusterId standby, @Nullable ExternalIndices external) {
+            this(id, primary, standby, external, Placement.UNKNOWN, null);
         }
 
         public Service(ServiceId id, ClusterId primary, ClusterId standby) {
@@ -81,16 +86,16 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
         }
 
         public Service with(List<WriteQueue> next) {
-            return new Service(id, primary, standby, catchUp, placement, metric, next, failover);
+            return new Service(id, primary, standby, external, placement, metric, next, failover);
         }
 
         public Service with(FailoverPolicy own) {
-            return new Service(id, primary, standby, catchUp, placement, metric, queues, own);
+            return new Service(id, primary, standby, external, placement, metric, queues, own);
         }
 
         /** Whether Evenkeel can find out if a cluster has the data of the service. */
         public boolean checksData() {
-            return catchUp != null || !queues.isEmpty();
+            return external != null || !queues.isEmpty();
         }
 
         /** What every answer about a move to this cluster must say. Empty if the data is checked. */
@@ -119,10 +124,11 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
     }
 
     /** With the default safety limits. */
-    public DecisionPolicy(String revision, boolean armed, Duration replaceAfter, Duration standbyHealthyFor, Duration failOverCoolDown,
-            Duration replaceWithin, int maxAttempts, FailoverPolicy failover, List<Service> services) {
-        this(revision, armed, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin, maxAttempts, failover, services,
-                SafetyPolicy.defaults());
+    public DecisionPolicy(String revision, boolean armed, Duration replaceAfter, Duration standbyHealthyFor,
+            Duration failOverCoolDown, Duration replaceWithin, int maxAttempts, FailoverPolicy failover,
+            List<Service> services) {
+        this(revision, armed, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin, maxAttempts, failover,
+                services, SafetyPolicy.defaults());
     }
 
     /** The defaults, in dry run. */
@@ -141,23 +147,23 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
     }
 
     public DecisionPolicy withRevision(String next) {
-        return new DecisionPolicy(next, armed, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin, maxAttempts, failover,
-                services, safety);
+        return new DecisionPolicy(next, armed, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin,
+                maxAttempts, failover, services, safety);
     }
 
     public DecisionPolicy withArmed(boolean next) {
-        return new DecisionPolicy(revision, next, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin, maxAttempts,
-                failover, services, safety);
+        return new DecisionPolicy(revision, next, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin,
+                maxAttempts, failover, services, safety);
     }
 
     public DecisionPolicy with(SafetyPolicy next) {
-        return new DecisionPolicy(revision, armed, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin, maxAttempts,
-                failover, services, next);
+        return new DecisionPolicy(revision, armed, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin,
+                maxAttempts, failover, services, next);
     }
 
     public DecisionPolicy with(FailoverPolicy next) {
-        return new DecisionPolicy(revision, armed, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin, maxAttempts, next,
-                services, safety);
+        return new DecisionPolicy(revision, armed, replaceAfter, standbyHealthyFor, failOverCoolDown, replaceWithin,
+                maxAttempts, next, services, safety);
     }
 
     private static void requirePositive(String key, Duration value) {

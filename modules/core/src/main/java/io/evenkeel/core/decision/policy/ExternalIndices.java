@@ -1,28 +1,38 @@
 package io.evenkeel.core.decision.policy;
 
-import com.google.re2j.Pattern;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 
 /**
- * How to find out whether both clusters of a service have the same data.
+ * The external indices of a service, which agents compare in one round.
  *
- * @param indices names of indices, aliases or data streams, or patterns with {@code *}; each is compared on its own
- * @param timeField a date field that holds the time at which a document was written
- * @param maxLag how far a cluster may be behind and still take the traffic
+ * @param entries at least one
  */
-public record CatchUp(List<String> indices, String timeField, Duration maxLag) {
+public record ExternalIndices(List<ExternalIndex> entries) {
 
-    /** Twice the interval at which Kafka Connect commits, and at which a scheduled Logstash input typically runs. */
-    public static final Duration MAX_LAG = Duration.ofMinutes(2);
-
-    public CatchUp {
-        indices = List.copyOf(indices);
+    public ExternalIndices {
+        entries = List.copyOf(entries);
+        if (entries.isEmpty()) {
+            throw new IllegalArgumentException("entries must have at least one index");
+        }
     }
 
-    /** Time between two comparisons by one vantage: a quarter of {@code maxLag}, from 2 s to 30 s. */
+    public static ExternalIndices of(ExternalIndex... entries) {
+        return new ExternalIndices(List.of(entries));
+    }
+
+    public List<String> names() {
+        return entries.stream().map(ExternalIndex::name).toList();
+    }
+
+    public Duration longestLag() {
+        return Collections.max(lags());
+    }
+
+    /** Time between two comparisons by one vantage: a quarter of the shortest {@code maxLag}, from 2 s to 30 s. */
     public Duration interval() {
-        return Duration.ofSeconds(Math.clamp(maxLag.toSeconds() / 4, 2, 30));
+        return Duration.ofSeconds(Math.clamp(Collections.min(lags()).toSeconds() / 4, 2, 30));
     }
 
     /** How long a comparison counts. One may be lost, and the next one may be slow. */
@@ -30,8 +40,7 @@ public record CatchUp(List<String> indices, String timeField, Duration maxLag) {
         return interval().multipliedBy(2).plusSeconds(20);
     }
 
-    /** Whether an entry names this index, or is a pattern that matches it. */
-    public boolean covers(String index) {
-        return indices.stream().anyMatch(entry -> Pattern.matches(Pattern.quote(entry).replace("\\*", ".*"), index));
+    private List<Duration> lags() {
+        return entries.stream().map(ExternalIndex::maxLag).toList();
     }
 }

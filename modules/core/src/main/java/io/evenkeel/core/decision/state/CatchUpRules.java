@@ -1,7 +1,7 @@
 package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.policy.CatchUp;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.decision.state.Comparisons.PartialReadings;
 import io.evenkeel.core.decision.state.Comparisons.Reading;
 import io.evenkeel.core.facts.IndexData;
@@ -16,9 +16,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges by the readings of one vantage whether a cluster has the indices of {@code catchUp}. It must have had them at
- * the last complete comparison. A source that dies in steps cannot be compared for a while before its end. So if that
- * comparison is too old, one of these must show that the cluster has kept up since:
+ * Judges by the readings of one vantage whether a cluster has the external indices. It must have had them at the last
+ * complete comparison. A source that dies in steps cannot be compared for a while before its end. So if that comparison
+ * is too old, one of these must show that the cluster has kept up since:
  * <ul>
  * <li>It has what the remaining shards of the source have.
  * <li>The source cannot be read at all, but each index still gets new documents, or was idle.
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param upTo until when the source took writes
  * @param absences of the source. A reading does not age in them
  */
-record CatchUpRules(CatchUp catchUp, ClusterId source, ClusterId target, Instant upTo, Gaps absences) {
+record CatchUpRules(ExternalIndices external, ClusterId source, ClusterId target, Instant upTo, Gaps absences) {
 
     /** New documents do not prove that none is missing, so they extend a comparison only by this much. */
     private static final Duration UNCOMPARED = Duration.ofHours(1);
@@ -39,14 +39,14 @@ record CatchUpRules(CatchUp catchUp, ClusterId source, ClusterId target, Instant
      */
     Optional<DataVerdict> judge(Reading complete, @Nullable PartialReadings partial, Reading own) {
         var verdict = compare(name -> index(complete, source, name), complete, own);
-        if (isFresh(complete.at(), upTo, catchUp.maxAge())) {
+        if (isFresh(complete.at(), upTo, external.maxAge())) {
             return Optional.of(verdict);
         }
         if (!verdict.allowsMove()) {
             return Optional.empty();
         }
         if (partial != null && isFresh(complete.at(), partial.first(), UNCOMPARED)
-                && isFresh(partial.last(), upTo, catchUp.maxAge())) {
+                && isFresh(partial.last(), upTo, external.maxAge())) {
             return Optional.of(compare(partial.seen()::index, own, own));
         }
         return hasKeptUp(complete, own)
@@ -61,26 +61,27 @@ record CatchUpRules(CatchUp catchUp, ClusterId source, ClusterId target, Instant
 
     private boolean hasKeptUp(Reading complete, Reading own) {
         var lastWrite = own.at().isBefore(upTo) ? own.at() : upTo;
-        var tolerated = Duration.between(absences.before(lastWrite, catchUp.maxLag()), lastWrite);
-        return isFresh(complete.at(), upTo, UNCOMPARED) && isFresh(own.at(), upTo, catchUp.maxAge())
-                && catchUp.indices()
+        return isFresh(complete.at(), upTo, UNCOMPARED) && isFresh(own.at(), upTo, external.maxAge())
+                && external.entries()
                         .stream()
-                        .allMatch(name -> index(own, target, name).hasKeptUp(index(complete, source, name), lastWrite,
-                                tolerated));
+                        .allMatch(entry -> index(own, target, entry.name()).hasKeptUp(
+                                index(complete, source, entry.name()), lastWrite,
+                                Duration.between(absences.before(lastWrite, entry.maxLag()), lastWrite)));
     }
 
     private DataVerdict compare(Function<String, IndexData> originals, Reading copy, Reading own) {
         var lags = new ArrayList<String>();
-        for (String name : catchUp.indices()) {
+        for (var entry : external.entries()) {
+            String name = entry.name();
             var original = originals.apply(name);
             // The target may have lost an index since the source died.
             index(own, target, name).describeLoss(original)
-                    .or(() -> index(copy, target, name).describeLag(original, catchUp.maxLag()))
+                    .or(() -> index(copy, target, name).describeLag(original, entry.maxLag()))
                     .ifPresent(lags::add);
         }
         return lags.isEmpty()
                 ? new DataVerdict.CaughtUp(
-                        target + " is at most " + Durations.text(catchUp.maxLag()) + " behind " + source)
+                        target + " is at most " + Durations.text(external.longestLag()) + " behind " + source)
                 : new DataVerdict.Behind(target + " is behind " + source + ": " + String.join("; ", lags));
     }
 

@@ -1,8 +1,8 @@
 package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.policy.CatchUp;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexData;
@@ -173,9 +173,9 @@ public final class Comparisons {
      */
     public DataVerdict judge(Service service, ClusterId target, Instant upTo, Instant now) {
         var verdicts = new ArrayList<DataVerdict>();
-        var catchUp = service.catchUp();
-        if (catchUp != null) {
-            verdicts.add(median(service, source -> judgeDirect(source, service, catchUp, target, upTo), BEST_FIRST)
+        var external = service.external();
+        if (external != null) {
+            verdicts.add(median(service, source -> judgeDirect(source, service, external, target, upTo), BEST_FIRST)
                     .orElseGet(() -> new DataVerdict.Unknown("the data of " + target + " was never compared")));
         }
         for (var queue : service.queues()) {
@@ -193,7 +193,7 @@ public final class Comparisons {
                 Comparator.comparing((Optional<Instant> at) -> at.orElse(null),
                         Comparator.nullsLast(Comparator.<Instant>reverseOrder())))
                 .flatMap(at -> at)
-                .filter(_ -> service.catchUp() != null);
+                .filter(_ -> service.external() != null);
         return Stream.concat(compared.stream(), queues(service, cluster).map(KnownQueue::at))
                 .min(Comparator.naturalOrder());
     }
@@ -202,24 +202,24 @@ public final class Comparisons {
     public Optional<String> describeLoss(Service service, ClusterId cluster) {
         return queues(service, cluster).flatMap(known -> known.describeLoss().stream())
                 .findFirst()
-                .or(() -> Optional.ofNullable(service.catchUp())
-                        .flatMap(catchUp -> median(service, source -> describeLoss(source, service, catchUp, cluster),
+                .or(() -> Optional.ofNullable(service.external())
+                        .flatMap(external -> median(service, source -> describeLoss(source, service, external, cluster),
                                 Comparator.comparing(Optional::isPresent)))
                         .flatMap(loss -> loss));
     }
 
-    private Optional<String> describeLoss(String source, Service service, CatchUp catchUp, ClusterId cluster) {
+    private Optional<String> describeLoss(String source, Service service, ExternalIndices external, ClusterId cluster) {
         var original = side(source, service.other(cluster));
         return side(source, cluster).stream()
                 .flatMap(copy -> copy.indices().stream())
-                .filter(index -> catchUp.indices().contains(index.name()))
+                .filter(index -> external.names().contains(index.name()))
                 .flatMap(index -> index.describeLossOfDue(original.map(side -> side.index(index.name())).orElse(index))
                         .stream())
                 .findFirst()
                 .map(loss -> cluster + " lacks data: " + loss);
     }
 
-    /** What the cluster had of the indices of {@code catchUp} and has lost. */
+    /** What the cluster had of the external indices and has lost. */
     public Optional<String> describeOwnLoss(Service service, ClusterId cluster) {
         return median(service, source -> describeOwnLoss(source, service, cluster),
                 Comparator.comparing(Optional::isPresent)).flatMap(loss -> loss);
@@ -276,8 +276,8 @@ public final class Comparisons {
     private <T> Optional<T> median(Service service, Function<String, T> answer, Comparator<T> bestFirst) {
         // '0' is the character after '/'.
         var sources = newest.rows().subMap(service.id() + "/", service.id() + "0");
-        var catchUp = service.catchUp();
-        var silence = catchUp == null ? SILENT_AFTER : SILENT_AFTER.plus(catchUp.maxAge());
+        var external = service.external();
+        var silence = external == null ? SILENT_AFTER : SILENT_AFTER.plus(external.maxAge());
         var answers = sources.entrySet()
                 .stream()
                 .filter(source -> sources.values()
@@ -289,10 +289,11 @@ public final class Comparisons {
         return answers.stream().skip(answers.size() / 2).findFirst();
     }
 
-    private DataVerdict judgeDirect(String source, Service service, CatchUp catchUp, ClusterId target, Instant upTo) {
+    private DataVerdict judgeDirect(String source, Service service, ExternalIndices external, ClusterId target,
+            Instant upTo) {
         var reading = complete.get(source);
-        if (reading == null || !covers(reading, service.primary(), catchUp)
-                || !covers(reading, service.standby(), catchUp)) {
+        if (reading == null || !covers(reading, service.primary(), external)
+                || !covers(reading, service.standby(), external)) {
             return unknown(source, target, "was never compared");
         }
         var lastAway = awayAt.get(target.value());
@@ -300,17 +301,17 @@ public final class Comparisons {
             return unknown(source, target, "was not compared since its outage");
         }
         var other = service.other(target);
-        return new CatchUpRules(catchUp, other, target, upTo, absences(other).upTo(upTo))
+        return new CatchUpRules(external, other, target, upTo, absences(other).upTo(upTo))
                 .judge(reading, partial.get(source + "@" + other),
                         Objects.requireNonNullElse(bySide.get(source + "@" + target), reading))
                 .orElseGet(() -> unknown(source, target, "was last compared at " + Times.minute(reading.at(), upTo)));
     }
 
     /** An agent with an older file may compare other clusters or indices. */
-    private static boolean covers(Reading reading, ClusterId cluster, CatchUp catchUp) {
+    private static boolean covers(Reading reading, ClusterId cluster, ExternalIndices external) {
         return reading.comparison()
                 .side(cluster)
-                .filter(side -> side.indices().stream().map(IndexData::name).toList().containsAll(catchUp.indices()))
+                .filter(side -> side.indices().stream().map(IndexData::name).toList().containsAll(external.names()))
                 .isPresent();
     }
 
@@ -328,7 +329,7 @@ public final class Comparisons {
 
     /** If indices of the cluster are CCR followers: which ones, and how to promote them. */
     public Optional<String> describeFollowers(Service service, ClusterId cluster) {
-        if (service.catchUp() == null) {
+        if (service.external() == null) {
             return Optional.empty();
         }
         return median(service, source -> side(source, cluster).map(Side::followers).orElse(List.of()),

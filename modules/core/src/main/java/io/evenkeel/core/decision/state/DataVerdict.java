@@ -9,7 +9,7 @@ public sealed interface DataVerdict {
     /** One line for people, with the numbers. */
     String detail();
 
-    /** The service has neither {@code catchUp} nor a queued index. */
+    /** The service lists no indices. */
     record NotChecked(String detail) implements DataVerdict {}
 
     record CaughtUp(String detail) implements DataVerdict {}

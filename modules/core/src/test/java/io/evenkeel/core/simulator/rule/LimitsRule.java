@@ -20,11 +20,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Rule 4: a replacement is requested at the earliest {@code replaceAfter} after the first failure, or 60 s if its machine
- * is gone, and only while all other data nodes of the cluster are UP, the cluster is HEALTHY or DEGRADED, and no other
- * replacement is in flight. A replacement is in flight until it fails, or until the cluster has all its data nodes
- * again. During a storm, and after the brake has tripped, nothing is replaced until an operator resumes. Then the nodes
- * of a storm no longer block one another.
+ * Rule 4: a replacement is requested at the earliest {@code replaceAfter} after the first failure, or 60 s if its
+ * machine is gone, and only while all other data nodes of the cluster are UP, the cluster is HEALTHY or DEGRADED, and
+ * no other replacement is in flight. A replacement is in flight until it fails, or until the cluster has all its data
+ * nodes again. During a storm, and after the brake has tripped, nothing is replaced until an operator resumes. Then the
+ * nodes of a storm no longer block one another.
  */
 final class LimitsRule extends Rule {
 
@@ -214,7 +214,8 @@ final class LimitsRule extends Rule {
         long failing = request.issuedAt().toEpochMilli() - first;
         var machine = context.world().node(replace.node());
         long replaceAfter = context.policy().decision().replaceAfter().toMillis();
-        long needed = machine.process() == Node.Condition.HOST_GONE ? Math.min(replaceAfter, MACHINE_LOST) : replaceAfter;
+        long needed =
+                machine.process() == Node.Condition.HOST_GONE ? Math.min(replaceAfter, MACHINE_LOST) : replaceAfter;
         require(failing >= needed, request.id() + " was requested " + failing + " ms after the first failure");
         long due = request.issuedAt().toEpochMilli() - needed;
         long error = context.world().clocks().error();

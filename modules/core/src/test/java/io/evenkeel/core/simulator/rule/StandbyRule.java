@@ -20,7 +20,7 @@ import java.util.Set;
 
 /**
  * Rule 5: traffic only moves to a cluster that has been healthy for long enough, and after a cool-down, which is waived
- * once to leave a FAILED cluster. Without catchUp, it never returns by itself. The active cluster only changes to one
+ * once to leave a FAILED cluster. Without indices, it never returns by itself. The active cluster only changes to one
  * that Route 53 was led to.
  */
 final class StandbyRule extends Rule {
@@ -93,9 +93,9 @@ final class StandbyRule extends Rule {
                 && service.active().equals(over.from()),
                 request.id() + " was requested while the service is " + service);
         var configured = context.policy().decision().service(over.subject()).orElseThrow();
-        require(configured.standby().equals(over.to()) || configured.catchUp() != null,
+        require(configured.standby().equals(over.to()) || configured.external() != null,
                 request.id() + " moves traffic back without a person");
-        boolean mayWaive = configured.catchUp() != null && !waived.contains(over.service())
+        boolean mayWaive = configured.external() != null && !waived.contains(over.service())
                 && clusters.get(over.from()).to() == ClusterState.FAILED;
         require(mayWaive || !coolsDown(over.service(), at), request.id() + " was requested in the cool-down");
     }

@@ -54,7 +54,8 @@ final class TrueTimeRule extends Rule {
         switch (request.command()) {
             case Command.ReplaceInstance replace -> {
                 var node = context.world().node(replace.node());
-                long wait = node.process() == Node.Condition.HOST_GONE ? MACHINE_LOST : policy.replaceAfter().toMillis();
+                long wait =
+                        node.process() == Node.Condition.HOST_GONE ? MACHINE_LOST : policy.replaceAfter().toMillis();
                 requireBroken(request, node.gone(), now, wait);
             }
             case Command.FailOver over -> requireBroken(request, context.world().cluster(over.from()).unusable(), now,

@@ -224,8 +224,9 @@ public final class Cluster {
         int answered = (int) nodes.stream().filter(reached).count();
         boolean master = answered > 0 && hasMaster();
         int missing = dataNodes(node -> !node.serves());
-        var status =
-                answered == 0 ? HealthStatus.UNKNOWN : missing > 1 ? HealthStatus.RED : missing > 0 ? HealthStatus.YELLOW : HealthStatus.GREEN;
+        var status = answered == 0
+                ? HealthStatus.UNKNOWN
+                : missing > 1 ? HealthStatus.RED : missing > 0 ? HealthStatus.YELLOW : HealthStatus.GREEN;
         var view = new ClusterView(nodes.size(), answered, canary(reached), status,
                 answered == 0 ? Master.UNKNOWN : master ? Master.SEEN : Master.ABSENT,
                 master ? members(now) : new Members.Unknown(), "");

@@ -162,8 +162,8 @@ public final class WritesBench implements Bench {
         double applyWithWriter(boolean compares, DoubleConsumer resident) throws IOException, InterruptedException {
             createIndex();
             long readBefore = comparedDocuments();
-            var writer = start("{service: search, name: %s, partitions: %d, groups: {standby: unused}}".formatted(index,
-                    PARTITIONS) + (compares ? ", {service: search, name: " + COMPARED + "}" : ""), "writer");
+            var writer = start("{name: %s, filledBy: queue, partitions: %d, groups: {standby: unused}}".formatted(index,
+                    PARTITIONS) + (compares ? ", {name: " + COMPARED + ", filledBy: queue}" : ""), "writer");
             double rate = awaitApplied(topic().name() + ".primary", () -> KafkaWorld.requireAlive(writer));
             resident.accept(residentMebibytes(writer));
             writer.stop(Duration.ofSeconds(15));
@@ -183,7 +183,7 @@ public final class WritesBench implements Bench {
         /** Documents a second, with the start of the process. */
         double verify() throws IOException {
             long began = System.nanoTime();
-            var command = start("{service: search, name: " + index + "}", "writes", "verify");
+            var command = start("{name: " + index + ", filledBy: queue}", "writes", "verify");
             if (command.onExit().join() != 0) {
                 throw new IllegalStateException("writes verify has failed: " + Files.readString(command.log()));
             }
@@ -197,9 +197,9 @@ public final class WritesBench implements Bench {
                             + """
                                     vantages: [{name: a, zone: a}]
                                     clusters: [{id: primary, seeds: ["%1$s"]}, {id: standby, seeds: ["http://127.0.0.1:1"]}]
-                                    services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false}}]
+                                    services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
+                                                indices: [%2$s]}]
                                     writer:
-                                      indices: [%2$s]
                                       clusters: {standby: {urls: ["%1$s"]}}
                                       metrics: {enabled: false}
                                     """
