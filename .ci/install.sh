@@ -46,17 +46,16 @@ need kcat kcat
 [ -x /usr/sbin/nft ] || need nft nftables
 need chromium chromium
 need aws awscli
-need python3 python3
+need openssl openssl
+python3 -c 'import ensurepip' 2>/dev/null || missing+=(python3-venv)
 if [ "${#missing[@]}" -gt 0 ]; then
   apt_install "${missing[@]}"
 fi
 
-# Confluent's own client for ConfluentClientIT, and botocore for ManagedDomainClientIT.
+# Confluent's own client for ConfluentClientIT, botocore for ManagedDomainClientIT, and boto3 for the machines' programs.
 python=${HOME:?}/.cache/evenkeel/python
-if ! "$python/bin/python" -c 'import botocore, confluent_kafka.schema_registry.avro' 2>/dev/null; then
-  python3 -m venv "$python" || { apt_install python3-venv && python3 -m venv "$python"; }
-  "$python/bin/pip" install -q 'confluent-kafka[avro,schemaregistry]==2.16.2' botocore==1.45.8
-fi
+[ -x "$python/bin/pip" ] || python3 -m venv "$python"
+"$python/bin/pip" install -q 'confluent-kafka[avro,schemaregistry]==2.16.2' {boto3,botocore}==1.45.8
 
 # For DashboardClientIT and NginxClientIT. Playwright drives Debian's Chromium, and downloads no browser.
 python=$HOME/.cache/evenkeel/browser

@@ -28,9 +28,9 @@ says() { problems | jq -r --arg name "$1" '.[$name][]' | tee /dev/stderr | grep 
 started() { on "$1" systemctl show --value -p ExecMainStartTimestampMonotonic "$(cut -d- -f1,2 <<<"$1")"; }
 secret() { python3 -c 'import boto3, sys; print(boto3.client("secretsmanager", sys.argv[2]).get_secret_value(SecretId=sys.argv[1])["SecretString"])' "$1" "${2:-us-west-2}"; }
 
-ask() { # machine, user, password, path. It verifies the certificate for the name of the service
+ask() { # machine, user, password, path, options of curl. It verifies the certificate for the name of the service
   curl -fsS -m 30 --cacert "$work/ca.pem" --config - --connect-to "::$(cat "$work/machines/$1/address"):" \
-    "https://search.example.test:9200/$4" <<<"user = $2:$3"
+    "https://search.example.test:9200/$4" "${@:5}" <<<"user = $2:$3"
 }
 
 prepare() {
@@ -114,7 +114,9 @@ test_repairs() {
 
   quietly ls "$work"/snapshots/{primary,standby}/snap-*
   chmod a-w "$work"/snapshots/standby/indices/*/0
-  for name in "${standby[@]:0:2}"; do on "$name" systemctl restart evenkeel-machine; done
+  # The master's next snapshot is up to an hour away.
+  quietly ask search-standby-data elastic "$(secret "$(terraform output -json elastic_password_secrets | jq -r .standby)")" \
+    "_snapshot/standby/hourly-$(date -u +%Y%m%d-%H%M%S)" -X PUT
   eventually grep -a 'newest snapshot is PARTIAL' "$work"/machines/search-standby-*/console
   passed "both clusters take snapshots, and one that fails is reported"
 }

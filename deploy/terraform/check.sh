@@ -88,7 +88,6 @@ test_destroy() {
 }
 
 quietly terraform fmt -check -diff -recursive "$work"
-quietly python3 "$here/tests/test_rollout.py"
 # Meanwhile, the first apply mostly waits.
 test_modules &
 module_tests=$!

@@ -82,7 +82,3 @@ class RolloutTest(unittest.TestCase):
         self.others = {"a": {"working": None}, "z": {"working": "first"}}
         self.apply("second")
         self.assertEqual(self.started, ["first", "second"])
-
-
-if __name__ == "__main__":
-    unittest.main()

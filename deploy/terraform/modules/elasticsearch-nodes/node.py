@@ -36,6 +36,8 @@ CANARY = "evenkeel-canary"
 DAY = 86_400
 SNAPSHOT_EVERY = 3_600
 SNAPSHOT_RETRY = 300
+SNAPSHOT_RETENTION = 7 * DAY
+# The newest complete ones never expire, so that neither an outage nor a wrong clock can empty a repository.
 SNAPSHOTS_KEPT = 7 * 24
 
 # These users exist only on this node, so no lost or changed secret can lock them out.
@@ -88,14 +90,27 @@ def configure(name, text):
     return write(CONFIG / name, text, "elasticsearch")
 
 
+def has_valid_certificate():
+    """Whether it fits the key, and lasts for 90 more days."""
+    key, certificate = CONFIG / "node.key", CONFIG / "node.pem"
+    if not key.exists() or not succeeds("openssl", "x509", "-in", certificate, "-checkend", str(90 * DAY)):
+        return False
+    return run("openssl", "pkey", "-in", key, "-pubout") in run("openssl", "x509", "-in", certificate, "-pubkey")
+
+
+def snapshot_name(at):
+    """Names sort by time."""
+    return time.strftime("hourly-%Y%m%d-%H%M%S", time.gmtime(at))
+
+
 class Node:
     def __init__(self, machine):
         self.machine = machine
         self.address = machine.identity["privateIp"]
         self.is_elected = False
         self.repositories = None
-        self.unfinished = []
-        self.next_snapshot = 0
+        self.started_snapshots = {}
+        self.index_created_at = 0
 
     @property
     def manifest(self):
@@ -138,9 +153,9 @@ class Node:
         names = ",".join([f"IP:{self.address}", *(f"DNS:{name}" for name in self.manifest["dns_names"])])
         configure("ca.pem", self.manifest["ca"]["certificate"])
         configure("transport-ca.pem", self.manifest["ca"]["certificate"] + self.manifest["remote_ca"])
-        lasts = succeeds("openssl", "x509", "-in", CONFIG / "node.pem", "-checkend", str(90 * DAY))
-        if lasts and (CONFIG / "node.key").exists() and read("certified-names") == names:
+        if has_valid_certificate() and read("certified-names") == names:
             return
+        ca_key = self.machine.secret(self.manifest["ca"]["key"])
         if not (CONFIG / "node.key").exists():
             configure("node.key", run("openssl", "genpkey", "-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256"))
         certificate = run(
@@ -148,7 +163,7 @@ class Node:
             *("-days", "365", "-subj", f"/CN={self.machine.identity['instanceId']}"),
             *("-addext", "basicConstraints=critical,CA:FALSE", "-addext", f"subjectAltName={names}"),
             *("-addext", "extendedKeyUsage=serverAuth,clientAuth"),
-            stdin=self.machine.secret(self.manifest["ca"]["key"]),
+            stdin=ca_key,
         )
         configure("node.pem", certificate)
         write("certified-names", names)
@@ -218,7 +233,7 @@ class Node:
                     raise NotReady("waits for a data node, to create the indices")
                 self.call("PUT", f"/{name}", definition, tolerated="resource_already_exists")
                 self.machine.put(f"cluster/created/{name}", "")
-                self.next_snapshot = 0
+                self.index_created_at = time.time()
 
     def take_snapshots(self):
         if not self.is_elected or self.machine.get(f"cluster/created/{CANARY}") is None:
@@ -228,32 +243,38 @@ class Node:
             for name, repository in repositories.items():
                 # The bucket of the other cluster may be in a dead Region.
                 self.call("PUT", f"/_snapshot/{name}?verify=false", repository)
-            self.repositories, self.next_snapshot = repositories, 0
-        if time.time() >= self.next_snapshot:
-            writable = [name for name, each in repositories.items() if not each["settings"].get("readonly")]
-            self.unfinished = [self.start_snapshot(f"/_snapshot/{name}") for name in writable]
-            self.next_snapshot = time.time() + SNAPSHOT_EVERY
-        self.unfinished = [path for path in self.unfinished if not self.is_complete(path)]
+            self.repositories, self.started_snapshots = repositories, {}
+        writable = [name for name, each in repositories.items() if not each["settings"].get("readonly")]
+        if problems := [problem for name in writable if (problem := self.snapshot_if_due(f"/_snapshot/{name}"))]:
+            raise NotReady("; ".join(problems))
 
-    def is_complete(self, snapshot):
-        state = self.call("GET", snapshot)["snapshots"][0]["state"]
-        if state not in ("SUCCESS", "IN_PROGRESS"):
-            self.next_snapshot = min(self.next_snapshot, time.time() + SNAPSHOT_RETRY)
-            raise NotReady(f"the newest snapshot is {state}. GET {snapshot} says why")
-        return state == "SUCCESS"
+    def snapshot_if_due(self, repository):
+        """Returns a problem, or None. The newest snapshot sets the time of the next one, so a restart adds none."""
+        # With verbose, Elasticsearch would read one object from S3 for each snapshot.
+        listing = self.call("GET", f"{repository}/hourly-*?verbose=false&index_names=false")["snapshots"]
+        now = time.time()
+        stored = {each["snapshot"]: each["state"] for each in listing}
+        # A snapshot leaves no trace if Elasticsearch cannot write to the repository.
+        started = self.started_snapshots.setdefault(repository, {})
+        states = {name: state for name, state in (started | stored).items() if name <= snapshot_name(now)}
+        newest = max(states, default="")
+        pause = SNAPSHOT_EVERY if states.get(newest) in ("SUCCESS", "IN_PROGRESS") else SNAPSHOT_RETRY
+        if newest < snapshot_name(max(now - pause, self.index_created_at)):
+            self.expire_snapshots(repository, stored)
+            # A restored canary would bring back an old mark.
+            content = {"indices": f"*,-{CANARY}", "include_global_state": False}
+            self.call("PUT", f"{repository}/{snapshot_name(now)}", content)
+            started[snapshot_name(now)] = "missing"
+        ended = max((name for name in states if states[name] != "IN_PROGRESS"), default=None)
+        if ended and states[ended] != "SUCCESS":
+            return f"the newest snapshot is {states[ended]}. GET {repository}/{ended} or Elasticsearch's log says why"
+        return None
 
-    def start_snapshot(self, repository):
-        """Returns its path. Only complete ones count as kept, so that failed ones never displace a good one."""
-        snapshots = self.call("GET", f"{repository}/hourly-*?index_names=false")["snapshots"]
-        kept = sorted(each["snapshot"] for each in snapshots if each["state"] == "SUCCESS")[-SNAPSHOTS_KEPT:]
-        expired = [each["snapshot"] for each in snapshots if kept and each["snapshot"] < kept[0]]
-        if expired:
+    def expire_snapshots(self, repository, states):
+        kept = sorted(name for name in states if states[name] == "SUCCESS")[-SNAPSHOTS_KEPT:]
+        limit = snapshot_name(time.time() - SNAPSHOT_RETENTION)
+        if expired := [name for name in sorted(states) if kept and name < min(limit, kept[0])]:
             self.call("DELETE", f"{repository}/{','.join(expired[:100])}?wait_for_completion=false")
-        # A restored canary would bring back an old mark.
-        content = {"indices": f"*,-{CANARY}", "include_global_state": False}
-        path = f"{repository}/hourly-{time.strftime('%Y%m%d-%H%M%S', time.gmtime())}"
-        self.call("PUT", path, content)
-        return path
 
     def call(self, method, path, body=None, tolerated=None):
         """Returns the answer of Elasticsearch, or an empty one for the type of error that is tolerated."""

@@ -120,7 +120,7 @@ variable "indices" {
 }
 
 variable "snapshot_repositories" {
-  description = "The body of PUT /_snapshot/NAME for each name. Each one that is not readonly gets a snapshot every hour, and keeps 168."
+  description = "The body of PUT /_snapshot/NAME for each name. Each one that is not readonly gets a snapshot every hour. Snapshots expire after a week, but the newest 168 complete ones always stay."
   type        = any
   default     = {}
 }
