@@ -12,9 +12,10 @@ step() { # title, command...
 }
 
 # On JDK 25, Maven needs no new process for each compilation.
+# Kafka is a process even if Docker runs, so that the tests are the same on every machine.
 maven() {
   local start=$EPOCHSECONDS
-  JAVA_HOME=$(./evenkeel --java-home) mvn -B -ntp "$@" && python3 .ci/tests_ran.py "$start" "$@"
+  JAVA_HOME=$(./evenkeel --java-home) mvn -B -ntp -Dkafka=embedded "$@" && python3 .ci/tests_ran.py "$start" "$@"
 }
 # One module after the other, because each module runs two classes at a time.
 slow_tests() {
@@ -25,32 +26,28 @@ slow_tests() {
 # Seeds 0 to 23 cover every kind of world. They are the same each time, so that only a change of the code can break them.
 simulate() { maven -Dquick -pl modules/core test -Dseeds=24 "$@"; }
 
-apt_install() {
-  local root=()
-  [ "$EUID" -eq 0 ] || root=(sudo)
-  "${root[@]}" apt-get update -q && "${root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -qy "$@"
-}
-
-missing=()
-need() {
-  command -v "$1" >/dev/null || missing+=("$2")
-}
+. .ci/system.sh
 need mvn maven
 need setpriv util-linux
 need kcat kcat
 # OpenSearch 2 does not run on JDK 25. Only the full tests start it.
 [ -z "${EVENKEEL_FULL_TESTS:-}" ] || [[ $(update-alternatives --list java 2>/dev/null) == *-17-* ]] || missing+=(openjdk-17-jre-headless)
 [ -z "${EVENKEEL_FULL_TESTS:-}" ] || compgen -G '/usr/lib/*/rsyslog/omkafka.so' >/dev/null || missing+=(rsyslog-kafka)
-[ -x /usr/sbin/haproxy ] || need haproxy haproxy
-[ -x /usr/sbin/nginx ] || need nginx nginx-light
-[ -x /usr/sbin/nft ] || need nft nftables
-need chromium chromium
-need aws awscli
+need haproxy haproxy
+need nginx nginx-light
+need nft nftables
+if grep -qs '^ID=ubuntu' /etc/os-release; then
+  # Ubuntu 24.04 has these two only as snaps. GitHub's runners bring their own.
+  command -v chromium >/dev/null || as_root snap install chromium
+  command -v aws >/dev/null || as_root snap install --classic aws-cli
+else
+  need chromium chromium
+  need aws awscli
+fi
+need curl curl
 need openssl openssl
 python3 -c 'import ensurepip' 2>/dev/null || missing+=(python3-venv)
-if [ "${#missing[@]}" -gt 0 ]; then
-  apt_install "${missing[@]}"
-fi
+install_missing
 
 # Confluent's own client for ConfluentClientIT, botocore for ManagedDomainClientIT, and boto3 for the machines' programs.
 python=${HOME:?}/.cache/evenkeel/python

@@ -2,17 +2,17 @@
 # Installs Terraform, its providers (1.3 GiB) and moto. Then runs the named scripts of deploy/terraform: check, failover, boot.
 . "$(dirname "$0")/install.sh"
 
-missing=()
 need jq jq
 need dig bind9-dnsutils
 if [[ $* == *boot* ]]; then
-  for program in debootstrap gcc unzip; do need $program $program; done
+  need_debootstrap
+  for program in gcc unzip; do need $program $program; done
   need systemd-nspawn systemd-container
   need ip iproute2
   need dpkg-scanpackages dpkg-dev
   maven -q -Prelease -Dquick -DskipTests package
 fi
-[ "${#missing[@]}" -eq 0 ] || apt_install "${missing[@]}"
+install_missing
 
 python=$HOME/.cache/evenkeel/moto
 [ -x "$python/bin/pip" ] || python3 -m venv "$python"
@@ -29,6 +29,8 @@ fi
 
 for script; do
   root=()
-  [ "$script" != boot ] || [ "$EUID" -eq 0 ] || root=(sudo --preserve-env env "PATH=$PATH:/usr/sbin")
+  # sudo drops the environment.
+  [ "$script" != boot ] || root=(as_root env "PATH=$PATH:/usr/sbin" "JAVA_HOME=$(./evenkeel --java-home)"
+    "PROVIDER_MIRROR=${PROVIDER_MIRROR:-}" "TF_CLI_CONFIG_FILE=${TF_CLI_CONFIG_FILE:-}")
   "${root[@]}" "deploy/terraform/$script.sh"
 done

@@ -1,14 +1,21 @@
 #!/usr/bin/env bash
-# Tries packages, image, Compose file and Testcontainers for real, and prints a line for each point. About 20 minutes. Run it as
-# root on Debian, before a release: deploy/verify.sh [packages] [image] [compose] [testcontainers]. Without arguments, it tries
-# all parts. Compose and Testcontainers use the image. Needs podman, podman-compose 1.6, debootstrap, promtool, a JDK 25 and Maven.
+# Tries packages, image, Compose file and Testcontainers for real, and prints a line for each point. About 20 minutes.
+#   deploy/verify.sh [packages] [image] [compose] [testcontainers]    without arguments, it tries all parts
+# All parts need Debian or Ubuntu, a JDK 25 and Maven. A release must pass the first one, which calls sudo where it needs root.
+# Run the others as root, with podman, podman-compose 1.6 and promtool. Compose and Testcontainers use the image.
 # If images cannot be pulled, verify/stand-ins.sh makes replacements. EVENKEEL_VERIFY_FOLDER keeps files between runs.
 # shellcheck disable=SC2317 # Functions are called by point.
 set -euo pipefail
 parts=${*:-packages image compose testcontainers}
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-: "${JAVA_HOME:?must name a JDK 25}"
-work=${EVENKEEL_VERIFY_FOLDER:-/var/tmp/evenkeel-verify}
+[[ $parts == packages || $EUID == 0 ]] || { echo "Run this as root, or run only: $0 packages" >&2 && exit 2; }
+JAVA_HOME=$(./evenkeel --java-home)
+export JAVA_HOME
+. .ci/system.sh
+need_debootstrap
+need pip3 python3-pip
+install_missing
+work=${EVENKEEL_VERIFY_FOLDER:-$HOME/.cache/evenkeel/verify}
 target=target/release
 failed=0
 mkdir -p "$work"
@@ -37,13 +44,13 @@ same_again() {
   cp "$target/SHA256SUMS" "$work/" && .ci/release && diff "$target/SHA256SUMS" "$work/SHA256SUMS"
 }
 install_without_java() {
-  [ -d "$work/slim/etc" ] || debootstrap --variant=minbase bookworm "$work/slim"
-  rm -rf "$work/bare"
-  cp -a "$work/slim" "$work/bare"
-  cp "$target"/evenkeel_*.deb "$work/bare/tmp/evenkeel.deb"
+  [ -d "$work/slim/etc" ] || as_root debootstrap --variant=minbase bookworm "$work/slim"
+  as_root rm -rf "$work/bare"
+  as_root cp -a "$work/slim" "$work/bare"
+  as_root cp "$target"/evenkeel_*.deb "$work/bare/tmp/evenkeel.deb"
   in_bare 'dpkg -i /tmp/evenkeel.deb && ! command -v java && evenkeel --version && id evenkeel'
 }
-in_bare() { unshare -m bash -c 'mount -t proc proc "$0/proc" && chroot "$0" bash -c "$1"' "$work/bare" "$1"; }
+in_bare() { as_root unshare -m bash -c 'mount -t proc proc "$0/proc" && chroot "$0" bash -c "$1"' "$work/bare" "$1"; }
 packages() {
   point 'the files of a release are built' .ci/release
   point 'a second build makes the same files' same_again

@@ -41,7 +41,7 @@ if command -v dpkg-deb >/dev/null; then
   sed "s/@VERSION@/$deb_version/; s/@ARCH@/$arch/; s/@SIZE@/$(du -sk --apparent-size "$root/usr" | cut -f1)/" \
     debian/control >"$root/DEBIAN/control"
   dpkg-deb --root-owner-group -Zxz -z1 --build "$root" "target/evenkeel_${deb_version}_$arch.deb" >/dev/null
-  rm -r "$root"
+  rm -rf "$root"
 else
   echo 'no Debian package: dpkg-deb is not installed' >&2
 fi
