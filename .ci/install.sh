@@ -52,7 +52,8 @@ install_missing
 # Confluent's own client for ConfluentClientIT, botocore for ManagedDomainClientIT, and boto3 for the machines' programs.
 python=${HOME:?}/.cache/evenkeel/python
 [ -x "$python/bin/pip" ] || python3 -m venv "$python"
-"$python/bin/pip" install -q 'confluent-kafka[avro,schemaregistry]==2.16.2' {boto3,botocore}==1.45.8
+"$python/bin/pip" install -q 'confluent-kafka[avro,schemaregistry]==2.16.2' {boto3,botocore}==1.45.8 zizmor==1.33.1
+audit_workflows() { "$HOME/.cache/evenkeel/python/bin/zizmor" --quiet --offline --strict-collection .github/dependabot.yml .github/workflows/*; }
 
 # For DashboardClientIT and NginxClientIT. Playwright drives Debian's Chromium, and downloads no browser.
 python=$HOME/.cache/evenkeel/browser

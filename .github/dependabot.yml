@@ -4,6 +4,8 @@ updates:
     directory: /
     schedule:
       interval: weekly
+    cooldown:
+      default-days: 7
     groups:
       # The client must not be newer than the lab's server, and the lab's plugin needs the server's Lucene.
       elasticsearch:
@@ -20,7 +22,11 @@ updates:
     directory: /deploy
     schedule:
       interval: monthly
+    cooldown:
+      default-days: 7
   - package-ecosystem: github-actions
     directory: /
     schedule:
       interval: monthly
+    cooldown:
+      default-days: 7

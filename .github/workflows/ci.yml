@@ -5,7 +5,6 @@ on:
     branches: [main]
   pull_request:
   workflow_dispatch:
-  workflow_call:
 
 permissions:
   contents: read
@@ -19,10 +18,10 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
           java-version: 25
@@ -30,57 +29,9 @@ jobs:
       - run: .ci/run -Pcoverage
       - name: Keep the output of the tests and the coverage report
         if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: reports
           path: |
             modules/*/target/*-reports
             modules/lab/target/site
-
-  parts:
-    if: github.event_name != 'pull_request'
-    runs-on: ubuntu-24.04
-    outputs:
-      names: ${{ steps.list.outputs.names }}
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - id: list
-        run: echo "names=$(.ci/full --list | cut -d ' ' -f 1 | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
-
-  full:
-    needs: parts
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        part: ${{ fromJSON(needs.parts.outputs.names) }}
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-          # The part upgrade builds an earlier commit.
-          fetch-depth: 0
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
-      - if: startsWith(matrix.part, 'terraform')
-        uses: hashicorp/setup-terraform@v3
-        with:
-          terraform_version: 1.15.5
-          terraform_wrapper: false
-      - if: matrix.part == 'writer-pipelines' || matrix.part == 'workflows'
-        uses: mamba-org/setup-micromamba@v2
-      - run: .ci/full "$PART"
-        env:
-          PART: ${{ matrix.part }}
-      - name: Keep the output of the tests
-        if: failure()
-        uses: actions/upload-artifact@v4
-        with:
-          name: reports-${{ matrix.part }}
-          path: modules/*/target/*-reports
