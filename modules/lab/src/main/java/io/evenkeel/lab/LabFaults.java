@@ -35,6 +35,12 @@ final class LabFaults implements AutoCloseable {
             new TreeMap<>(Map.of("stop-node", "node", "freeze-node", "node", "partition", "node", "kill-cluster",
                     "cluster", "freeze-cluster", "cluster", "lose-region", "region"));
     private static final Duration NFT_FAILS_WITHIN = Duration.ofSeconds(1);
+    /** A user cannot kill an nft that runs as root. It ends when the pipe closes. */
+    private static final String NFT = """
+            PATH=$PATH:/usr/sbin
+            [ "$(id -u)" = 0 ] || nft() { sudo -n nft "$@"; }
+            nft -c "$1" && { echo "$1"; sleep 1d; } | nft -i
+            """;
 
     private final PrimaryCluster primary;
     private final LabRegions regions;
@@ -134,14 +140,13 @@ final class LabFaults implements AutoCloseable {
         String rules = ("add table %1$s { flags owner; }; add chain %1$s input { type filter hook input priority 0; }; "
                 + "add rule %1$s input ip daddr %2$s tcp dport %3$s drop; add rule %1$s input ip saddr %2$s tcp sport %3$s drop")
                 .formatted(table, spec.host(), ports);
-        var nft = processes.start(new ChildCommand("partition",
-                List.of("sh", "-c", "PATH=$PATH:/usr/sbin; nft -c \"$1\" && { echo \"$1\"; sleep 1d; } | nft -i", "sh",
-                        rules),
-                Map.of(), processes.folder(), processes.folder().resolve("logs").resolve("partition.log")));
+        var nft = processes.start(new ChildCommand("partition", List.of("sh", "-c", NFT, "sh", rules), Map.of(),
+                processes.folder(), processes.folder().resolve("logs").resolve("partition.log")));
         partition = nft;
         if (nft.await(NFT_FAILS_WITHIN)) {
-            throw new LabException("this machine does not allow a partition. The lab needs root and nftables for it: "
-                    + LogTail.of(nft.log()));
+            throw new LabException(
+                    "failed to cause a partition. It needs nftables, and root or sudo without a password: "
+                            + LogTail.of(nft.log()));
         }
     }
 
