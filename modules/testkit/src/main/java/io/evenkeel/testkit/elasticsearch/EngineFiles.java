@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds what an engine needs and the build does not provide. */
 final class EngineFiles {
@@ -16,6 +17,7 @@ final class EngineFiles {
      */
     private static final String FULL_ZIP = "engine.zip";
     private static final String OLD_JDK = "OPENSEARCH_JAVA_HOME";
+    private static final Path SYSTEM_JAVA = Path.of("/usr/bin/java");
     private static final Pattern OLD_RELEASE = Pattern.compile("JAVA_VERSION=\"(17|21)\\D");
 
     private EngineFiles() {}
@@ -55,11 +57,15 @@ final class EngineFiles {
         if (chosen != null) {
             return Path.of(chosen);
         }
-        try (var beside = Files.newDirectoryStream(own.resolve(".."))) {
-            for (var home : beside) {
-                var release = home.resolve("release");
-                if (Files.isReadable(release) && OLD_RELEASE.matcher(Files.readString(release)).find()) {
-                    return home.normalize();
+        // The system links to bin/java in one of its JDKs.
+        var packaged = Files.exists(SYSTEM_JAVA) ? SYSTEM_JAVA.toRealPath().resolveSibling("..") : own;
+        for (var folder : Stream.of(own.resolve(".."), packaged.resolve("..")).filter(Files::isReadable).toList()) {
+            try (var homes = Files.newDirectoryStream(folder)) {
+                for (var home : homes) {
+                    var release = home.resolve("release");
+                    if (Files.isReadable(release) && OLD_RELEASE.matcher(Files.readString(release)).find()) {
+                        return home.normalize();
+                    }
                 }
             }
         }
