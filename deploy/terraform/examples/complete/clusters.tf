@@ -24,9 +24,9 @@ locals {
       { names = local.marks, privileges = ["manage"] },
       { names = local.data, privileges = ["maintenance"] },
     ] }
-    evenkeel-writer  = { indices = [{ names = local.data, privileges = ["read", "write", "monitor", "view_index_metadata", "maintenance"] }] }
+    evenkeel-writer = { indices = [{ names = local.data, privileges = ["read", "write", "monitor", "view_index_metadata", "maintenance"] }] }
     evenkeel-manage = { cluster = ["manage"], indices = [{ names = local.data, privileges = ["read", "write", "manage"] }] }
-    evenkeel-drill   = { indices = [{ names = concat(["evenkeel-drill*"], local.marks), privileges = ["read", "view_index_metadata"] }] }
+    evenkeel-drill  = { indices = [{ names = concat(["evenkeel-drill*"], local.marks), privileges = ["read", "view_index_metadata"] }] }
   }
   users = { for name, role in local.roles : name => { role = role, password_secret = module.passwords.names[name] } }
 

@@ -1,6 +1,6 @@
 # The active side is a value in CloudWatch, which Terraform never writes. docs/operate/regions.md has the truth table.
 locals {
-  by_alarm = var.strategy == "cloudwatch-alarm"
+  by_alarm       = var.strategy == "cloudwatch-alarm"
   route53_checks = local.by_alarm && var.route53_checks && (var.standby_verified || !var.check_data)
 
   metric_checks = {

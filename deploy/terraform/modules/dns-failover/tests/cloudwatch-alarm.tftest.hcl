@@ -106,9 +106,9 @@ run "without_route53_checks_only_the_metric_decides" {
   command = plan
 
   variables {
-    route53_checks    = false
-    alarm_topic = null
-    targets     = { primary = { values = ["192.0.2.1"] }, standby = { values = ["192.0.2.2"] } }
+    route53_checks = false
+    alarm_topic    = null
+    targets        = { primary = { values = ["192.0.2.1"] }, standby = { values = ["192.0.2.2"] } }
   }
 
   assert {
