@@ -37,7 +37,7 @@ public record BulkTarget(TargetIndex index, String inspected, boolean skipsPipel
         index.requireResolvesTo(inspected);
         fence.run();
         return request.evaluate(index.cluster()
-                .send("POST", "/" + index.name() + PATH + (skipsPipeline ? "&pipeline=_none" : ""), body));
+                .postOnce("/" + index.name() + PATH + (skipsPipeline ? "&pipeline=_none" : ""), body));
     }
 
     /**

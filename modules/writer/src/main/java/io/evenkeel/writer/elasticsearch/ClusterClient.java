@@ -3,6 +3,7 @@ package io.evenkeel.writer.elasticsearch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import co.elastic.clients.transport.rest5_client.low_level.HttpAsyncResponseConsumerFactory.BasicAsyncResponseConsumerFactory;
+import co.elastic.clients.transport.rest5_client.low_level.Node;
 import co.elastic.clients.transport.rest5_client.low_level.Request;
 import co.elastic.clients.transport.rest5_client.low_level.RequestOptions;
 import co.elastic.clients.transport.rest5_client.low_level.Response;
@@ -20,6 +21,7 @@ import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.client5.http.ssl.DefaultHostnameVerifier;
 import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
 import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.io.entity.EntityUtils;
 import org.apache.hc.core5.io.CloseMode;
@@ -35,15 +37,19 @@ public final class ClusterClient implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 1_000;
     /** The default, 100 MiB, does not fit into the heap of the writer while it is parsed. */
     private static final int MAX_RESPONSE_BYTES = 32 * 1024 * 1024;
+    /** Elastic's client has no option of a request that stops it from trying the next node. */
+    private static final ScopedValue<HttpHost> ONLY_HOST = ScopedValue.newInstance();
 
     private final ClusterAccess access;
     private SSLContext tls;
     private Rest5Client client;
+    private volatile HttpHost lastAnswered;
 
     public ClusterClient(ClusterAccess access) {
         this.access = access;
         tls = access.tls().get();
         client = connect(access.urls(), tls);
+        lastAnswered = client.getNodes().getFirst().getHost();
     }
 
     private static Rest5Client connect(List<URI> urls, SSLContext tls) {
@@ -59,7 +65,16 @@ public final class ClusterClient implements AutoCloseable {
                         .setMaxConnTotal(MAX_CONNECTIONS))
                 // The writer retries itself, after it has checked that it still owns the records.
                 .setHttpClientConfigCallback(http -> http.disableAutomaticRetries().disableRedirectHandling())
+                .setNodeSelector(ClusterClient::select)
                 .build();
+    }
+
+    private static void select(Iterable<Node> nodes) {
+        for (var each = nodes.iterator(); ONLY_HOST.isBound() && each.hasNext();) {
+            if (!each.next().getHost().equals(ONLY_HOST.get())) {
+                each.remove();
+            }
+        }
     }
 
     public Answer get(String path) throws ObstacleException {
@@ -75,12 +90,20 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Returns the answer, whatever its status is.
+     * Returns the answer, whatever its status is. After no answer, 502, 503 or 504, it tries the next URL.
      *
      * @throws ObstacleException if no node answers
      */
     public Answer send(String method, String path, byte[] json) throws ObstacleException {
         return send(method, path, json, MAX_RESPONSE_BYTES);
+    }
+
+    /**
+     * For writes of documents, which may be outdated by the time of a second attempt. Uses only the node that has
+     * answered last, so send another request right before it.
+     */
+    public Answer postOnce(String path, byte[] json) throws ObstacleException {
+        return ScopedValue.where(ONLY_HOST, lastAnswered).call(() -> send("POST", path, json));
     }
 
     /** For a request that the caller can split if it fails. */
@@ -118,7 +141,9 @@ public final class ClusterClient implements AutoCloseable {
 
     private Response perform(Request request) throws IOException {
         try {
-            return current().performRequest(request);
+            var response = current().performRequest(request);
+            lastAnswered = response.getHost();
+            return response;
         } catch (ResponseException serverError) {
             return serverError.getResponse();
         }
