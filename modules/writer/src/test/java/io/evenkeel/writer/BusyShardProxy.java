@@ -19,10 +19,13 @@ final class BusyShardProxy implements AutoCloseable {
             {"index": {"status": 429, "error": {"type": "es_rejected_execution_exception", "reason": "full"}}}""";
 
     private final URI node;
+    private final Runnable meanwhile;
     private final HttpServer server;
     private final AtomicBoolean hasRejected = new AtomicBoolean();
 
-    BusyShardProxy(URI node) throws IOException {
+    /** @param meanwhile runs before the client gets the rejection */
+    BusyShardProxy(URI node, Runnable meanwhile) throws IOException {
+        this.meanwhile = meanwhile;
         this.node = node;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", this::handle);
         server.start();
@@ -46,6 +49,7 @@ final class BusyShardProxy implements AutoCloseable {
             var answer = Json.tree(response.body());
             if (rejects) {
                 answer.withArrayProperty("items").insert(0, Json.tree(REJECTED));
+                meanwhile.run();
             }
             exchange.sendResponseHeaders(response.statusCode(), 0);
             exchange.getResponseBody().write(Json.bytes(answer));

@@ -14,8 +14,11 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.kafka.SharedKafka;
 import io.evenkeel.writer.checkpoint.WriterClients;
+import io.evenkeel.writer.repair.AliasSwap;
+import io.evenkeel.writer.repair.DeadLetterReplay;
 import io.evenkeel.writer.repair.Repair;
 import io.evenkeel.writer.restore.SnapshotAges;
 import io.evenkeel.writer.testing.TestIndex;
@@ -88,7 +91,7 @@ final class WriterIT {
 
     @Test
     void aRetriedWriteDoesNotReviveADeletedDocument() throws Exception {
-        try (var proxy = new BusyShardProxy(clusters.url(STANDBY))) {
+        try (var proxy = new BusyShardProxy(clusters.url(STANDBY), () -> {})) {
             BOTH.forEach(index::create);
             index.standbyUrl = proxy.url();
             index.write("gone", "{}");
@@ -229,6 +232,111 @@ final class WriterIT {
             case 2 -> index.call(STANDBY, "PUT", path + "-extra", "{}");
             default -> index.call(STANDBY, "PUT", path + "?version_type=external_gte&version=" + version, "{}");
         }
+    }
+
+    @Test
+    void aRetriedRepairDoesNotReviveADeletedDocument() throws Exception {
+        var ids = List.of("a", "b");
+        ids.forEach(id -> index.write(id, "{}"));
+        index.startAndFill();
+        ids.forEach(id -> index.call(STANDBY, "DELETE", "/_doc/" + id, ""));
+
+        try (var proxy = new BusyShardProxy(clusters.url(STANDBY), () -> ids.forEach(this::deleteAndForget))) {
+            index.standbyUrl = proxy.url();
+            try (var clients = new WriterClients(index.settings())) {
+                var verifier = new Verifier(clients, index.copy(STANDBY).index(), Progress.NONE);
+                assertThat(new Repair(verifier, PRIMARY, false).run().failed()).isZero();
+            }
+            assertThat(proxy.hasRejected()).isTrue();
+        }
+
+        index.assertApplied(PRIMARY, STANDBY);
+    }
+
+    /** Returns when the standby accepts a low version of the document again. */
+    private void deleteAndForget(String id) {
+        index.delete(id);
+        eventually(() -> {
+            index.awaitNoLag(STANDBY);
+            String path = "/" + index.name + "/_doc/" + id + "?version_type=external&version=1";
+            assertThat(Indices.send(clusters.url(STANDBY), "DELETE", path, "").statusCode()).isEqualTo(404);
+        });
+    }
+
+    @Test
+    void aSwapFindsWhatTheNewIndexLacksAndLosesNoWrite() throws Exception {
+        index.createBehindAlias(PRIMARY);
+        index.create(STANDBY);
+        index.call(PRIMARY, "PUT", "-next", "{\"settings\": {\"number_of_replicas\": 0}}");
+        index.writeDirectly("old", "{}", PRIMARY, STANDBY);
+        index.startAndFill();
+
+        try (var clients = new WriterClients(index.settings())) {
+            var early = new AliasSwap(clients, index.copy(PRIMARY), index.name + "-next", Progress.NONE);
+            assertThat(early.prepare().examples()).singleElement().asString().contains("document old");
+            index.call(PRIMARY, "PUT", "-next/_doc/old", "{}");
+            var swap = new AliasSwap(clients, index.copy(PRIMARY), index.name + "-next", Progress.NONE);
+            assertThat(swap.prepare().differing()).isZero();
+            index.change(100);
+            index.awaitNoLag(PRIMARY);
+            // Otherwise its replay would hide a write that the swap has left out.
+            index.stopWriter();
+
+            swap.swap(false);
+        }
+
+        assertThat(index.call(PRIMARY, "GET", "/_alias", "").fieldNames()).toIterable()
+                .containsExactly(index.name + "-next");
+        index.assertApplied(PRIMARY);
+        index.startAndFill();
+    }
+
+    @Test
+    void aReplayAppliesOnlyTheDeadLettersThatNoLaterRecordHasReplaced() throws Exception {
+        BOTH.forEach(index::create);
+        index.call(STANDBY, "PUT", "/_mapping", "{\"dynamic\": \"strict\"}");
+        List.of("pending", "updated", "deleted").forEach(id -> index.write(id, "{\"size\": 1}"));
+        index.change(10);
+        index.startWriter();
+        index.awaitNoLag(STANDBY);
+        index.write("updated", "{\"price\": 2}");
+        index.delete("deleted");
+        index.awaitNoLag(PRIMARY, STANDBY);
+        index.call(STANDBY, "PUT", "/_mapping", "{\"dynamic\": false}");
+
+        try (var clients = new WriterClients(index.settings())) {
+            var verifier = new Verifier(clients, index.copy(STANDBY).index(), Progress.NONE);
+            assertThat(new DeadLetterReplay(verifier, false).run().counts())
+                    .isEqualTo(Map.of(DeadLetterReplay.State.PENDING, 1L, DeadLetterReplay.State.SUPERSEDED, 2L));
+            assertThat(index.documents(STANDBY)).doesNotContainKey("pending");
+
+            assertThat(new DeadLetterReplay(verifier, true).run().applied().written()).isEqualTo(1);
+        }
+
+        index.assertApplied(PRIMARY, STANDBY);
+    }
+
+    @Test
+    void eachLogLineIsStoredOnceDespiteARetryAndARollover() throws Exception {
+        index.mode = QueuedIndex.Mode.APPEND;
+        BOTH.forEach(index::createBehindAlias);
+        var lines = IntStream.range(0, 20).mapToObj(i -> "{\"line\":" + i + "}").toList();
+        lines.subList(0, 10).forEach(line -> index.send(null, "the same key", line));
+        index.flush();
+
+        try (var proxy = new BusyShardProxy(clusters.url(STANDBY), () -> {})) {
+            index.standbyUrl = proxy.url();
+            index.startWriter();
+            index.awaitNoLag(PRIMARY, STANDBY);
+            index.call(PRIMARY, "POST", "/_rollover", "");
+            lines.subList(10, 20).forEach(line -> index.send(null, null, line));
+            index.awaitNoLag(PRIMARY, STANDBY);
+            assertThat(proxy.hasRejected()).isTrue();
+        }
+
+        assertThat(index.documents(PRIMARY).values()).map(Object::toString).containsExactlyInAnyOrderElementsOf(lines);
+        assertThat(index.documents(STANDBY)).isEqualTo(index.documents(PRIMARY));
+        assertThat(index.call(PRIMARY, "GET", "-000002/_count", "").path("count").asInt()).isEqualTo(10);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.evenkeel.writer.bulk;
 
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.elasticsearch.TargetIndex;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +18,14 @@ public record BulkTarget(TargetIndex index, String inspected, boolean skipsPipel
     private static final int FULL_BYTES = 4 << 20;
     private static final String PATH =
             "/_bulk?timeout=10s&filter_path=error,items.*._index,items.*._id,items.*.status,items.*.result,items.*.error";
+
+    public record Sent(Write write, WriteOutcome outcome) {}
+
+    @FunctionalInterface
+    public interface Filter {
+        /** Returns those that must still be sent, in their order. */
+        List<Write> keep(List<Write> writes) throws ObstacleException, InterruptedException;
+    }
 
     /** Whether a request should take no further write. */
     public static boolean isFull(int writes, long bytes) {
@@ -36,19 +45,22 @@ public record BulkTarget(TargetIndex index, String inspected, boolean skipsPipel
         byte[] body = request.body();
         index.requireResolvesTo(inspected);
         fence.run();
-        return request.evaluate(index.cluster()
-                .postOnce("/" + index.name() + PATH + (skipsPipeline ? "&pipeline=_none" : ""), body));
+        return request.evaluate(
+                index.cluster().postOnce("/" + index.name() + PATH + (skipsPipeline ? "&pipeline=_none" : ""), body));
     }
 
     /**
      * For commands: sends deferred writes again at once, in order and in smaller requests.
      *
+     * @param filter runs before each request
      * @throws ObstacleException if the cluster defers even a single write
      */
-    public List<WriteOutcome> sendAll(List<Write> writes) throws ObstacleException {
-        var finished = new ArrayList<WriteOutcome>();
-        for (int limit = writes.size(); finished.size() < writes.size();) {
-            var part = writes.subList(finished.size(), Math.min(writes.size(), finished.size() + limit));
+    public List<Sent> sendAll(List<Write> writes, Filter filter) throws ObstacleException, InterruptedException {
+        var finished = new ArrayList<Sent>();
+        var pending = new ArrayDeque<>(writes);
+        for (int limit = writes.size(); !pending.isEmpty();) {
+            pending = new ArrayDeque<>(filter.keep(List.copyOf(pending)));
+            var part = pending.stream().limit(limit).toList();
             for (var outcome : send(part, () -> {})) {
                 if (outcome instanceof WriteOutcome.Deferred(var obstacle)) {
                     if (part.size() == 1) {
@@ -57,7 +69,7 @@ public record BulkTarget(TargetIndex index, String inspected, boolean skipsPipel
                     limit = part.size() / 2;
                     break;
                 }
-                finished.add(outcome);
+                finished.add(new Sent(pending.remove(), outcome));
             }
         }
         return finished;

@@ -170,11 +170,10 @@ public final class AliasSwap {
         flush();
     }
 
-    private void flush() throws ObstacleException {
-        var outcomes = new BulkTarget(next, next.name(), false).sendAll(buffer).iterator();
-        for (var write : buffer) {
-            if (outcomes.next() instanceof WriteOutcome.Refused(var reason)) {
-                refused = refused.plus(Tally.failure(next.name() + " refuses " + write.id() + ": " + reason));
+    private void flush() throws ObstacleException, InterruptedException {
+        for (var sent : new BulkTarget(next, next.name(), false).sendAll(buffer, all -> all)) {
+            if (sent.outcome() instanceof WriteOutcome.Refused(var reason)) {
+                refused = refused.plus(Tally.failure(next.name() + " refuses " + sent.write().id() + ": " + reason));
             }
         }
         buffer.clear();

@@ -129,19 +129,18 @@ final class Rewriter {
         if (writes.isEmpty()) {
             return List.of();
         }
-        ends = verifier.topic().readFrom(ends, (id, _) -> targets.remove(id));
+        var versioned = withoutSuperseded(writes).stream().map(write -> versioned(write, isHighest)).toList();
         var results = new HashMap<String, Tally>();
         var tooLow = new HashSet<String>();
         for (var copy : verifier.copies()) {
-            var own = writes.stream()
+            var own = versioned.stream()
                     .filter(write -> targets.getOrDefault(write.id(), List.of()).contains(copy))
-                    .map(write -> versioned(write, isHighest))
                     .toList();
-            var outcomes = new BulkTarget(copy.index(), copy.inspection().index().name(), skipsPipeline).sendAll(own)
-                    .iterator();
-            for (var write : own) {
+            var target = new BulkTarget(copy.index(), copy.inspection().index().name(), skipsPipeline);
+            for (var sent : target.sendAll(own, this::withoutSuperseded)) {
+                var write = sent.write();
                 String what = copy.cluster() + " refuses " + write.id() + ": ";
-                switch (outcomes.next()) {
+                switch (sent.outcome()) {
                     case WriteOutcome.Applied _ -> results.putIfAbsent(write.id(), Tally.ONE_WRITTEN);
                     case WriteOutcome.Outdated _ when !isHighest -> tooLow.add(write.id());
                     case WriteOutcome.Outdated(long stored) -> results.put(write.id(),
@@ -154,6 +153,11 @@ final class Rewriter {
         results.keySet().removeAll(tooLow);
         tally = results.values().stream().reduce(tally, Tally::plus);
         return writes.stream().filter(write -> tooLow.contains(write.id())).toList();
+    }
+
+    private List<Write> withoutSuperseded(List<Write> writes) throws ObstacleException, InterruptedException {
+        ends = verifier.topic().readFrom(ends, (id, _) -> targets.remove(id));
+        return writes.stream().filter(write -> targets.containsKey(write.id())).toList();
     }
 
     private Write versioned(Write write, boolean isHighest) {
