@@ -145,7 +145,7 @@ public final class DrillRunner {
         var readBackAt = Instant.now();
         clients.readBack(client -> client.plan().judged() || client.whyNotServed(POLL).isEmpty());
         measurement.recovered();
-        undo();
+        undo(record::lookForEnd);
         awaitHealthy("both clusters are healthy", nodes);
         if (!now.active().equals(Optional.of(target.cluster()))) {
             goBack(readBackAt);
@@ -200,7 +200,7 @@ public final class DrillRunner {
     private void awaitRecovery(int nodes) throws InterruptedException {
         if (drill.lasts().isPresent()) {
             stages.stays("the fault lasts", () -> true, drill.lasts().get().minus(measurement.sinceFault()));
-            undo();
+            undo(record::lookForEnd);
             await("detected", this::whyNotDetected, DETECTED_WITHIN);
             awaitHealthy("the cluster is healthy again", nodes);
         } else if (target.scope() == DrillRun.Scope.NODE) {
@@ -246,9 +246,10 @@ public final class DrillRunner {
         moves.unblock();
     }
 
-    private void undo() throws InterruptedException {
+    private void undo(Runnable beforeStore) throws InterruptedException {
         if (record.run().undo() != null && gates.fault() instanceof Fault.Shell shell) {
             ShellCommand.run(shell.undo(), record.run(), () -> {});
+            beforeStore.run();
             store(run -> run.withUndo(null));
             stages.reach("the fault is undone", "");
         }
@@ -256,7 +257,7 @@ public final class DrillRunner {
 
     private Optional<String> undoAtLast() throws InterruptedException {
         try {
-            undo();
+            undo(() -> {});
             return Optional.empty();
         } catch (StageFailure failed) {
             return Optional.of("The fault is not undone: " + failed.getMessage() + ". Try again: "
