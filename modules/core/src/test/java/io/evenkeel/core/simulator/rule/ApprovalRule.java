@@ -3,8 +3,10 @@ package io.evenkeel.core.simulator.rule;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,7 +17,7 @@ import java.util.Set;
 /**
  * Rule 1, where an operator must approve: each request needs an approval of its incident that has not expired, is for
  * this version, and was not used before, however often it was delivered. It also covers further requests if AWS refused
- * for now.
+ * for now. If a failover first removes a write block, the approval must be valid when that step begins.
  */
 final class ApprovalRule extends Rule {
 
@@ -24,6 +26,8 @@ final class ApprovalRule extends Rule {
     private final Set<String> known = new HashSet<>();
     /** Incidents whose approved request AWS has not carried out, or may not have. */
     private final Set<String> delayed = new HashSet<>();
+    /** When each action began, by the id that its second request gets. */
+    private final Map<String, Instant> began = new HashMap<>();
 
     ApprovalRule(RuleContext context) {
         super(1, "each approval allows one action");
@@ -42,6 +46,8 @@ final class ApprovalRule extends Rule {
             case PipelineEvent.InputRead(DecisionInput.OutcomeReported(var outcome)) when outcome
                     .status() == Status.POSTPONED || outcome.status() == Status.UNKNOWN_EFFECT ->
                 delayed.add(outcome.request().incident());
+            case PipelineEvent.Decided(ActionVerdict verdict) when verdict.requestId() != null ->
+                began.put(verdict.requestId() + ".2", verdict.at());
             case PipelineEvent.Requested(var request) -> {
                 if (context.policy().decision().safety().approval().contains(request.command().action())) {
                     approved(request);
@@ -57,7 +63,7 @@ final class ApprovalRule extends Rule {
     private void approved(ActionRequest request) {
         var orders = unused.remove(request.incident() + " " + request.command().subject());
         require(delayed.contains(request.incident()) || (orders != null && orders.stream()
-                .anyMatch(order -> request.issuedAt().isBefore(order.expiresAt())
+                .anyMatch(order -> began.getOrDefault(request.id(), request.issuedAt()).isBefore(order.expiresAt())
                         && order.instruction() instanceof Instruction.Approve(_, _, var version)
                         && (version == null || version == request.transitionVersion()))),
                 request.id() + " was requested, unused approvals are " + orders);
