@@ -24,7 +24,7 @@ slow_tests() {
   maven -T1 -Dquick verify -Pslow "$@"
 }
 # Seeds 0 to 23 cover every kind of world. They are the same each time, so that only a change of the code can break them.
-simulate() { maven -Dquick -pl modules/core test -Dseeds=24 "$@"; }
+simulate() { maven -Dquick -pl modules/core test -Dseeds=24 -DbrokenPartSeeds "$@"; }
 
 . .ci/system.sh
 need mvn maven

@@ -66,7 +66,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes two minutes")
 class BrokenPartsTest {
 
-    private static final SimulationOptions OPTIONS = new SimulationOptions(6, 6, SimulationOptions.LOST_PROBES);
+    private static final SimulationOptions OPTIONS = BrokenPartSeeds.options(6);
     private static final int SEEDS = 20;
 
     /** Worlds in which the broken part is used, so that few seeds are enough. */
@@ -100,7 +100,7 @@ class BrokenPartsTest {
                 arguments(Set.of(2), Worlds.MUCH_HAPPENS, 0, "claims what is claimed", claimsEverything()),
                 arguments(Set.of(3), Worlds.NO_FACTS, 0, "takes every node for a data node", everyNodeIsADataNode()),
                 arguments(Set.of(4), Worlds.MUCH_HAPPENS, 0, "acts at once", withoutReplaceAfter()),
-                arguments(Set.of(4), Worlds.MUCH_HAPPENS, 22, "takes storms for acknowledged",
+                arguments(Set.of(4), Worlds.MUCH_HAPPENS, 24, "takes storms for acknowledged",
                         decidesBy(BrokenPartsTest::acknowledgeStorms)),
                 arguments(Set.of(4), Worlds.FACTS_REQUIRED, 0, "ignores where last copies are", withoutLastCopies()),
                 arguments(Set.of(4), Worlds.FACTS_REQUIRED, 27, "accepts facts of any age", factsOfAnyAge()),
@@ -141,13 +141,16 @@ class BrokenPartsTest {
                 .filter(seed -> worlds.include(WorldMode.of(seed)))
                 .limit(SEEDS)
                 .peek(seed -> System.out.println(what + ": trying the seed " + seed))
-                .boxed()
-                .flatMap(seed -> Simulation.run(seed, OPTIONS, parts).failure().stream())
+                .mapToObj(seed -> Simulation.run(seed, OPTIONS, parts))
+                .filter(report -> report.failure().isPresent())
                 .findFirst();
-        assertThat(found).describedAs(what)
-                .hasValueSatisfying(
-                        failure -> assertThat(failure.violation().rule()).describedAs(failure.violation().toString())
-                                .isIn(rules));
+        assertThat(found).describedAs(what).isPresent();
+        var report = found.orElseThrow();
+        var violation = report.failure().orElseThrow().violation();
+        assertThat(violation.rule()).describedAs(violation.toString()).isIn(rules);
+        assertThat(BrokenPartSeeds.HOURS.getOrDefault(report.seed(), 0.0))
+                .describedAs("CI would miss '%s'. Raise the hours of seed %d in BrokenPartSeeds", what, report.seed())
+                .isGreaterThan(report.clusterHours() / OPTIONS.clusters());
     }
 
     /** DECISION with a different policy, input or state. */

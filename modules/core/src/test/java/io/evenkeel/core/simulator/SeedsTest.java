@@ -2,9 +2,11 @@ package io.evenkeel.core.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Runs the seeds that system properties choose, on all cores. Without properties, it runs one short seed.
@@ -30,6 +32,19 @@ class SeedsTest {
         reports.forEach(summary::add);
         summary.lines(OPTIONS, FIRST).forEach(System.out::println);
 
+        assertNoFailure(reports);
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "brokenPartSeeds", matches = "true", disabledReason = "takes a minute")
+    void everyRuleHoldsForTheSeedsThatFindTheBrokenParts() {
+        assertNoFailure(List.copyOf(BrokenPartSeeds.HOURS.entrySet())
+                .parallelStream()
+                .map(seed -> Simulation.run(seed.getKey(), BrokenPartSeeds.options(seed.getValue())))
+                .toList());
+    }
+
+    private static void assertNoFailure(List<SeedReport> reports) {
         assertThat(reports).isNotEmpty();
         assertThat(reports.stream().flatMap(report -> report.failureLines().stream()).collect(Collectors.joining("\n")))
                 .isEmpty();
