@@ -83,7 +83,7 @@ public final class Lab implements AutoCloseable {
             var access = new ClusterAccess(distribution, folder);
             ports = PrimaryCluster.Ports.free(options.layout());
             var network = started(new PrimaryNetwork(ports));
-            primary = new PrimaryCluster(distribution, processes, ports);
+            primary = new PrimaryCluster(distribution, processes, ports, options.size());
             standby = new ElasticsearchNode(ElasticsearchNodeSpec.alone("standby-1", STANDBY_NAME,
                     LabPlan.standbyHost(), ports.http(), ports.transport(), "us-west-2a"), distribution, processes);
             primary.masters().forEach(ElasticsearchNode::start);
@@ -93,9 +93,10 @@ public final class Lab implements AutoCloseable {
             receiver = started(new LabReceiver());
             aws = started(AwsEndpoint.start(awsSettings(), primary));
             dns = started(DnsServer.start(aws.publishedZones(), 0));
-            var instances = aws.defineGroup(new AutoScalingGroupSpec(LabPlan.DATA_GROUP, 2, 4, 2,
+            int dataNodes = options.size().dataNodes();
+            var instances = aws.defineGroup(new AutoScalingGroupSpec(LabPlan.DATA_GROUP, dataNodes, 4, dataNodes,
                     LabPlan.ZONES.subList(0, 2), Duration.ZERO, Map.of("evenkeel-cluster", LabPlan.PRIMARY.value())));
-            // All six nodes start in the background, while this thread starts the rest.
+            // All nodes start in the background, while this thread starts the rest.
             kafka = started(new LabKafka(processes, options.secured()));
             options.progress().accept("Kafka is up");
             provision = new AwsProvision(aws.uri(), options.layout().home(), ports.health(), options.realTimes());
@@ -211,8 +212,8 @@ public final class Lab implements AutoCloseable {
 
     private Path writeConfig(ClusterAccess access) throws IOException {
         return new LabConfig(kafka.clientSettings(), kafka.replicas(), registry.url(), ports.http(), options.strategy(),
-                options.layout(), made, dns.address().getHostString() + ":" + dns.address().getPort(), receiver, folder,
-                access, dashboard, aws.uri(), options.realTimes()).write();
+                options.layout(), options.size(), made, dns.address().getHostString() + ":" + dns.address().getPort(),
+                receiver, folder, access, dashboard, aws.uri(), options.realTimes()).write();
     }
 
     private void awaitGreen(CompletableFuture<Void> instances) {
@@ -227,8 +228,10 @@ public final class Lab implements AutoCloseable {
         }
         ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {});
         ElasticsearchHealth.awaitGreen(List.of(standby), GREEN_WITHIN, _ -> {});
-        options.progress().accept("both clusters are green: a primary with five nodes, and a standby with one");
-        Map.of(primaryUrl(), 1, standby.url(), 0)
+        options.progress()
+                .accept("both clusters are green: a primary with " + primary.all().size()
+                        + " nodes, and a standby with 1");
+        Map.of(primaryUrl(), options.size().dataNodes() - 1, standby.url(), 0)
                 .entrySet()
                 .parallelStream()
                 .forEach(cluster -> Indices.fill(cluster.getKey(), cluster.getValue()));

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 
 /** The configuration file that the lab writes for Evenkeel's processes. */
 record LabConfig(Map<String, String> kafka, int replicas, URI registry, int httpPort, LabDnsStrategy strategy,
-        LabLayout layout, AwsProvision.Made aws, String resolver, LabReceiver receiver, Path folder,
+        LabLayout layout, LabSize size, AwsProvision.Made aws, String resolver, LabReceiver receiver, Path folder,
         ClusterAccess access, LabDashboard dashboard, URI awsEndpoint, boolean realTimes) {
 
     Path write() throws IOException {
@@ -166,13 +166,13 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
     }
 
     private String seeds() {
-        return IntStream.rangeClosed(1, 3)
+        return IntStream.rangeClosed(1, size.masters())
                 .mapToObj(i -> '"' + url(LabPlan.masterHost(i)) + '"')
                 .collect(Collectors.joining(", "));
     }
 
     private String masters() {
-        return IntStream.rangeClosed(1, 3)
+        return IntStream.rangeClosed(1, size.masters())
                 .mapToObj(i -> "      - {name: %s, url: \"%s\", zone: %s, roles: [master]}"
                         .formatted(LabPlan.masterName(i), url(LabPlan.masterHost(i)), LabPlan.ZONES.get(i - 1)))
                 .collect(Collectors.joining("\n"));

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Three dedicated masters, one a zone, and the data nodes that the Auto Scaling group launches: each instance is an
+ * Dedicated masters, one a zone, and the data nodes that the Auto Scaling group launches: each instance is an
  * Elasticsearch process whose node name is its instance id. Thread-safe.
  */
 final class PrimaryCluster implements InstanceLauncher {
@@ -33,6 +33,7 @@ final class PrimaryCluster implements InstanceLauncher {
     private final ElasticsearchDistribution distribution;
     private final LabProcesses processes;
     private final Ports ports;
+    private final LabSize size;
     private final List<ElasticsearchNode> masters;
     private final Map<String, ElasticsearchNode> instances = new LinkedHashMap<>();
     private final Set<String> takenHosts = new HashSet<>();
@@ -54,11 +55,12 @@ final class PrimaryCluster implements InstanceLauncher {
         }
     }
 
-    PrimaryCluster(ElasticsearchDistribution distribution, LabProcesses processes, Ports ports) {
+    PrimaryCluster(ElasticsearchDistribution distribution, LabProcesses processes, Ports ports, LabSize size) {
         this.distribution = distribution;
         this.processes = processes;
         this.ports = ports;
-        this.masters = IntStream.rangeClosed(1, 3).mapToObj(this::master).toList();
+        this.size = size;
+        this.masters = IntStream.rangeClosed(1, size.masters()).mapToObj(this::master).toList();
     }
 
     private ElasticsearchNode master(int number) {
@@ -67,8 +69,10 @@ final class PrimaryCluster implements InstanceLauncher {
     }
 
     private ElasticsearchNode node(String name, String host, List<String> roles, String zone, boolean initialMaster) {
-        var seeds = IntStream.rangeClosed(1, 3).mapToObj(i -> LabPlan.masterHost(i) + ":" + ports.transport()).toList();
-        var initial = IntStream.rangeClosed(1, 3).mapToObj(LabPlan::masterName).toList();
+        var seeds = IntStream.rangeClosed(1, size.masters())
+                .mapToObj(i -> LabPlan.masterHost(i) + ":" + ports.transport())
+                .toList();
+        var initial = IntStream.rangeClosed(1, size.masters()).mapToObj(LabPlan::masterName).toList();
         return new ElasticsearchNode(new ElasticsearchNodeSpec(name, NAME, host, ports.nodeHttp(), ports.transport(),
                 roles, zone, Map.of(), seeds, initialMaster ? initial : List.of(),
                 ElasticsearchNodeSpec.DEFAULT_HEAP_MB, Map.of("cluster.routing.allocation.awareness.attributes", "zone",

@@ -4,11 +4,13 @@ import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabDnsStrategy;
 import io.evenkeel.lab.LabLayout;
 import io.evenkeel.lab.LabOptions;
+import io.evenkeel.lab.LabSize;
 import io.evenkeel.lab.scenario.Scenario;
 import io.evenkeel.testkit.elasticsearch.Engine;
 import io.evenkeel.testkit.process.LabProcesses;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,12 @@ final class LabFlags {
     @Option(names = "--verbose", description = "also print the lab's log, with each message to the pager and the chat")
     private boolean verbose;
 
+    private LabSize size = LabSize.FULL;
+
+    LabSize size() {
+        return size;
+    }
+
     private LabDnsStrategy strategy() {
         return strategy == null ? LabDnsStrategy.HEALTH_CHECK : strategy;
     }
@@ -47,7 +55,7 @@ final class LabFlags {
     }
 
     /**
-     * Chooses the strategy that these scenarios need, unless one was given.
+     * Chooses the size that these scenarios need, and their strategy unless one was given.
      *
      * @throws IllegalArgumentException if one of them cannot play in this lab
      */
@@ -55,6 +63,7 @@ final class LabFlags {
         if (realTimes) {
             throw new IllegalArgumentException("scenarios need the short times of the lab. Leave out --real-times");
         }
+        size = Collections.max(scenarios.stream().map(Scenario::size).toList());
         if (strategy == null && scenarios.stream().anyMatch(Scenario::needsAlarm)) {
             strategy = LabDnsStrategy.CLOUDWATCH_ALARM;
         }
@@ -82,7 +91,7 @@ final class LabFlags {
         Consumer<String> timed =
                 line -> progress.accept("[%3d s] %s".formatted((System.nanoTime() - begin) / 1_000_000_000L, line));
         timed.accept("logs go to " + LabProcesses.logs(folder));
-        var lab = Lab.start(new LabOptions(folder, OwnCommandLine.words(), strategy(), layout(), engine, secured,
+        var lab = Lab.start(new LabOptions(folder, OwnCommandLine.words(), strategy(), layout(), size, engine, secured,
                 realTimes, timed, log));
         timed.accept("the lab is up");
         return lab;

@@ -2,6 +2,7 @@ package io.evenkeel.lab.scenario;
 
 import io.evenkeel.lab.LabDnsStrategy;
 import io.evenkeel.lab.LabLayout;
+import io.evenkeel.lab.LabSize;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +70,14 @@ public enum Scenario {
     /** Whether it plays only with the strategy cloudwatch-alarm. */
     public boolean needsAlarm() {
         return Set.of(REGION_DEAD, LINK_CUT, KAFKA_GONE, EVENKEEL_DEAD, HEALTH_BROKEN, REGION_DRILL).contains(this);
+    }
+
+    /** The size of the lab that it needs. */
+    public LabSize size() {
+        if (this == KILL_PRIMARY) {
+            return LabSize.SMALL;
+        }
+        return Set.of(HOLD, PLANNED_SWITCH, PIPELINE_KILLED).contains(this) ? LabSize.MEDIUM : LabSize.FULL;
     }
 
     /** Why it cannot play in such a lab, as the end of a sentence. Empty if it can. */

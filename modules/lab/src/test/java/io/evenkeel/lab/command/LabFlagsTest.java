@@ -3,6 +3,7 @@ package io.evenkeel.lab.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.lab.LabSize;
 import io.evenkeel.lab.scenario.ScenarioList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,12 @@ class LabFlagsTest {
             "pipeline-killed, --dns-strategy=cloudwatch-alarm, needs --dns-strategy health-check"})
     void aScenarioThatCannotPlayIsRefusedBeforeTheStart(String scenario, String option, String remedy) {
         assertThatThrownBy(() -> fitted(scenario, option)).hasMessageContainingAll(scenario, remedy);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill-primary, SMALL", "'kill-primary,hold', MEDIUM", "'hold,kill-master,kill-primary', FULL"})
+    void theMostDemandingScenarioDecidesTheSize(String scenarios, LabSize size) {
+        assertThat(fitted(scenarios, "--verbose").size()).isEqualTo(size);
     }
 
     private static LabFlags fitted(String scenario, String option) {

@@ -5,6 +5,7 @@ import io.evenkeel.lab.LabDnsStrategy;
 import io.evenkeel.lab.LabFolder;
 import io.evenkeel.lab.LabLayout;
 import io.evenkeel.lab.LabOptions;
+import io.evenkeel.lab.LabSize;
 import io.evenkeel.testkit.aws.CallJournal;
 import io.evenkeel.testkit.elasticsearch.Engine;
 import java.util.List;
@@ -16,8 +17,9 @@ public final class TestLab {
 
     /** @param evenkeel the command that starts Evenkeel */
     public static Lab start(List<String> evenkeel) {
-        var lab = Lab.start(new LabOptions(LabFolder.create(), evenkeel, LabDnsStrategy.HEALTH_CHECK,
-                LabLayout.ONE_REGION, Engine.ELASTICSEARCH_9, false, false, System.out::println, System.out::println));
+        var lab = Lab
+                .start(new LabOptions(LabFolder.create(), evenkeel, LabDnsStrategy.HEALTH_CHECK, LabLayout.ONE_REGION,
+                        LabSize.FULL, Engine.ELASTICSEARCH_9, false, false, System.out::println, System.out::println));
         lab.keepLogs();
         System.out.println("the logs are kept in " + lab.logs());
         lab.startDashboard();
