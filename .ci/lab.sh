@@ -7,13 +7,14 @@ cd "$(dirname "$0")/.."
 # Each process of this lab has the folder in its command line. Elasticsearch may run as another user, which must read it.
 tmp=$(mktemp -d)
 chmod 755 "$tmp"
-export EVENKEEL_JAVA_OPTS=-Djava.io.tmpdir=$tmp
+export EVENKEEL_JAVA_OPTS=-Djava.io.tmpdir=$tmp EVENKEEL_LAB_LOGS=$PWD/modules/lab/target/lab-reports
 processes() { grep -lsaFf - /proc/[0-9]*/cmdline <<<"$tmp" || true; }
 folders() { find "$tmp" -mindepth 1 -maxdepth 1 -type d -name 'evenkeel-lab-*'; }
 
 finish() {
   if [ $? != 0 ]; then
-    tail -n 200 "$tmp"/evenkeel-lab-*.log "$tmp"/evenkeel-lab-*/logs/pipeline.log >&2 || true
+    tail -n 200 "$tmp"/evenkeel-lab-*.log >&2 || true
+    echo "the logs are kept in $EVENKEEL_LAB_LOGS" >&2
     ./evenkeel lab stop || true
   fi
   rm -rf "$tmp"

@@ -46,6 +46,15 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <EVENKEEL_LAB_LOGS>${project.build.directory}/lab-reports</EVENKEEL_LAB_LOGS>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution><id>no-test-tools</id><phase>none</phase></execution>

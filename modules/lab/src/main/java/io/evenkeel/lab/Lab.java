@@ -505,9 +505,10 @@ public final class Lab implements AutoCloseable {
         return LabProcesses.logs(folder);
     }
 
-    /** Lets {@link #logs} outlive the lab. */
+    /** Lets {@link #logs} outlive the lab, and prints where they are. */
     public void keepLogs() {
         processes.keepLogs();
+        options.progress().accept("the logs are kept in " + logs() + ". Begin with lab.log");
     }
 
     @Override

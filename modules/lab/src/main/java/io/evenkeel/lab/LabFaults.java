@@ -141,7 +141,7 @@ final class LabFaults implements AutoCloseable {
                 + "add rule %1$s input ip daddr %2$s tcp dport %3$s drop; add rule %1$s input ip saddr %2$s tcp sport %3$s drop")
                 .formatted(table, spec.host(), ports);
         var nft = processes.start(new ChildCommand("partition", List.of("sh", "-c", NFT, "sh", rules), Map.of(),
-                processes.folder(), processes.folder().resolve("logs").resolve("partition.log")));
+                processes.folder(), processes.log("partition")));
         partition = nft;
         if (nft.await(NFT_FAILS_WITHIN)) {
             throw new LabException(

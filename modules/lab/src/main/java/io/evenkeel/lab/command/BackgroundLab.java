@@ -36,8 +36,9 @@ final class BackgroundLab {
         long deadline = System.nanoTime() + UP_WITHIN.toNanos();
         int shown = 0;
         while (RunningLab.find().isEmpty()) {
+            boolean hasEnded = !process.isAlive();
             shown = show(log, shown);
-            if (!process.isAlive()) {
+            if (hasEnded) {
                 throw new LabException("the lab did not start; see its log: " + log);
             }
             if (System.nanoTime() > deadline) {

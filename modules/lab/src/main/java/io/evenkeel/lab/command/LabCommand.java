@@ -66,9 +66,14 @@ public final class LabCommand implements Callable<Integer> {
         };
         var folder = LabFolder.create();
         try (var signal = new ShutdownSignal();
-                var _ = flags.openLog(folder);
-                var lab = flags.start(folder, flushed(out), log)) {
-            lab.startDashboard();
+                var file = flags.openLog(folder);
+                var lab = flags.start(folder, flushed(out), log.andThen(file::add))) {
+            try {
+                lab.startDashboard();
+            } catch (LabException failed) {
+                lab.keepLogs();
+                throw failed;
+            }
             RunningLab.remember(lab.addresses());
             describe(out, lab);
             up.set(true);

@@ -89,10 +89,9 @@ final class ScenarioRun {
             out.accept(scenario.title() + ": passed");
             return new Played(scenario, stage.reached(), stage.summary(), "");
         } catch (RuntimeException failed) {
-            lab.keepLogs();
             stage.summary().forEach(out);
             err.accept(scenario.title() + ": FAILED: " + describe(failed));
-            err.accept("the logs are kept in " + lab.logs() + ". Begin with lab.log");
+            lab.keepLogs();
             LOG.atError().setMessage("scenario failed").setCause(failed).log();
             return new Played(scenario, stage.reached(), stage.summary(), describe(failed));
         }

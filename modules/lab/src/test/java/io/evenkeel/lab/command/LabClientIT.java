@@ -220,8 +220,7 @@ final class LabClientIT {
     private ChildProcess start(String name, Map<String, String> variables, String... command) {
         var environment = new HashMap<>(lab.addresses().environment());
         environment.putAll(variables);
-        return processes.start(
-                new ChildCommand(name, List.of(command), environment, ROOT, processes.folder().resolve(name + ".log")));
+        return processes.start(new ChildCommand(name, List.of(command), environment, ROOT, processes.log(name)));
     }
 
     private static int count(URI cluster, String query) {

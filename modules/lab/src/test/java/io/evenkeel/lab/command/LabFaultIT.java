@@ -7,20 +7,24 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.lab.scenario.Scenario;
 import io.evenkeel.testkit.elasticsearch.Engine;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Plays the scenarios of the lab that {@code -Dlab=NAME} names, and checks that it leaves nothing behind. Without that
- * property it starts no lab.
+ * property it plays none.
  */
 final class LabFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(25);
+    private static final String NO_SERVER = "-Devenkeel.elasticsearch=missing";
 
     /** The scenarios of one lab, and its options. */
     private record Plan(List<String> scenarios, List<String> options) {
@@ -61,7 +65,7 @@ final class LabFaultIT {
         var arguments = new ArrayList<>(
                 List.of("--scenario", String.join(",", plan.scenarios()), "--output", "json", "--verbose"));
         arguments.addAll(plan.options());
-        try (var lab = LaunchedLab.start(arguments)) {
+        try (var lab = LaunchedLab.start(arguments, Map.of())) {
             int code = lab.await(LIMIT);
             assertThat(code).as(lab.out() + lab.err()).isZero();
             var reports = new ObjectMapper().readTree(lab.out());
@@ -74,6 +78,32 @@ final class LabFaultIT {
             assertThat(lab.processes()).isEmpty();
             assertThat(lab.folders()).isEmpty();
         }
+    }
+
+    @Test
+    void aFailedStartKeepsOnlyItsLogsAndSaysWhere() throws Exception {
+        try (var lab = LaunchedLab.start(List.of(), Map.of("EVENKEEL_JAVA_OPTS", NO_SERVER, "EVENKEEL_LAB_LOGS", ""))) {
+            var logs = awaitKeptLogs(lab);
+            assertThat(logs.resolve("lab.log")).exists();
+            assertThat(lab.folders().getFirst().toFile().listFiles()).containsExactly(logs.toFile());
+        }
+    }
+
+    @Test
+    void theLogsOfATestOutliveItAmongTheReports() throws Exception {
+        Path logs;
+        try (var lab = LaunchedLab.start(List.of("--background"), Map.of("EVENKEEL_JAVA_OPTS", NO_SERVER))) {
+            logs = awaitKeptLogs(lab);
+            assertThat(lab.folders()).isEmpty();
+        }
+        assertThat(logs.resolve("lab.log")).exists().startsWith(Path.of("target/lab-reports"));
+    }
+
+    private static Path awaitKeptLogs(LaunchedLab lab) throws IOException, InterruptedException {
+        assertThat(lab.await(LIMIT)).isEqualTo(3);
+        var line = Pattern.compile("the logs are kept in (.+)[.] Begin").matcher(lab.out());
+        assertThat(line.find()).as(lab.out() + lab.err()).isTrue();
+        return Path.of(line.group(1));
     }
 
     private static void hasPassed(JsonNode report) {

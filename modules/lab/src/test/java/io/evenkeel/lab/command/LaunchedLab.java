@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -27,7 +28,7 @@ final class LaunchedLab implements AutoCloseable {
         this.process = process;
     }
 
-    static LaunchedLab start(List<String> arguments) throws IOException {
+    static LaunchedLab start(List<String> arguments, Map<String, String> environment) throws IOException {
         // Elasticsearch may run as another user, which must be able to read its files.
         var temporary = Files.createTempDirectory("evenkeel-launched-",
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
@@ -39,7 +40,8 @@ final class LaunchedLab implements AutoCloseable {
         var builder = new ProcessBuilder(command).redirectOutput(temporary.resolve("out").toFile())
                 .redirectError(temporary.resolve("err").toFile());
         builder.environment().put("EVENKEEL_JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("EVENKEEL_JAVA_OPTS", "-Djava.io.tmpdir=" + temporary);
+        builder.environment().putAll(environment);
+        builder.environment().merge("EVENKEEL_JAVA_OPTS", " -Djava.io.tmpdir=" + temporary, String::concat);
         return new LaunchedLab(temporary, builder.start());
     }
 

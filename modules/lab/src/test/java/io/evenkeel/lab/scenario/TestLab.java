@@ -21,7 +21,6 @@ public final class TestLab {
                 .start(new LabOptions(LabFolder.create(), evenkeel, LabDnsStrategy.HEALTH_CHECK, LabLayout.ONE_REGION,
                         LabSize.FULL, Engine.ELASTICSEARCH_9, false, false, System.out::println, System.out::println));
         lab.keepLogs();
-        System.out.println("the logs are kept in " + lab.logs());
         lab.startDashboard();
         return lab;
     }

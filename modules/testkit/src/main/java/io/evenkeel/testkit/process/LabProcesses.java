@@ -54,9 +54,15 @@ public final class LabProcesses implements AutoCloseable {
         return folder;
     }
 
-    /** The folder with all logs of the lab in this folder. */
+    /**
+     * The folder with all logs of the lab in this folder. If {@code EVENKEEL_LAB_LOGS} is set, it is there, and
+     * outlives the lab however that ends.
+     */
     public static Path logs(Path folder) {
-        return folder.resolve(LOGS);
+        String outside = System.getenv().getOrDefault("EVENKEEL_LAB_LOGS", "");
+        return outside.isEmpty()
+                ? folder.resolve(LOGS)
+                : Path.of(outside).toAbsolutePath().resolve(folder.getFileName());
     }
 
     /** The file for the log of a child. */
@@ -66,8 +72,10 @@ public final class LabProcesses implements AutoCloseable {
 
     /** Keeps the logs when the rest of the folder is deleted. */
     public void keepLogs() {
-        keepsLogs = true;
-        reaper.keep(LOGS);
+        if (logs(folder).startsWith(folder)) {
+            keepsLogs = true;
+            reaper.keep(LOGS);
+        }
     }
 
     /**
