@@ -56,7 +56,9 @@ public final class Notifications {
 
     /** One alert of every name, and more than are described. */
     public static Notification ofEveryName() {
-        var alerts = Stream.concat(Stream.of(AlertName.values()).map(SampleAlerts::of), SampleAlerts.otherCauses().stream()).toList();
+        var alerts =
+                Stream.concat(Stream.of(AlertName.values()).map(SampleAlerts::of), SampleAlerts.otherCauses().stream())
+                        .toList();
         return new Notification(INCIDENT, 8, Kind.UPDATED, Severity.PAGE, List.of("pager"), new TreeMap<>(),
                 "everything at once", alerts, alerts.size() + 4, 1, null, LINKS, T0, NOW);
     }

@@ -202,7 +202,9 @@ final class ProbesFaultIT {
                 .map(node -> new DataProbe.Cluster(new ClusterId("c" + node.getPort()), http, ClusterIdentity.NEW,
                         () -> List.of(node.toString())))
                 .toList();
-        var external = ExternalIndices.of(new ExternalIndex("orders", timeField, DecisionPolicy.MAX_LAG), new ExternalIndex("absent", "other", Duration.ofHours(1)), new ExternalIndex("absent-*", "other", Duration.ofSeconds(1)));
+        var external = ExternalIndices.of(new ExternalIndex("orders", timeField, DecisionPolicy.MAX_LAG),
+                new ExternalIndex("absent", "other", Duration.ofHours(1)),
+                new ExternalIndex("absent-*", "other", Duration.ofSeconds(1)));
         return new DataProbe(new ServiceId("search"), external, clusters).compare(now);
     }
 

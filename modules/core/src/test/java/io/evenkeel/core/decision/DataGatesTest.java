@@ -76,15 +76,23 @@ class DataGatesTest {
     void eachIndexMayLagByItsOwnMaxLag() {
         var indices = ExternalIndices.of(new ExternalIndex("logs", "at", Duration.ofHours(1)),
                 new ExternalIndex("orders", "at", Duration.ofMinutes(1)));
-        var mixed = new DecisionWorld(DecisionPolicy.defaults("r1", List.of(new Service(SERVICE, PRIMARY, STANDBY, indices))).withArmed(true));
+        var mixed = new DecisionWorld(
+                DecisionPolicy.defaults("r1", List.of(new Service(SERVICE, PRIMARY, STANDBY, indices)))
+                        .withArmed(true));
         var none = new Documents(0, null);
         var sides = Stream.of(PRIMARY, STANDBY).map(cluster -> {
             var all = new Documents(9, mixed.now.minusSeconds(cluster.equals(STANDBY) ? 600 : 0));
-            return new Side(cluster, indices.names().stream().map(name -> new IndexData(name, true, all, cluster.equals(STANDBY) ? all : none, null)).toList(), List.of());
+            return new Side(cluster,
+                    indices.names()
+                            .stream()
+                            .map(name -> new IndexData(name, true, all, cluster.equals(STANDBY) ? all : none, null))
+                            .toList(),
+                    List.of());
         }).toList();
 
         mixed.apply(new DecisionInput.DataCompared(new DataComparison(SERVICE, Duration.ZERO, sides, null), mixed.now))
-                .cluster(PRIMARY, ClusterState.FAILED).later(600);
+                .cluster(PRIMARY, ClusterState.FAILED)
+                .later(600);
 
         assertThat(mixed.last().reason()).contains("orders").doesNotContain("logs");
         assertThat(indices.interval()).hasSeconds(15);

@@ -193,8 +193,8 @@ class ClusterChecksTest {
 
     @Test
     void aClusterWhoseIndicesAreAllCoveredPasses() {
-        assertThat(new CoverageChecks(config(withExternal("orders, reviews, users-*, logs-app")))
-                .beforeStart()).containsExactly(Finding.OK);
+        assertThat(new CoverageChecks(config(withExternal("orders, reviews, users-*, logs-app"))).beforeStart())
+                .containsExactly(Finding.OK);
     }
 
     @Test
