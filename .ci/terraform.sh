@@ -27,6 +27,7 @@ if command -v micromamba >/dev/null; then
   export PATH=$terraform/bin:$PATH PROVIDER_MIRROR=$terraform/plugins TF_CLI_CONFIG_FILE=/dev/null
 fi
 
+export EVENKEEL_LAB_LOGS=$PWD/modules/lab/target/lab-reports
 for script; do
   root=()
   # sudo drops the environment.
