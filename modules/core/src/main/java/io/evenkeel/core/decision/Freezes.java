@@ -185,9 +185,7 @@ final class Freezes {
                         case ZONE -> resume(freeze, new TreeSet<>());
                         case BRAKE -> {
                             step.state().freezes().remove(freeze.key());
-                            step.state()
-                                    .endedStops()
-                                    .put(subject.toString(), new EndedStop(subject.toString(), step.now()));
+                            step.state().endedStops().put(EndedStop.BRAKE, new EndedStop(EndedStop.BRAKE, step.now()));
                         }
                     }
                     publish(freeze, Stop.Status.ENDED, reason);

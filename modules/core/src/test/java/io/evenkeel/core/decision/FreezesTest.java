@@ -12,6 +12,8 @@ import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.event.Verdict;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
@@ -115,11 +117,14 @@ class FreezesTest {
     }
 
     private DecisionWorld braked() {
-        return withBrake().node("d1", NodeState.DOWN).later(60).node(STANDBY, "z9", "e1", NodeState.DOWN).later(60);
+        return withBrake(POLICY).node("d1", NodeState.DOWN)
+                .later(60)
+                .node(STANDBY, "z9", "e1", NodeState.DOWN)
+                .later(60);
     }
 
-    private DecisionWorld withBrake() {
-        var braked = new DecisionWorld(POLICY.withArmed(true)
+    private DecisionWorld withBrake(DecisionPolicy policy) {
+        var braked = new DecisionWorld(policy.withArmed(true)
                 .with(POLICY.safety()
                         .with(new SafetyPolicy.Limits(100, 100, 100))
                         .with(new SafetyPolicy.Brake(1, Duration.ofMinutes(10)))));
@@ -152,7 +157,7 @@ class FreezesTest {
 
     @Test
     void resumingABrakeThatHasNotTrippedLeavesItsCount() {
-        var braked = withBrake().node("d1", NodeState.DOWN).later(60).later(1).resume("*");
+        var braked = withBrake(POLICY).node("d1", NodeState.DOWN).later(60).later(1).resume("*");
         assertThat(trips(braked.node(STANDBY, "z9", "e1", NodeState.DOWN).later(60))).hasSize(1);
     }
 
@@ -171,6 +176,19 @@ class FreezesTest {
     @Test
     void aBrakeThatHasTrippedLetsAServiceFailOver() {
         var braked = braked().cluster(PRIMARY, ClusterState.FAILED).later(1);
+        assertThat(braked.requests.getLast().command()).isInstanceOf(Command.FailOver.class);
+    }
+
+    @Test
+    void resumingTheBrakeDoesNotDelayAFailover() {
+        var braked = withBrake(POLICY.with(FailoverPolicy.DEFAULT)).node("d1", NodeState.DOWN)
+                .later(60)
+                .node(STANDBY, "z9", "e1", NodeState.DOWN)
+                .later(60);
+        assertThat(trips(braked)).hasSize(1);
+
+        braked.cluster(PRIMARY, ClusterState.FAILED).later(80).resume("*").later(10);
+
         assertThat(braked.requests.getLast().command()).isInstanceOf(Command.FailOver.class);
     }
 

@@ -89,7 +89,7 @@ public sealed interface GateContext {
          */
         default Instant failingSince() {
             var firstFailure = fault().firstFailureAt();
-            return state().lastStopEnded(subjects()).filter(firstFailure::isBefore).orElse(firstFailure);
+            return state().lastStopEnded(action(), subjects()).filter(firstFailure::isBefore).orElse(firstFailure);
         }
     }
 

@@ -81,7 +81,7 @@ final class PaceGates {
                 + (begun.equals(context.fault().firstFailureAt())
                         ? (context.isForShare() ? "too many searches fail on " : "clients cannot use ")
                                 + context.fault().cluster()
-                        : STOP_ENDED);
+                        : "the end of a hold");
         return context.now().isBefore(due)
                 ? waitUntil(due, GateName.FAIL_OVER_AFTER, failing)
                 : yes(GateName.FAIL_OVER_AFTER, failing);

@@ -167,9 +167,11 @@ public final class DecisionState {
         }
     }
 
-    /** When the newest stop on one of these subjects ended; empty if there was none. */
-    public Optional<Instant> lastStopEnded(List<String> subjects) {
-        return Stream.concat(subjects.stream(), Stream.of(Subject.everything().toString()))
+    /** When the newest stop of this action on one of these subjects ended; empty if there was none. */
+    public Optional<Instant> lastStopEnded(Action action, List<String> subjects) {
+        String everything = Subject.everything().toString();
+        return Stream.concat(subjects.stream(),
+                action == Action.REPLACE_INSTANCE ? Stream.of(everything, EndedStop.BRAKE) : Stream.of(everything))
                 .map(endedStops::get)
                 .filter(Objects::nonNull)
                 .map(EndedStop::at)
