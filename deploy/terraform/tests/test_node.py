@@ -134,6 +134,19 @@ class SnapshotTest(unittest.TestCase):
         self.run_for(90)
         self.assertEqual(self.started, 2)
 
+    def test_a_clock_that_jumps_ahead_leaves_a_week_of_them(self):
+        week = self.store(range(0, WEEK, HOUR))
+        self.now += 52 * WEEK
+        self.run_for(30)
+        self.assertEqual((week - self.snapshots.keys(), self.started), (set(), 1))
+
+    def test_a_clock_that_goes_back_behind_a_new_index_still_takes_one_each_hour(self):
+        self.machine.manifest["indices"]["products"] = {}
+        self.run_for(1)
+        self.now -= WEEK
+        self.run_for(90)
+        self.assertEqual(self.started, 3)
+
     def test_a_new_index_gets_one_at_once(self):
         self.run_for(1)
         self.machine.manifest["indices"]["products"] = {}
@@ -176,6 +189,12 @@ class CertificateTest(unittest.TestCase):
         self.openssl("genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out node.key")
         self.issue()
         self.assert_valid()
+
+    def test_an_empty_file_is_replaced(self):
+        for name in ("node.pem", "node.key"):
+            Path(name).write_text("")
+            self.issue()
+            self.assert_valid()
 
     def test_a_new_name_is_certified(self):
         self.machine.manifest["dns_names"] = ["search.example.test"]

@@ -90,10 +90,14 @@ def configure(name, text):
     return write(CONFIG / name, text, "elasticsearch")
 
 
+def has_key():
+    return succeeds("openssl", "pkey", "-in", CONFIG / "node.key", "-noout")
+
+
 def has_valid_certificate():
     """Whether it fits the key, and lasts for 90 more days."""
     key, certificate = CONFIG / "node.key", CONFIG / "node.pem"
-    if not key.exists() or not succeeds("openssl", "x509", "-in", certificate, "-checkend", str(90 * DAY)):
+    if not has_key() or not succeeds("openssl", "x509", "-in", certificate, "-checkend", str(90 * DAY)):
         return False
     return run("openssl", "pkey", "-in", key, "-pubout") in run("openssl", "x509", "-in", certificate, "-pubkey")
 
@@ -156,7 +160,7 @@ class Node:
         if has_valid_certificate() and read("certified-names") == names:
             return
         ca_key = self.machine.secret(self.manifest["ca"]["key"])
-        if not (CONFIG / "node.key").exists():
+        if not has_key():
             configure("node.key", run("openssl", "genpkey", "-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256"))
         certificate = run(
             *("openssl", "req", "-new", "-key", CONFIG / "node.key", "-CA", CONFIG / "ca.pem", "-CAkey", "/dev/stdin"),
@@ -253,6 +257,8 @@ class Node:
         # With verbose, Elasticsearch would read one object from S3 for each snapshot.
         listing = self.call("GET", f"{repository}/hourly-*?verbose=false&index_names=false")["snapshots"]
         now = time.time()
+        # The clock may have gone back.
+        self.index_created_at = min(self.index_created_at, now)
         stored = {each["snapshot"]: each["state"] for each in listing}
         # A snapshot leaves no trace if Elasticsearch cannot write to the repository.
         started = self.started_snapshots.setdefault(repository, {})
