@@ -105,6 +105,20 @@ class OrdersInForceTest {
         assertThat(world.requests).hasSize(1);
     }
 
+    /** The alert of the node quotes the last verdict, with its command. */
+    @Test
+    void aDisarmingDuringADryRunIsPublishedAndSoIsItsEnd() {
+        var world = world(false).node("d1", NodeState.DOWN).later(60);
+
+        give(world, "ann", Kind.DISARM, "primary").later(1);
+        assertThat(world.last().reason()).contains("ann has disarmed");
+        assertThat(CommandLine.of(world.last().gates().getLast().remedies()))
+                .containsSubsequence("evenkeel release primary --disarm", "evenkeel arm primary");
+
+        world.apply(new DecisionInput.StandingOrderReleased("disarm/primary#ann")).later(1);
+        assertThat(world.last().reason()).contains("would have acted 1 times");
+    }
+
     @Test
     void disarmingOneActionLeavesTheOther() {
         var world = give(world(true), "ann", Kind.DISARM, "primary/failover").node("d1", NodeState.DOWN).later(60);
