@@ -111,7 +111,8 @@ public final class RunProblems {
     }
 
     public static ProblemReported moving(String part) {
-        return ProblemReported.resolved(AlertName.PIPELINE_STALLED, part, "The stall has ended: " + part);
+        return ProblemReported.resolved(AlertName.PIPELINE_STALLED, part, "The stall has ended: " + part)
+                .withLabel(Labels.PART, part);
     }
 
     /** Whether the stall may keep ALERT or CHANNELS from sending its page. */

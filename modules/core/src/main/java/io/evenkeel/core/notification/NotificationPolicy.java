@@ -93,7 +93,8 @@ public record NotificationPolicy(List<Route> routes, Route defaultRoute, Optiona
     public Notification directPage(String incident, ProblemReported problem, String channel, Instant now) {
         int firing = problem.status() == Alert.Status.FIRING ? 1 : 0;
         int sequence = Math.toIntExact(now.getEpochSecond() / 60 * 2 + 1 - firing);
-        var labels = new TreeMap<>(Map.of(Labels.NAME, problem.name().label()));
+        var labels = new TreeMap<>(problem.labels());
+        labels.put(Labels.NAME, problem.name().label());
         var alert = new Alert(incident, sequence, problem.status(), Alert.Severity.PAGE, "*/" + problem.key(), labels,
                 Alert.fittingTitle(problem.title()), problem.lines(), problem.command(), now, now);
         var values = new TreeMap<>(Map.of(LinkTemplate.INCIDENT, incident));

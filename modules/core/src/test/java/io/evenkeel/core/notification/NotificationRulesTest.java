@@ -8,6 +8,7 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
@@ -16,6 +17,7 @@ import io.evenkeel.core.notification.Notification.Kind;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,14 @@ class NotificationRulesTest {
             assertThat(sent.title()).isEqualTo("primary ClusterFailed");
             assertThat(sent.incident()).isEqualTo("primary@1");
         });
+    }
+
+    @Test
+    void aDirectPageHasTheLabelThatItsRunbookAsksFor() {
+        for (var report : List.of(RunProblems.noTicks("host", List.of()), RunProblems.moving(RunProblems.TICKS))) {
+            var page = NotificationPolicy.oneRoute().directPage("stall", report, "chat", Instant.EPOCH);
+            assertThat(page.alerts().getFirst().label(Labels.PART)).isEqualTo("ticks");
+        }
     }
 
     @Test
