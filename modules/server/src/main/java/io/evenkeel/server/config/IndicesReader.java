@@ -95,7 +95,11 @@ final class IndicesReader {
         } else if (earlier.stream().anyMatch(each -> each.name().equals(name))) {
             entry.complain("name", "must be listed once, but an earlier entry has " + name);
         }
-        return new ExternalIndex(name, entry.text("timeField"), maxLag(entry));
+        String timeField = entry.text("timeField");
+        if (timeField.isBlank()) {
+            entry.complain("timeField", "must name a date field, such as updated_at, but is empty");
+        }
+        return new ExternalIndex(name, timeField, maxLag(entry));
     }
 
     private QueuedIndex queuedIndex(Section entry, ServiceId service, ClusterId primary, ClusterId standby) {

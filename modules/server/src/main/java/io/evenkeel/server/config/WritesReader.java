@@ -23,6 +23,9 @@ final class WritesReader {
 
     private static Writes.Target target(Section section, Cluster cluster) {
         var urls = ConfigReader.urls(section, "urls");
+        if (urls.stream().map(url -> url.getPath().replaceFirst("/+$", "")).distinct().count() > 1) {
+            section.complain("urls", "must all have the same path, was " + urls);
+        }
         if (urls.isEmpty()) {
             urls = cluster.urls();
         }

@@ -100,7 +100,13 @@ final class WritesConfigTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {name: p}                                              | indices[1].filledBy: must be queue
+            products                                               | indices[1]: must be
+            {filledBy: queue}                                      | name: is missing
+            {name: p, filledBy: queue, service: search}            | service: is not a key here
+            {name: "*", filledBy: external, timeField: at}         | must be a name or a pattern
+            {name: "p,q", filledBy: external, timeField: at}       | must be a name or a pattern
             {name: p, filledBy: ccr}                               | was 'ccr'
+            {name: p, filledBy: external, timeField: ""}           | timeField: must name a date field
             {name: p, filledBy: external}                          | timeField: is missing
             {name: p, filledBy: external, timeField: at, epoch: 2} | epoch: is not a key here
             {name: "order*", filledBy: external, timeField: at}    | must be listed once
@@ -114,6 +120,14 @@ final class WritesConfigTest {
             """)
     void mistakesAreNamed(String entry, String complaint) {
         assertThatThrownBy(() -> parse(entry)).hasMessageContaining(complaint);
+    }
+
+    @Test
+    void theUrlsOfAClusterMustHaveTheSamePath() {
+        assertThatThrownBy(() -> file("", "{clusters: {a: {urls: ['http://one/es', 'http://two']}}}"))
+                .hasMessageContaining("urls: must all have the same path");
+        assertThat(file("", "{clusters: {a: {urls: ['http://one/', 'http://two']}}}").writes().targets())
+                .containsKey(PRIMARY);
     }
 
     @Test
