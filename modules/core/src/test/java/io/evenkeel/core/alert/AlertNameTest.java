@@ -2,6 +2,7 @@ package io.evenkeel.core.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.notification.Suppression;
 import io.evenkeel.core.testing.SampleAlerts;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,6 +20,18 @@ final class AlertNameTest {
                 .extracting(Alert::subject)
                 .containsExactlyInAnyOrder("*/health", "*/PipelineStalled/decision", "*/blind", "*/actions", "*/pagers",
                         "*/clock");
+    }
+
+    @Test
+    void noPageIsHiddenByAWarningOfTheSameNameOrByAFailedCluster() {
+        var suppression = new Suppression(ALL, List.of(), SampleAlerts.T0);
+
+        assertThat(ALL)
+                .filteredOn(alert -> alert.label(Labels.NAME).matches("ChannelFailed|WritesLagging|PipelineStalled"))
+                .filteredOn(alert -> alert.severity() == Alert.Severity.PAGE)
+                .hasSize(5)
+                .allMatch(alert -> suppression.reason(alert).isEmpty());
+        assertThat(suppression.reason(SampleAlerts.of(AlertName.CHANNEL_FAILED))).isPresent();
     }
 
     @Test

@@ -43,7 +43,7 @@ final class BulkTargetIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {HANGS_UP, 502, 503, 504})
+    @ValueSource(ints = {HANGS_UP, 401, 429, 502, 503, 504})
     void aFailedWriteGoesToAnotherNodeOnlyAfterTheFence(int failure) throws IOException {
         IntSupplier firstTwoFail = () -> Collections.frequency(events, "write") <= 2 ? failure : 200;
 
