@@ -252,7 +252,7 @@ final class WriterProcessFaultIT {
         index.writeDirectly("updated", "{\"price\": 2}", PRIMARY);
         follow("2. Start");
         index.call(PRIMARY, "DELETE", "/_doc/deleted", "");
-        for (String step : List.of("3. Switch", "4. Copy", "5. Prove")) {
+        for (String step : List.of("3. Change", "4. Copy", "5. Prove")) {
             index.change(50);
             follow(step);
         }
