@@ -90,7 +90,7 @@ final class ConfigReader {
             failovers.read(services.getLast().id(), section);
         }
         var health = health(clusterSections, clusters, services, replaceAfter, failovers);
-        var writes = WritesReader.read(root.section("writer"), indices.queued(), clusters);
+        var writes = WritesReader.read(root.section("writer"), indices.finish(services), clusters);
         var decision = decision(decisionSection, replaceAfter, services, writes, failovers);
         var actions = actions(root.section("actions"));
         var alertsReader = new AlertsReader(decision.services(), kafka.topicPrefix());

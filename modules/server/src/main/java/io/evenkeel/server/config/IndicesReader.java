@@ -26,16 +26,20 @@ final class IndicesReader {
     private static final Duration MAX_RETENTION = Duration.ofDays(28);
 
     private final Topics topics;
-    private final List<QueuedIndex> queued = new ArrayList<>();
+    private final Map<Section, QueuedIndex> queues = new LinkedHashMap<>();
     private final Set<String> copies = new HashSet<>();
 
     IndicesReader(Topics topics) {
         this.topics = topics;
     }
 
-    /** Of all services that were read. */
-    List<QueuedIndex> queued() {
-        return List.copyOf(queued);
+    /**
+     * Checks and returns the queued indices. Call it once, after the last service, because services may share a
+     * cluster.
+     */
+    List<QueuedIndex> finish(List<EvenkeelConfig.Service> services) {
+        queues.forEach((entry, index) -> requireOneSource(entry, index, services));
+        return List.copyOf(queues.values());
     }
 
     /** Returns the external indices of the service, and keeps its queued ones. */
@@ -43,7 +47,6 @@ final class IndicesReader {
         var entries = service.sections("indices");
         requireDataCheck(service, !entries.isEmpty(), standby);
         var external = new ArrayList<ExternalIndex>();
-        var queues = new LinkedHashMap<Section, QueuedIndex>();
         for (var entry : entries) {
             String filledBy = entry.text("filledBy", "");
             switch (filledBy) {
@@ -57,8 +60,6 @@ final class IndicesReader {
                 }
             }
         }
-        queues.forEach((entry, index) -> requireOneSource(entry, index, external));
-        queued.addAll(queues.values());
         return List.copyOf(external);
     }
 
@@ -73,8 +74,11 @@ final class IndicesReader {
         }
     }
 
-    private void requireOneSource(Section entry, QueuedIndex index, List<ExternalIndex> external) {
-        external.stream()
+    private void requireOneSource(Section entry, QueuedIndex index, List<EvenkeelConfig.Service> services) {
+        var clusters = List.of(index.primary(), index.standby());
+        services.stream()
+                .filter(service -> clusters.contains(service.primary()) || clusters.contains(service.standby()))
+                .flatMap(service -> service.external().stream())
                 .filter(each -> each.covers(index.name()))
                 .findFirst()
                 .ifPresent(each -> entry.complain("name", "must not match the external index " + each.name()
@@ -90,7 +94,7 @@ final class IndicesReader {
 
     private static ExternalIndex externalIndex(Section entry, List<ExternalIndex> earlier) {
         String name = entry.text("name");
-        if (!name.matches("[a-z0-9.][a-z0-9._*-]*")) {
+        if (!name.matches("(?![.]+$)[a-z0-9.][a-z0-9._*-]*")) {
             entry.complain("name", "must be a name or a pattern, such as orders or logs-*, was '" + name + "'");
         } else if (earlier.stream().anyMatch(each -> each.name().equals(name))) {
             entry.complain("name", "must be listed once, but an earlier entry has " + name);

@@ -105,6 +105,7 @@ final class WritesConfigTest {
             {name: p, filledBy: queue, service: search}            | service: is not a key here
             {name: "*", filledBy: external, timeField: at}         | must be a name or a pattern
             {name: "p,q", filledBy: external, timeField: at}       | must be a name or a pattern
+            {name: .., filledBy: external, timeField: at}          | must be a name or a pattern
             {name: p, filledBy: ccr}                               | was 'ccr'
             {name: p, filledBy: external, timeField: ""}           | timeField: must name a date field
             {name: p, filledBy: external}                          | timeField: is missing
@@ -128,6 +129,18 @@ final class WritesConfigTest {
                 .hasMessageContaining("urls: must all have the same path");
         assertThat(file("", "{clusters: {a: {urls: ['http://one/', 'http://two']}}}").writes().targets())
                 .containsKey(PRIMARY);
+    }
+
+    @Test
+    void aQueuedIndexMustNotBeExternalInAnotherServiceOfItsClusters() {
+        String withSecondService =
+                """
+                        {name: products, filledBy: queue}]},
+                          {name: shop, primary: b, standby: a, dns: {strategy: health-check, healthCheckId: i, checkRecords: false},
+                           indices: [{name: "prod*", filledBy: external, timeField: at}""";
+
+        assertThatThrownBy(() -> parse(withSecondService))
+                .hasMessageContaining("services[0].indices[1].name: must not match the external index prod*");
     }
 
     @Test
