@@ -102,7 +102,7 @@ final class GateEvaluator {
     /**
      * The gates whose change is published. For a failover, these are all gates that do not pass, with the orders that
      * end them, because its alert names them all. For a replacement, it is only the first one, because a storm has
-     * thousands. Only the orders of the gate armed tell a disarming from a plain dry run.
+     * thousands. Only the orders of the gate armed distinguish a disarming from a plain dry run.
      */
     private static List<Fault.Block> blocking(GateContext.Automatic context, GateAnswer deciding) {
         if (context instanceof GateContext.Replacement) {

@@ -49,8 +49,13 @@ public final class Silences {
         }
     }
 
-    /** With {@code !=}, a misspelt value would silence every alert. */
-    private static void checkValue(Matcher matcher, Collection<ClusterId> clusters) {
+    /**
+     * A misspelt value would match no alert, and with {@code !=} every alert.
+     *
+     * @param clusters empty to accept any cluster
+     * @throws IllegalArgumentException if no alert can have the value
+     */
+    public static void checkValue(Matcher matcher, Collection<ClusterId> clusters) {
         List<String> known = switch (matcher.label()) {
             case Labels.CLUSTER -> clusters.stream().map(ClusterId::value).toList();
             case Labels.NAME -> AlertName.labels();

@@ -4,6 +4,7 @@ import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.Matcher;
 import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.core.notification.Route;
+import io.evenkeel.core.notification.Silences;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,6 +122,15 @@ final class RouteReader {
                 section.complain("match", refused.getMessage() + ", was '" + text + "'");
             }
         }
+        matchers.forEach(matcher -> checkValue(section, matcher));
         return matchers;
+    }
+
+    private static void checkValue(Section section, Matcher matcher) {
+        try {
+            Silences.checkValue(matcher, List.of());
+        } catch (IllegalArgumentException refused) {
+            section.complain("match", String.valueOf(refused.getMessage()));
+        }
     }
 }

@@ -298,7 +298,7 @@ class AlertsConfigTest {
                             groupBy: [clutser]
                             routes:
                               - {channels: [a, b]}
-                              - {match: ['zone=z1'], channels: [metric]}
+                              - {match: ['name=NodeDead'], channels: [metric]}
                               - {match: ['severity is page', 'severty=page', 'zone=~(']}
                               - {match: ['zone=z2'], routes: [{match: ['severity=page']}]}
                           heartbeat: {channels: [b]}
@@ -309,6 +309,7 @@ class AlertsConfigTest {
                 "alerts.route.routes[0].channels: must list channels of this file (a, beat, metric, pager), was 'b'",
                 "alerts.route.routes[0].match: must have a condition",
                 "alerts.route.routes[1].channels: must not list a channel for heartbeats only, was 'metric'",
+                "alerts.route.routes[1].match: 'name=NodeDead': name must be one of NodeDown,",
                 "alerts.route.routes[2].match: must be LABEL=VALUE",
                 "alerts.route.routes[2].match: label must be one of", "was 'severty'",
                 "alerts.route.routes[2].match: is not a valid regular expression",
