@@ -18,8 +18,9 @@ final class HeapGrowth {
 
     static void assertLevel(String process, List<Long> mebibytes) {
         assertThat(mebibytes).as("rounds of %s", process).hasSizeGreaterThanOrEqualTo(LEAST_ROUNDS);
-        assertThat(Collections.min(mebibytes.reversed().subList(0, COMPARED_ROUNDS)))
-                .as("live heap of %s in MiB, %s", process, mebibytes)
+        var last = mebibytes.reversed().stream().limit(COMPARED_ROUNDS).sorted().toList();
+        long median = last.get(COMPARED_ROUNDS / 2);
+        assertThat(median).as("live heap of %s in MiB, %s", process, mebibytes)
                 .isLessThan(Math.round(TOLERATED * Collections.max(mebibytes.subList(0, COMPARED_ROUNDS))));
     }
 }

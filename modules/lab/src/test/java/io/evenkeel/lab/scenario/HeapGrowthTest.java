@@ -19,7 +19,14 @@ final class HeapGrowthTest {
     }
 
     @Test
+    void aHeapThatGrowsSteadilyFails() {
+        var heaps = List.of(40L, 50L, 60L, 70L, 80L, 90L);
+
+        assertThatThrownBy(() -> HeapGrowth.assertLevel("run", heaps)).isInstanceOf(AssertionError.class);
+    }
+
+    @Test
     void aHeapThatOnlyVariesPasses() {
-        HeapGrowth.assertLevel("run", List.of(60L, 61L, 60L, 72L, 64L, 72L));
+        HeapGrowth.assertLevel("run", List.of(64L, 65L, 60L, 60L, 75L, 68L));
     }
 }
