@@ -14,5 +14,7 @@
   <logger name="kafka" level="${EVENKEEL_KAFKA_LOG_LEVEL:-ERROR}"/>
   <!-- Any caller can cause its warnings, and so fill the disk. -->
   <logger name="org.eclipse.jetty" level="ERROR"/>
+  <!-- It would log the same deprecation for each request, although older versions need that parameter. -->
+  <logger name="co.elastic.clients" level="ERROR"/>
   <root level="WARN"><appender-ref ref="STDERR"/></root>
 </configuration>

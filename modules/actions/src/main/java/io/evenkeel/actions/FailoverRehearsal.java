@@ -5,6 +5,7 @@ import io.evenkeel.core.decision.MetricRules;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.PreflightProbe;
 import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.probe.ClusterView;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +47,9 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
             searchable = name != null && searchByName(new ClusterId(name), route.name(), answer, problems);
         }
         if (!Objects.equals(name, service.standby().value())) {
-            search(service.standby()).forEach(problem -> problems.add("the standby cannot take over: " + problem));
+            // The gate standby judges a red cluster by the indices of the service.
+            search(service.standby(), view -> view.servesSearches() || view.isOnlyRed())
+                    .forEach(problem -> problems.add("the standby cannot take over: " + problem));
         }
         var unread = new ArrayList<String>();
         var failing = failingHealthChecks(unread);
@@ -138,9 +142,13 @@ public record FailoverRehearsal(Service service, TrafficSwitch traffic, NameLook
 
     /** Why a search there does not work; empty when it does. */
     public List<String> search(ClusterId cluster) throws InterruptedException {
+        return search(cluster, ClusterView::servesSearches);
+    }
+
+    private List<String> search(ClusterId cluster, Predicate<ClusterView> isReady) throws InterruptedException {
         var seen = clusters.search(cluster, timeout);
         return seen.view()
-                .map(view -> view.servesSearches()
+                .map(view -> isReady.test(view)
                         ? List.<String>of()
                         : List.of(cluster + " is not ready: " + view.summary()))
                 .orElseGet(() -> List.of(cluster + " cannot be probed: " + seen.trouble()));

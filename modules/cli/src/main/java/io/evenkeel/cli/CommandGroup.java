@@ -25,6 +25,7 @@ import io.evenkeel.cli.status.StatusCommand;
 import io.evenkeel.cli.watch.WatchCommand;
 import io.evenkeel.cli.whatif.CanFailOverCommand;
 import io.evenkeel.cli.whatif.WhatIfCommand;
+import io.evenkeel.cli.writer.CompareCommand;
 import io.evenkeel.cli.writer.RestoreCommand;
 import io.evenkeel.cli.writer.WriterCommand;
 import io.evenkeel.cli.writer.WritesCommand;
@@ -33,7 +34,7 @@ import java.util.List;
 
 /** The commands, as {@code evenkeel --help} groups them. */
 enum CommandGroup {
-    LOOK("Look", "status", "alerts", "why", "can-failover", "what-if", "orders"),
+    LOOK("Look", "status", "alerts", "why", "can-failover", "what-if", "compare", "orders"),
     DECIDE("Decide", "switch", "replace", "approve", "resume", "arm", "disarm", "target", "restore", "writes"),
     STOP("Stop", "hold", "release"),
     RUN("Run", "run", "agent", "node-health", "writer", "serve", "config", "doctor", "kafka"),
@@ -68,6 +69,7 @@ enum CommandGroup {
             case "why" -> WhyCommand.class;
             case "can-failover" -> CanFailOverCommand.class;
             case "what-if" -> WhatIfCommand.class;
+            case "compare" -> CompareCommand.class;
             case "orders" -> OrdersCommand.class;
             case "switch" -> SwitchCommand.class;
             case "replace" -> ReplaceCommand.class;

@@ -159,11 +159,13 @@ class PrintedCommandsTest {
                 new Remedy.SwitchDirectly(service, cluster), new Remedy.Unblock(service),
                 new Remedy.Replace(new NodeId(cluster, "data-1")), new Remedy.Acknowledge("primary@1"),
                 new Remedy.Silence(new Subject.Matching("cluster=~a b")), new Remedy.Restore(cluster),
-                new Remedy.VerifyWrites("products"), new Remedy.RepairWrites("products"),
-                new Remedy.ListDeadLetters("products"), new Remedy.SwapIndex("products", "products-2"),
-                new Remedy.PublishPolicy("my file.yaml"), new Remedy.PublishPolicy(null),
-                new Remedy.AcceptCluster(cluster), new Remedy.UndoDrill(), new Remedy.Explain(subject),
-                new Remedy.ExplainIncident("primary@1"), new Remedy.CheckFailover(service),
+                new Remedy.Compare(new ServiceId("search"), null),
+                new Remedy.Compare(new ServiceId("search"), "products"),
+                new Remedy.Repair(new ServiceId("search"), "products"),
+                new Remedy.Replay(new ClusterId("standby"), "products"), new Remedy.ListDeadLetters("products"),
+                new Remedy.SwapIndex("products", "products-2"), new Remedy.PublishPolicy("my file.yaml"),
+                new Remedy.PublishPolicy(null), new Remedy.AcceptCluster(cluster), new Remedy.UndoDrill(),
+                new Remedy.Explain(subject), new Remedy.ExplainIncident("primary@1"), new Remedy.CheckFailover(service),
                 new Remedy.TestChannel("pager"), new Remedy.Diagnose(), new Remedy.ListAlerts(),
                 new Remedy.ListOrders(), new Remedy.ListTopics()));
         EnumSet.complementOf(EnumSet.of(StandingOrder.Kind.ARM))

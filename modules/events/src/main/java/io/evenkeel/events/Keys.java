@@ -12,6 +12,7 @@ import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -63,6 +64,7 @@ public final class Keys {
             case OneTimeOrder order -> order.id();
             case MarkReading reading -> reading.service().value();
             case TrafficCheck check -> check.service().value();
+            case DefinitionReading reading -> reading.service().value();
             case QueueReading reading -> reading.service().value();
             case DataComparison comparison -> comparison.service().value();
             case ClusterFacts facts -> facts.cluster().value();

@@ -138,6 +138,10 @@ final class ProbesFaultIT {
             assertThat(sides.getLast().index("orders")).isEqualTo(new IndexData("orders", true, copied, copied, null));
             assertThat(compare("typo", now, primary, standby).problem()).contains("Check its timeField");
             assertThat(compare("at", now.minusSeconds(3600), primary, standby).problem()).contains("in the future");
+            Indices.writeOrder(primary, "odd", now.plus(Duration.ofDays(365)));
+            assertThat(compare("at", now, primary).sides().getFirst().index("orders").all())
+                    .isEqualTo(new Documents(4, now));
+            assertThat(sides).map(DataComparison.Side::history).doesNotContainNull().doesNotHaveDuplicates();
             Indices.call(primary, "POST", "/orders/_close", "");
             assertThat(compare("at", now, primary, standby).sides()).containsExactly(sides.getLast());
             Indices.createUnassignable(standby, "absent");

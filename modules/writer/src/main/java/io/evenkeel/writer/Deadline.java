@@ -9,6 +9,15 @@ public record Deadline(long nanos) {
         return new Deadline(System.nanoTime() + time.toNanos());
     }
 
+    public Deadline plus(Duration time) {
+        return new Deadline(nanos + time.toNanos());
+    }
+
+    /** Zero once it has passed. */
+    public Duration left() {
+        return Duration.ofNanos(Math.max(0, nanos - System.nanoTime()));
+    }
+
     public boolean hasPassed() {
         return System.nanoTime() - nanos >= 0;
     }

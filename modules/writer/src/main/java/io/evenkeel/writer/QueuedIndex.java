@@ -50,6 +50,11 @@ public record QueuedIndex(ServiceId service, String name, TopicSpec<byte[]> topi
         return version >> OFFSET_BITS;
     }
 
+    /** Documents from before the first queued write have small versions, which each cluster counts by itself. */
+    public boolean isQueued(long version) {
+        return epoch == 0 || epochOf(version + 1) > 0;
+    }
+
     /** The external version of the write at this offset. Of two writes of a document, the later has the higher one. */
     public long version(long offset) {
         return ((long) epoch << OFFSET_BITS) + offset;

@@ -47,6 +47,8 @@ import org.junit.jupiter.api.Test;
 /** The writer and the restore, with indices and topics that break. All tests share one broker and two clusters. */
 final class WriterIT {
 
+    private static final Repair.Source FROM_PRIMARY = new Repair.Source(PRIMARY, true);
+
     @AutoClose
     private static TwoClusters clusters;
 
@@ -206,9 +208,12 @@ final class WriterIT {
 
         try (var clients = new WriterClients(index.settings())) {
             var verifier = new Verifier(clients, index.copy(STANDBY).index(), Progress.NONE);
-            assertThat(verifier.verify(true).verification().differing()).as("seed %d", seed).isEqualTo(24);
-            assertThat(new Repair(verifier, PRIMARY, false).run().written()).as("seed %d", seed).isEqualTo(18);
-            assertThat(new Repair(verifier, PRIMARY, true).run().written()).as("seed %d", seed).isEqualTo(6);
+            assertThat(verifier.sample().differing()).as("seed %d", seed).isEqualTo(24);
+            assertThat(verifier.compareAll().result().differing()).as("seed %d", seed).isEqualTo(24);
+            assertThat(new Repair(verifier, FROM_PRIMARY, false).run().repaired().written()).as("seed %d", seed)
+                    .isEqualTo(18);
+            assertThat(new Repair(verifier, FROM_PRIMARY, true).run().repaired().written()).as("seed %d", seed)
+                    .isEqualTo(6);
         }
 
         index.assertApplied(PRIMARY, STANDBY);
@@ -245,7 +250,7 @@ final class WriterIT {
             index.standbyUrl = proxy.url();
             try (var clients = new WriterClients(index.settings())) {
                 var verifier = new Verifier(clients, index.copy(STANDBY).index(), Progress.NONE);
-                assertThat(new Repair(verifier, PRIMARY, false).run().failed()).isZero();
+                assertThat(new Repair(verifier, FROM_PRIMARY, false).run().repaired().failed()).isZero();
             }
             assertThat(proxy.hasRejected()).isTrue();
         }

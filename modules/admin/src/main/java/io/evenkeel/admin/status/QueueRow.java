@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param seconds age of the oldest of them; null if that is unknown
  * @param problem why the index needs a restore or can't be checked, or how many documents differ; otherwise null
  * @param equalAt when both clusters were last found equal; null if that is unknown
+ * @param coverage of the last comparison, such as {@code sampled 3,000 of 52 million}; null if that is unknown
  */
 public record QueueRow(String service, String cluster, String index, @Nullable Long documents, @Nullable Long seconds,
-        boolean needsRestore, @Nullable String problem, @Nullable Instant equalAt) {
+        boolean needsRestore, @Nullable String problem, @Nullable Instant equalAt, @Nullable String coverage) {
 
     static List<QueueRow> list(DecisionSnapshot decision) {
         var rows = new ArrayList<QueueRow>();
@@ -38,7 +39,7 @@ public record QueueRow(String service, String cluster, String index, @Nullable L
         var known = decision.state().comparisons().queue(cluster, queue.index()).orElse(null);
         if (known == null || known.isOutdated(queue, decision.asOf())) {
             return new QueueRow(service.value(), cluster.value(), queue.index(), null, null, false,
-                    "not checked recently", null);
+                    "not checked recently", null, null);
         }
         var reading = known.reading();
         var backlog = reading.backlog();
@@ -46,6 +47,7 @@ public record QueueRow(String service, String cluster, String index, @Nullable L
         return new QueueRow(service.value(), cluster.value(), queue.index(), backlog == null ? null : backlog.writes(),
                 known.lag().map(Duration::toSeconds).orElse(null), reading.needsRestore(),
                 comparison.flatMap(QueueReading.Comparison::describeWrong).orElse(reading.problem()),
-                comparison.map(QueueReading.Comparison::equalAt).orElse(null));
+                comparison.map(QueueReading.Comparison::equalAt).orElse(null),
+                comparison.map(found -> found.coverage().describe()).orElse(null));
     }
 }

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -162,14 +163,15 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
     }
 
     private void printQueues() {
-        var table = new TextTable("QUEUED INDEX", "LAG", "LAST EQUAL", "PROBLEM");
+        var table = new TextTable("QUEUED INDEX", "LAG", "LAST EQUAL", "COVERAGE", "PROBLEM");
         for (var queue : status.queues()) {
             String state = queue.needsRestore() ? "needs restore: " + queue.problem() : queue.problem();
             table.row(queue.cluster() + "/" + queue.index(),
                     queue.documents() == null
                             ? "unknown"
                             : Plural.of(queue.documents(), "document") + ", " + queue.seconds() + " s",
-                    queue.equalAt() == null ? "unknown" : relative(queue.equalAt()), state == null ? "-" : state);
+                    queue.equalAt() == null ? "unknown" : relative(queue.equalAt()),
+                    Objects.requireNonNullElse(queue.coverage(), "-"), state == null ? "-" : state);
         }
         printTable(table);
     }

@@ -56,7 +56,7 @@ final class DeadLettersCommand implements Callable<Integer> {
                 + (counts.isEmpty()
                         ? "no dead letters"
                         : counts + ". Each cluster has its own dead letter of a write"));
-        writes.printInFlight(clients, index);
+        WritesOptions.describeInFlight(clients, index).forEach(writes::print);
         if (applies) {
             writes.print(index, result.applied());
             return result;

@@ -1,5 +1,6 @@
 package io.evenkeel.cli.writer;
 
+import io.evenkeel.core.text.Counts;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.WriterClients;
@@ -73,8 +74,9 @@ final class SwapCommand implements Callable<Integer> {
             swap.swap(acceptLoss);
         }
         writes.print(index.name() + " now stands for " + to + " in both clusters.");
-        var found = new Verifier(clients, index, writes.progress()).verify(true).verification();
-        writes.print(index, found);
+        var found = new Verifier(clients, index, writes.progress()).sample();
+        writes.print(index.name() + ": " + found.describe());
+        writes.printList(found.examples());
         return new Result(plan, comparisons, true, found.foundEqual());
     }
 
@@ -85,6 +87,12 @@ final class SwapCommand implements Callable<Integer> {
             writes.print(found.cluster() + ": " + to + " differs from " + found.from() + " in " + found.differing()
                     + " of " + found.documents() + " documents");
             writes.printList(found.examples());
+            if (found.withoutChanges() > 0) {
+                writes.print("The reindex has changed the documents, but "
+                        + Counts.exact(found.withoutChanges(), "later write")
+                        + " came from the topic without that change. So will all future ones. Let the application make the change,"
+                        + " or a default pipeline of " + to + ".");
+            }
             comparisons.add(found);
         }
         return comparisons;

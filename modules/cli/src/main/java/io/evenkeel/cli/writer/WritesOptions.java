@@ -4,10 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TextTable;
-import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.ServiceStatus;
-import io.evenkeel.core.text.Plural;
+import io.evenkeel.core.text.Counts;
 import io.evenkeel.core.text.Printable;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.writer.WriterSetup;
@@ -15,7 +12,6 @@ import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.Progress;
 import io.evenkeel.writer.QueuedIndex;
-import io.evenkeel.writer.checkpoint.Verification;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.repair.Tally;
 import java.util.ArrayList;
@@ -74,15 +70,19 @@ final class WritesOptions {
 
     private <T> Row<T> attempt(WriterClients clients, QueuedIndex index, Work<T> work) throws InterruptedException {
         try {
-            if (!clients.exists(index.topic())) {
-                throw Obstacle.Kind.REFUSED.exception("topic " + index.topic()
-                        + " does not exist, or you may not read it. The writer creates it when it starts"
-                        + KafkaFailures.RIGHTS);
-            }
+            requireTopic(clients, index);
             return new Row<>(index.service().value(), index.name(), work.on(clients, index), null);
         } catch (ObstacleException failed) {
             print(index.name() + ": FAILED: " + failed.getMessage());
             return new Row<>(index.service().value(), index.name(), null, failed.getMessage());
+        }
+    }
+
+    static void requireTopic(WriterClients clients, QueuedIndex index) throws ObstacleException, InterruptedException {
+        if (!clients.exists(index.topic())) {
+            throw Obstacle.Kind.REFUSED.exception("topic " + index.topic()
+                    + " does not exist, or you may not read it. The writer creates it when it starts"
+                    + KafkaFailures.RIGHTS);
         }
     }
 
@@ -103,21 +103,6 @@ final class WritesOptions {
 
     private static String fullName(QueuedIndex index) {
         return index.service() + "/" + index.name();
-    }
-
-    /** The cluster that has the traffic. */
-    ClusterId readActive(ServiceId service) throws ObstacleException {
-        var unknown = Obstacle.Kind.REFUSED.because(
-                "Evenkeel does not know the active cluster of " + service + " now. Name the source with --from");
-        try (var session = config.openSession(config.read())) {
-            return session.fleet()
-                    .service(service)
-                    .filter(status -> !status.isSwitching() && !session.fleet().age().isOld())
-                    .map(ServiceStatus::active)
-                    .orElseThrow(() -> new ObstacleException(unknown));
-        } catch (RuntimeException failed) {
-            throw new ObstacleException(unknown, failed);
-        }
     }
 
     ParameterException wrongUse(String message) {
@@ -145,24 +130,24 @@ final class WritesOptions {
         }
     }
 
-    void print(QueuedIndex index, Verification found) {
-        print(index.name() + ": " + found.describe()
-                + (found.examples().size() < found.differing() ? ", such as:" : ""));
-        printList(found.examples());
-    }
-
     void print(QueuedIndex index, Tally tally) {
-        print(index.name() + ": repaired " + Plural.of(tally.written(), "document")
-                + (tally.failed() == 0 ? "" : ", and failed to repair " + tally.failed()));
+        print(index.name() + ": " + describe(tally));
         printList(tally.failures());
     }
 
-    void printInFlight(WriterClients clients, QueuedIndex index) throws InterruptedException {
+    static String describe(Tally tally) {
+        return "repaired " + Counts.exact(tally.written(), "document")
+                + (tally.failed() == 0 ? "" : ", and failed to repair " + tally.failed());
+    }
+
+    static List<String> describeInFlight(WriterClients clients, QueuedIndex index) throws InterruptedException {
+        var lines = new ArrayList<String>();
         for (var copy : index.copies()) {
             long lag = clients.readTopic(copy).lag(clients.readApplied(copy));
             if (lag > 0) {
-                print("Not counted: " + Plural.of(lag, "write") + " in flight to " + copy.cluster() + ".");
+                lines.add("Not counted: " + Counts.exact(lag, "write") + " in flight to " + copy.cluster() + ".");
             }
         }
+        return lines;
     }
 }

@@ -120,15 +120,16 @@ class StatusReportTest {
 
     @Test
     void theLagOfEachQueuedIndexIsShownAndUnknownIsNotZero() {
-        queues.add(new QueueRow("logs", "logs-a", "products", 1200L, 14L, false, null, NOW.minusSeconds(40)));
-        queues.add(new QueueRow("logs", "logs-b", "products", 0L, 0L, true, "a new history", null));
-        queues.add(new QueueRow("logs", "logs-b", "users", null, null, false, "Kafka does not answer", null));
+        queues.add(new QueueRow("logs", "logs-a", "products", 1200L, 14L, false, null, NOW.minusSeconds(40),
+                "compared all 9"));
+        queues.add(new QueueRow("logs", "logs-b", "products", 0L, 0L, true, "a new history", null, null));
+        queues.add(new QueueRow("logs", "logs-b", "users", null, null, false, "Kafka does not answer", null, null));
 
         assertThat(text()).contains("""
-                QUEUED INDEX     LAG                   LAST EQUAL  PROBLEM
-                logs-a/products  1200 documents, 14 s  40 s ago    -
-                logs-b/products  0 documents, 0 s      unknown     needs restore: a new history
-                logs-b/users     unknown               unknown     Kafka does not answer
+                QUEUED INDEX     LAG                   LAST EQUAL  COVERAGE        PROBLEM
+                logs-a/products  1200 documents, 14 s  40 s ago    compared all 9  -
+                logs-b/products  0 documents, 0 s      unknown     -               needs restore: a new history
+                logs-b/users     unknown               unknown     -               Kafka does not answer
                 """);
     }
 

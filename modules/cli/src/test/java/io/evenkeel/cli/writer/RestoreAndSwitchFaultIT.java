@@ -197,7 +197,7 @@ final class RestoreAndSwitchFaultIT {
 
         assertThat(command(0, restore)).contains("min old). It has no topic", "add --yes");
         assertThat(index.exists(STANDBY)).isFalse();
-        assertThat(command(0, restore + " --yes")).contains("100%", "documents are equal");
+        assertThat(command(0, restore + " --yes")).contains("100%", "equal (compared all");
 
         index.assertApplied(STANDBY);
         assertThat(index.call(STANDBY, "GET", "-direct/_doc/1", "").path("found").asBoolean()).isTrue();
@@ -258,7 +258,7 @@ final class RestoreAndSwitchFaultIT {
         assertThat(command(1, "restore standby --yes --repository " + index.name)).contains("DIFFERS: 10 of");
 
         assertThat(awaitingStep().read()).isInstanceOf(CallResult.Blocked.class);
-        command(0, "writes verify --repair --from primary --yes");
+        command(0, "compare search --repair --from primary --yes");
         index.assertApplied(PRIMARY, STANDBY);
         assertThat(awaitingStep().read()).isInstanceOf(CallResult.Done.class);
     }

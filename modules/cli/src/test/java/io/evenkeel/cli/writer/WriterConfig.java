@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,12 +50,16 @@ final class WriterConfig {
     static String command(String config, TwoClusters clusters, int exitCode, String line) throws IOException {
         var file = Files.writeString(Files.createTempFile(clusters.processes().folder(), "command", ".yaml"), config);
         var arguments = Stream.concat(Stream.of(line.split(" ", -1)), Stream.of("--config", file.toString()));
+        return command(exitCode, arguments.toList());
+    }
+
+    static String command(int exitCode, List<String> arguments) {
         var output = new StringWriter();
         int actual = Evenkeel.commandLine()
                 .setOut(new PrintWriter(output))
-                .setErr(new PrintWriter(line.contains("json") ? new StringWriter() : output))
+                .setErr(new PrintWriter(arguments.contains("json") ? new StringWriter() : output))
                 .execute(arguments.toArray(String[]::new));
-        assertThat(actual).as("%s: %s", line, output).isEqualTo(exitCode);
+        assertThat(actual).as("%s: %s", arguments, output).isEqualTo(exitCode);
         return output.toString();
     }
 }

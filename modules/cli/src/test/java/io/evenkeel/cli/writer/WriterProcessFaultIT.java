@@ -219,7 +219,7 @@ final class WriterProcessFaultIT {
         startWriter();
 
         index.awaitNoLag(PRIMARY, STANDBY);
-        assertThat(WriterConfig.command(index, clusters, 0, "writes verify")).contains("all 1500 documents are equal");
+        assertThat(WriterConfig.command(index, clusters, 0, "compare search --full")).contains("compared all 1,500");
     }
 
     @Test

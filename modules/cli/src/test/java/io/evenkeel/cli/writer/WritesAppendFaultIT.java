@@ -100,7 +100,7 @@ final class WritesAppendFaultIT {
                     .as("%s has each line once", cluster)
                     .isTrue();
         }
-        assertThat(command(0, "writes verify")).contains("all 100001 documents are equal");
+        assertThat(command(0, "compare search --full")).contains("compared all 100,001");
     }
 
     private ChildProcess startRsyslog(Path file) throws IOException {
@@ -132,17 +132,17 @@ final class WritesAppendFaultIT {
         index.call(PRIMARY, "POST", "/_rollover", "");
         index.growTopic(3);
         index.call(PRIMARY, "POST", "-000001/_close", "");
-        assertThat(command(1, "writes verify")).contains("nothing can be compared");
-        log(60, Instant.now());
+        assertThat(command(1, "compare search --full")).contains("compared 0 of 40");
+        log(160, Instant.now());
 
         index.call(PRIMARY, "DELETE", "-000001", "");
-        assertThat(command(0, "writes verify")).contains("all 60 documents are equal", "NOT compared");
+        assertThat(command(0, "compare search --full")).contains("compared 160 of 200", "NOT compared");
 
         index.call(STANDBY, "DELETE", "/_doc/1-2-5", "");
         index.awaitWrong(STANDBY, 1);
         index.awaitWrong(PRIMARY, 0);
-        command(0, "writes verify --repair --yes");
-        assertThat(index.documents(STANDBY)).hasSize(100);
+        command(0, "compare search --repair --yes");
+        assertThat(index.documents(STANDBY)).hasSize(200);
     }
 
     @ParameterizedTest
@@ -164,7 +164,7 @@ final class WritesAppendFaultIT {
         try (var restore = index.restoreOfPrimary()) {
             assertThat(restore.plan()).hasSize(1);
             assertThat(restore.run(restore.plan().getFirst(), Progress.NONE).text())
-                    .isEqualTo("all %d documents are equal", isDataStream ? 61 : 60);
+                    .isEqualTo("equal (compared all %d)", isDataStream ? 61 : 60);
         }
         assertThat(command(1, "restore primary --replay-only --yes")).contains("would double");
     }
@@ -185,6 +185,6 @@ final class WritesAppendFaultIT {
         log(20, Instant.now());
 
         assertThat(command(1, "writes dead-letters")).contains("2 PENDING", "1-0-1");
-        assertThat(command(0, "writes verify")).contains("all 21 documents are equal");
+        assertThat(command(0, "compare search --full")).contains("compared all 21");
     }
 }

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.kafka.SharedKafka;
@@ -19,7 +18,6 @@ import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,11 +53,12 @@ final class WritesRepairFaultIT {
     @Test
     void writesInFlightAreNoDifference() throws Exception {
         index.startAndFill();
+        index.load(4_000);
         try (var load = Executors.newSingleThreadScheduledExecutor()) {
             var _ = load.scheduleAtFixedRate(() -> index.change(20), 0, 20, TimeUnit.MILLISECONDS);
             for (int pass = 0; pass < 6; pass++) {
                 index.set(STANDBY, "blocks.write", pass % 3 == 1);
-                command(0, "writes verify");
+                command(0, "compare search --full");
             }
         }
     }
@@ -79,10 +78,10 @@ final class WritesRepairFaultIT {
 
         index.awaitWrong(STANDBY, 120);
         index.awaitCheckpoint(STANDBY);
-        assertThat(command(1, "writes verify --repair --from primary"))
+        assertThat(command(1, "compare search --repair --from primary"))
                 .contains("write 120 documents from primary to standby", "add --yes");
         assertThat(index.documents(STANDBY)).doesNotContainKey("lost-0");
-        command(0, "writes verify --repair --from primary --yes");
+        command(0, "compare search --repair --from primary --yes");
         index.assertApplied(PRIMARY, STANDBY);
     }
 
@@ -97,7 +96,8 @@ final class WritesRepairFaultIT {
 
         index.awaitWrong(PRIMARY, 30);
         index.awaitWrong(STANDBY, 0);
-        assertThat(command(0, "writes verify --repair --yes")).contains("write 30 documents from the topic to primary");
+        assertThat(command(0, "compare search --repair --yes"))
+                .contains("write 30 documents from the topic to primary");
         index.write("newest-29", "{\"price\": 1}");
         index.assertApplied(PRIMARY, STANDBY);
         command(0, "restore primary --replay-only --yes");
@@ -111,12 +111,12 @@ final class WritesRepairFaultIT {
         index.set(PRIMARY, "blocks.write", true);
         index.change(5);
         index.flush();
-        String repair = "writes verify --repair --from primary --delete --yes";
+        String repair = "compare search --repair --from primary --delete --yes";
 
-        assertThat(command(1, repair)).contains("is 5 writes behind");
+        assertThat(command(4, repair)).contains("is 5 writes behind");
         index.call(PRIMARY, "DELETE", "", "");
         index.create(PRIMARY);
-        assertThat(command(1, repair)).contains("needs restore");
+        assertThat(command(4, repair)).contains("needs restore");
         assertThat(index.documents(STANDBY)).containsKey("extra");
     }
 
@@ -128,8 +128,8 @@ final class WritesRepairFaultIT {
             index.call(PRIMARY, "POST", "/_bulk?filter_path=errors", "{\"index\": {}}\n{}\n".repeat(250));
         }
 
-        assertThat(command(0, "writes verify --repair --from primary --yes")).contains("12500 of",
-                "repaired 12500 documents");
+        assertThat(command(0, "compare search --repair --from primary --yes"))
+                .contains("write 12,500 documents from primary", "repaired 12,500 documents");
     }
 
     @Test
@@ -150,7 +150,7 @@ final class WritesRepairFaultIT {
         index.raiseEpoch();
         index.change(100);
         index.assertApplied(PRIMARY, STANDBY);
-        command(0, "writes verify");
+        command(0, "compare search --full");
     }
 
     @Test
@@ -168,7 +168,7 @@ final class WritesRepairFaultIT {
         command(0, "writes dead-letters --apply");
 
         index.assertApplied(PRIMARY, STANDBY);
-        command(0, "writes verify");
+        command(0, "compare search --full");
     }
 
     @Test
@@ -235,7 +235,7 @@ final class WritesRepairFaultIT {
         index.call(PRIMARY, "PUT", "/_doc/same", "{\"a\": 1, \"b\": null}");
         index.call(STANDBY, "PUT", "/_doc/same", "{\"b\":null,\n\"a\":1}");
 
-        assertThat(command(0, "writes verify --repair --from primary --yes")).contains("repaired 1 document");
+        assertThat(command(0, "compare search --repair --from primary --yes")).contains("repaired 1 document");
 
         assertThat(Indices.call(clusters.url(STANDBY), "GET", "/" + index.name + "/_source/odd", "")).contains(odd);
     }
@@ -256,7 +256,7 @@ final class WritesRepairFaultIT {
         BOTH.forEach(index::createBehindAlias);
         index.startAndFill();
         BOTH.forEach(cluster -> index.call(cluster, "PUT", "-2", "{\"mappings\": {\"dynamic\": false}}"));
-        BOTH.forEach(this::reindex);
+        BOTH.forEach(cluster -> index.reindex(cluster, source -> source));
         index.write("text", "{\"price\": \"free\"}");
         index.change(20);
         index.awaitNoLag(PRIMARY, STANDBY);
@@ -300,9 +300,9 @@ final class WritesRepairFaultIT {
 
         index.awaitNoLag(PRIMARY, STANDBY);
         BOTH.forEach(cluster -> assertThat(index.deadLetters(cluster)).hasSize(2));
-        assertThat(command(0, "writes verify")).contains("all 300 documents are equal");
+        assertThat(command(0, "compare search --full")).contains("compared all 300");
         index.call(STANDBY, "DELETE", "/_doc/good-7", "");
-        assertThat(command(0, "writes verify --repair --yes")).contains("repaired 1 document");
+        assertThat(command(0, "compare search --repair --yes")).contains("repaired 1 document");
     }
 
     @Test
@@ -313,7 +313,7 @@ final class WritesRepairFaultIT {
         BOTH.forEach(cluster -> index.call(cluster, "PUT", "-2", ""));
         String swap = "writes swap %1$s %1$s-2 --yes".formatted(index.name);
         assertThat(command(1, swap)).contains("was not swapped");
-        BOTH.forEach(this::reindex);
+        BOTH.forEach(cluster -> index.reindex(cluster, source -> source));
 
         try (var load = Executors.newSingleThreadScheduledExecutor()) {
             var watch = load.scheduleAtFixedRate(() -> {
@@ -331,14 +331,4 @@ final class WritesRepairFaultIT {
         assertThat(command(0, swap)).contains("already stands for");
     }
 
-    /** Does what {@code _reindex} does, which the default engine lacks. */
-    private void reindex(ClusterId cluster) {
-        index.call(cluster, "POST", "-2/_bulk",
-                index.call(cluster, "GET", "/_search?size=1000&version=true", "")
-                        .at("/hits/hits")
-                        .valueStream()
-                        .map(hit -> "{\"index\": {\"_id\": %s, \"version_type\": \"external\", \"version\": %s}}\n%s\n"
-                                .formatted(hit.path("_id"), hit.path("_version"), hit.path("_source")))
-                        .collect(Collectors.joining()));
-    }
 }

@@ -80,7 +80,9 @@ public enum AlertName {
     WRITES_LAGGING("WritesLagging"),
     /** A comparison has found documents that differ between the clusters. */
     DOCUMENTS_DIFFER("DocumentsDiffer"),
-    /** The writer cannot compare the clusters, although both work. */
+    /** Mappings, aliases or other definitions differ between the clusters. */
+    DEFINITIONS_DIFFER("DefinitionsDiffer"),
+    /** The clusters cannot be compared although both work, or the last result is too old. */
     COMPARISON_FAILING("ComparisonFailing"),
     /** A queued index has lost writes. */
     RESTORE_NEEDED("RestoreNeeded"),
@@ -155,7 +157,7 @@ public enum AlertName {
     /** Whether it says that this cluster could not take over the service, now or soon. */
     public static boolean doubtsFailover(Alert alert, ServiceId service, ClusterId to) {
         return (alert.label(Labels.SERVICE).equals(service.value())
-                && isOneOf(alert, WRITES_BLOCKED, STANDBY_BEHIND, FAILOVER_NOT_READY))
+                && isOneOf(alert, WRITES_BLOCKED, STANDBY_BEHIND, FAILOVER_NOT_READY, DEFINITIONS_DIFFER))
                 || (alert.label(Labels.CLUSTER).equals(to.value()) && isOneOf(alert, CLUSTER_FAILED, CLUSTER_OVERLOADED,
                         CLUSTER_QUORUM_LOST, SEARCHES_FAILING, RESTORE_NEEDED, WRITES_STOPPED, DOCUMENTS_DIFFER));
     }

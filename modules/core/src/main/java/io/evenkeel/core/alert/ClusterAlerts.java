@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -276,7 +277,15 @@ final class ClusterAlerts {
                 active.equals(cluster), hasFailedOver(service, status) || movedInOutage, move != null && move.proved(),
                 Boolean.TRUE.equals(state.marks().get(key(service.id(), other))) && known != null && !known.isLost(),
                 decision(service, cluster),
-                service.describeUnchecked(other).or(() -> state.comparisons().describeWrong(service, other)));
+                service.describeUnchecked(other).or(() -> describeDoubts(service, other, known)));
+    }
+
+    private Optional<String> describeDoubts(Service service, ClusterId cluster, @Nullable KnownCluster known) {
+        var red = Stream.ofNullable(known)
+                .filter(each -> each.cause() == ClusterCause.RED)
+                .map(_ -> cluster + " has a red index");
+        return Stream.concat(state.comparisons().doubts(service, cluster).describe(step.now()), red)
+                .reduce((one, other) -> one + "; " + other);
     }
 
     /** Empty also if it is older than the failure: then it says that the cluster has not failed. */
@@ -306,8 +315,8 @@ final class ClusterAlerts {
                 ClusterTexts.unprotected(use(service, service.primary()), service.primary(),
                         primary != null && primary.state() == ClusterState.HEALTHY,
                         state.comparisons()
-                                .strictly(state.comparisons().judge(service, service.primary(), step.now()), service,
-                                        service.primary())),
+                                .doubts(service, service.primary())
+                                .strictly(state.comparisons().judge(service, service.primary(), step.now()))),
                 status.since()));
     }
 }

@@ -62,7 +62,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
             var use = unproved.get();
             return AlertText.of(use.service() + " may still be down. Traffic was moved to " + use.other(),
                     new Remedy.Explain(Subject.of(use.service())), "No search through its name has worked yet",
-                    use.wrongInOther().orElse(""), reason());
+                    use.doubts().orElse(""), reason());
         }
         var first = uses.getFirst();
         return isSurvived()
@@ -70,7 +70,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                         first.service() + " works again, on " + first.other() + ". Nothing protects it until "
                                 + cluster.cluster() + " is repaired",
                         why(), "If " + first.other() + " fails too, " + first.service() + " is down",
-                        first.wrongInOther().orElse(""), reason())
+                        first.doubts().orElse(""), reason())
                 : AlertText.of(
                         cluster.cluster() + " is down. If " + first.other() + " fails now, " + names(uses)
                                 + " down too",
@@ -89,7 +89,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                 .filter(ServiceUse::fallsBack)
                 .forEach(use -> lines.add("Evenkeel's clients and HAProxy search " + use.other() + ". Other clients of "
                         + use.service() + " fail, and so do writes that are not queued"));
-        served.forEach(use -> use.wrongInOther().ifPresent(lines::add));
+        served.forEach(use -> use.doubts().ifPresent(lines::add));
         lines.add(reason());
         boolean fallsBack = served.stream().allMatch(ServiceUse::fallsBack);
         return AlertText.of(texts.title(names(served) + " down" + (fallsBack ? ", but searches can fall back" : "")),
@@ -193,7 +193,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                         "If it is gone, other indices may be too", reason());
             case SEARCHES -> AlertText.of("Searches fail or are slow on single nodes of " + cluster.cluster(), why(),
                     "Evenkeel does not replace a node that answers. Read its log, and restart it", reason());
-            case NONE, OBSERVERS, NEVER_ANSWERED, STATUS_REFUSED, REPLACED ->
+            case NONE, OBSERVERS, NEVER_ANSWERED, STATUS_REFUSED, REPLACED, RED ->
                 AlertText.of(cluster.cluster() + " is DEGRADED, but still serves searches", why(),
                         "Evenkeel does not fail over, because the cluster still works", badNodes(), reason());
         };
@@ -213,7 +213,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                                 + " proxy";
                     case NEVER_ANSWERED ->
                         "Most agents have never had an answer from it. Check its addresses and the" + " firewall";
-                    case NONE, CANARY_REFUSED, STATUS_REFUSED, LOGIN_REFUSED, LOGINS_FAIL, SEARCHES, REPLACED ->
+                    case NONE, CANARY_REFUSED, STATUS_REFUSED, LOGIN_REFUSED, LOGINS_FAIL, SEARCHES, REPLACED, RED ->
                         "Check the agents";
                 }, reason());
     }

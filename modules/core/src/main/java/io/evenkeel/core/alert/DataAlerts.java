@@ -7,19 +7,25 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.decision.state.DataVerdict;
+import io.evenkeel.core.decision.state.KnownDefinitions;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.text.Plural;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** The alerts about the data of a service with external or queued indices. */
 final class DataAlerts {
 
     private static final List<AlertName> NAMES =
-            List.of(AlertName.STANDBY_BEHIND, AlertName.WRITES_SPLIT, AlertName.FOLLOWER_ACTIVE, AlertName.INDEX_LOST);
+            List.of(AlertName.STANDBY_BEHIND, AlertName.WRITES_SPLIT, AlertName.FOLLOWER_ACTIVE, AlertName.INDEX_LOST,
+                    AlertName.DEFINITIONS_DIFFER, AlertName.COMPARISON_FAILING);
+    /** After an outage, the next comparison needs some time. */
+    private static final Duration COMPARED_WITHIN = Duration.ofMinutes(5);
 
     private final AlertStep step;
     private final AlertState state;
@@ -46,6 +52,8 @@ final class DataAlerts {
                     checkLoss(service, external, status.active());
                 }
                 checkFollowers(service, status.active());
+                checkDefinitions(service, service.other(status.active()));
+                checkComparisons(service);
             }
         }
     }
@@ -66,9 +74,59 @@ final class DataAlerts {
             String why = verdict instanceof DataVerdict.Behind
                     ? service.standby() + " is behind"
                     : "its data cannot be compared";
+            var survivor = state.comparisons().judgeSurvivor(service, service.standby(), step.now(), step.now());
             reportAfter(delay, name, Severity.WARN, service.id(),
-                    AlertText.of(service.id() + " would not fail over, because " + why,
+                    AlertText.of(
+                            service.id() + (survivor.allowsMove() ? " would refuse a switch" : " would not fail over")
+                                    + ", because " + why,
                             new Remedy.CheckFailover(service.id()), verdict.detail()));
+        } else {
+            state.begun().remove(subject(name, service.id()));
+        }
+    }
+
+    private void checkDefinitions(Service service, ClusterId inactive) {
+        var name = AlertName.DEFINITIONS_DIFFER;
+        var lasting = state.comparisons().definitions(service).map(known -> known.lasting(service)).orElse(List.of());
+        if (lasting.isEmpty()) {
+            resolve(name, service.id(), "both clusters have the same definitions");
+            return;
+        }
+        boolean breaks = state.comparisons().doubts(service, inactive).describeBrokenSearches().isPresent();
+        String title = breaks
+                ? inactive + " would break searches of " + service.id() + ": "
+                : "The clusters of " + service.id() + " may answer differently: ";
+        var effect = Stream
+                .of("Searches do not fall back, and a switch is refused. A failover from a dead cluster still works")
+                .filter(_ -> breaks);
+        var differences = lasting.stream().map(found -> found.describe(service.primary(), service.standby()));
+        reportAfter(Duration.ZERO, name, breaks ? Severity.PAGE : Severity.WARN, service.id(),
+                AlertText.of(
+                        title + Plural.of(lasting.size(), "definition")
+                                + (lasting.size() == 1 ? " differs" : " differ"),
+                        Stream.concat(effect, differences).toList(), List.of(new Remedy.Compare(service.id(), null))));
+    }
+
+    /** While a cluster is down, its own alert explains why nothing is compared. */
+    private void checkComparisons(Service service) {
+        var name = AlertName.COMPARISON_FAILING;
+        var reasons = Stream.concat(
+                state.comparisons()
+                        .definitions(service)
+                        .map(KnownDefinitions::problem)
+                        .map("definitions: "::concat)
+                        .stream(),
+                state.comparisons()
+                        .queues(service, service.standby())
+                        .flatMap(known -> known.describeOldComparison(step.now()).stream()))
+                .toList();
+        if (reasons.isEmpty()) {
+            resolve(name, service.id(), "the clusters are compared again");
+        } else if (works(service.primary()) && works(service.standby())) {
+            reportAfter(COMPARED_WITHIN, name, Severity.WARN, service.id(),
+                    AlertText.of(
+                            "The clusters of " + service.id() + " are not compared. A difference would go unnoticed",
+                            reasons, List.of(new Remedy.Compare(service.id(), null))));
         } else {
             state.begun().remove(subject(name, service.id()));
         }

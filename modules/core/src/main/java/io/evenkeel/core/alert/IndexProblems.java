@@ -2,13 +2,14 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.remedy.Remedy;
-import io.evenkeel.core.text.Plural;
+import io.evenkeel.core.text.Counts;
 import io.evenkeel.core.time.Durations;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The problems of a queued index that concern both of its clusters. */
 public record IndexProblems(ServiceId service, String index) {
@@ -22,18 +23,36 @@ public record IndexProblems(ServiceId service, String index) {
                         new Remedy.Diagnose());
     }
 
-    public ProblemReported differences(long differing, long documents, List<String> examples) {
-        var name = AlertName.DOCUMENTS_DIFFER;
-        if (differing == 0) {
-            return resolved(name, "is equal in both clusters");
+    /**
+     * @param found with the differences of both clusters, and with what the worse one lacks
+     * @param lostInBoth of a sample of recent writes
+     */
+    public ProblemReported differences(QueueReading.Comparison found, long lostInBoth, List<String> examples) {
+        var coverage = found.coverage();
+        var lines = new ArrayList<String>();
+        found.describeWrong()
+                .ifPresent(wrong -> lines.addAll(List.of(wrong, found.isComplete()
+                        ? "A switch or a failback to the wrong side is refused. A failover from a dead cluster still works"
+                        : "A cluster lacks over 1 % of the index. No traffic moves to it")));
+        lines.add("Coverage: " + coverage.describe()
+                + (coverage.leavesOutMuch() ? ". Give both clusters the same retention" : ""));
+        lines.addAll(examples);
+        boolean pages = !found.isComplete() || lostInBoth > 1;
+        return firing(AlertName.DOCUMENTS_DIFFER, pages ? Severity.PAGE : Severity.WARN, headline(found, lostInBoth),
+                lines, found.wrong() > 0 ? new Remedy.Repair(service, index) : new Remedy.Compare(service, index));
+    }
+
+    /** An estimate changes with each sample, and each new title is sent again. */
+    private static String headline(QueueReading.Comparison found, long lostInBoth) {
+        if (found.wrong() > 0) {
+            return "differs between its clusters"
+                    + (found.coverage().sampled() == null ? " in " + Counts.exact(found.wrong(), "document") : "");
         }
-        boolean isLarge = !new QueueReading.Comparison(documents, differing, null).allowsFailover();
-        String effect = isLarge
-                ? "That is over 1 % of the index. No traffic moves to a cluster in which so many are wrong"
-                : "A switch or a failback to the wrong side is refused. A failover still works";
-        return firing(name, isLarge ? Severity.PAGE : Severity.WARN,
-                "differs between its clusters in " + Plural.of(differing, "document"),
-                Stream.concat(Stream.of(effect), examples.stream()).toList(), new Remedy.RepairWrites(index));
+        return lostInBoth > 0 ? "lacks recent writes in both clusters" : "can be compared only in part";
+    }
+
+    public ProblemReported noDifference(Coverage coverage) {
+        return resolved(AlertName.DOCUMENTS_DIFFER, "has no difference: " + coverage.describe());
     }
 
     /** With a writer it only warns, because a stalled writer sends its own page. */

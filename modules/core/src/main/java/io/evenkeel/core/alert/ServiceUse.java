@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param isProved whether a search through its name has worked since traffic moved
  * @param fallsBack whether the other cluster has the mark, and has no outage
  * @param decision on the failover away from this cluster
- * @param wrongInOther how many documents of the other cluster differ, or that nothing checks them
+ * @param doubts what is wrong in the other cluster, or that nothing checks its data
  */
 record ServiceUse(ServiceId service, ClusterId other, ClusterState otherState, boolean isServed, boolean hasFailedOver,
-        boolean isProved, boolean fallsBack, Optional<KnownDecision> decision, Optional<String> wrongInOther) {}
+        boolean isProved, boolean fallsBack, Optional<KnownDecision> decision, Optional<String> doubts) {}

@@ -25,7 +25,7 @@ public record WriterProblems(ServiceId service, ClusterId cluster, String index)
             case WRITES_REJECTED -> firing(name, Severity.WARN, "has rejected writes. They became dead letters", reason,
                     new Remedy.ListDeadLetters(index));
             case COMPARISON_FAILING -> firing(name, Severity.WARN, "cannot be compared with the other cluster", reason,
-                    new Remedy.VerifyWrites(index));
+                    new Remedy.Compare(service, index));
             case WRITES_STOPPED -> firing(name, Severity.PAGE, "is stalled. Its writes wait in Kafka", reason, doctor);
             case RESTORE_NEEDED ->
                 firing(name, Severity.PAGE, "lacks data and needs a restore", reason, new Remedy.Restore(cluster));

@@ -5,6 +5,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -55,6 +56,8 @@ public sealed interface DecisionInput {
 
     record QueueRead(QueueReading reading) implements DecisionInput {}
 
+    record DefinitionsRead(DefinitionReading reading) implements DecisionInput {}
+
     record TrafficChecked(TrafficCheck check) implements DecisionInput {}
 
     record MarkRead(MarkReading reading) implements DecisionInput {}
@@ -96,6 +99,7 @@ public sealed interface DecisionInput {
             case TrafficChecked _,
                     DataCompared _,
                     QueueRead _,
+                    DefinitionsRead _,
                     MarkRead _,
                     OutcomeReported _,
                     StandingOrderSet _,

@@ -3,7 +3,6 @@ package io.evenkeel.core.decision;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.decision.event.Stop;
-import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
@@ -94,6 +93,7 @@ public final class DecisionRules {
             case DecisionInput.DataCompared(var comparison, var vantage, var receivedAt) ->
                 state.comparisons().add(comparison, vantage, receivedAt);
             case DecisionInput.QueueRead(var reading) -> state.comparisons().add(reading, step.now());
+            case DecisionInput.DefinitionsRead(var reading) -> state.comparisons().add(reading, step.now());
             case DecisionInput.TrafficChecked(var check) -> new TrafficChecks(step).on(check);
             case DecisionInput.MarkRead(var reading) -> state.put(new KnownMark(reading, step.now()));
             case DecisionInput.RuleFailed(var cluster, var error) -> isolate(step, cluster, error);

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * REMOVE  a hold names the cluster or the service
- * REMOVE  it is in doubt: it has an outage, has lost data, stays behind, or has been active for 10 minutes
+ * REMOVE  it is in doubt: it has an outage, has lost data, breaks searches, stays behind, or is active for 10 min
  * REMOVE  it was in doubt, and the gates standby and catch-up have not passed since
  * REMOVE  it is inactive, and a queue is behind by a minute more than it may be
  * LEAVE   it is active, its data is not checked, or one of these gates does not pass
@@ -75,6 +75,7 @@ final class MarkRules {
         return switch (input) {
             case DecisionInput.DataCompared compared -> compared.comparison().service().equals(service.id());
             case DecisionInput.QueueRead(var reading) -> reading.service().equals(service.id());
+            case DecisionInput.DefinitionsRead(var reading) -> reading.service().equals(service.id());
             case DecisionInput.Ticked() -> now.getEpochSecond() % TICKS_APART == 0;
             case DecisionInput.NodeChanged _,
                     DecisionInput.FactsRead _,
@@ -90,7 +91,7 @@ final class MarkRules {
         var passedAt = data instanceof DataVerdict.CaughtUp ? checkedAt.orElseThrow() : before.passedAt();
         var doubt = outage().or(() -> comparisons.describeLoss(service, cluster))
                 .or(() -> activeSince == null
-                        ? comparisons.describeDamage(service, cluster).or(() -> lastingLag(passedAt))
+                        ? comparisons.doubts(service, cluster).describeDamage().or(() -> lastingLag(passedAt))
                         : longActive(activeSince))
                 .or(() -> Optional.ofNullable(before.doubtedAt()).flatMap(this::unproven));
         var doubtedAt = doubt.isEmpty() ? null : Objects.requireNonNullElse(before.doubtedAt(), move.now());

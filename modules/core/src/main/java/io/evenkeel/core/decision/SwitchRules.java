@@ -162,7 +162,13 @@ final class SwitchRules {
         var from = step.state().cluster(move.command().from());
         var to = step.state().cluster(move.command().to());
         var mandate = move.cause().mandate();
-        if (!to.servesSearches() && (mandate == null || !mandate.waived().contains(GateName.STANDBY))) {
+        boolean isExcused = mandate == null
+                ? from.state() == ClusterState.FAILED && step.policy()
+                        .service(move.command().service().value())
+                        .filter(service -> step.state().comparisons().isRedElsewhere(service, to, step.now()))
+                        .isPresent()
+                : mandate.waived().contains(GateName.STANDBY);
+        if (!to.servesSearches() && !isExcused) {
             return Optional.of(to.cluster() + " is " + to.state() + " now");
         }
         boolean changed = mandate == null

@@ -20,12 +20,15 @@ public record DataComparison(ServiceId service, Duration age, List<Side> sides, 
     /**
      * @param followers indices that follow a leader by cross-cluster replication, and so reject writes
      * @param partial whether shards could not be read. Then the cluster has at least these documents
+     * @param history a digest of the {@code history_uuid} of all shards. A restart keeps it. A restore, a lost shard or
+     *     a new index changes it. Null if it could not be read
      */
-    public record Side(ClusterId cluster, List<IndexData> indices, List<String> followers, boolean partial) {
+    public record Side(ClusterId cluster, List<IndexData> indices, List<String> followers, boolean partial,
+            @Nullable String history) {
 
         /** Of a cluster that was read completely. */
         public Side(ClusterId cluster, List<IndexData> indices, List<String> followers) {
-            this(cluster, indices, followers, false);
+            this(cluster, indices, followers, false, null);
         }
 
         public Side {

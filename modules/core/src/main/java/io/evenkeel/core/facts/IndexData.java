@@ -70,6 +70,14 @@ public record IndexData(String name, boolean exists, Documents all, Documents du
         return describeLoss(source).filter(_ -> !exists || source.due.count() > 0);
     }
 
+    /** Whether this copy is within {@code maxLag}, apart from the few missing documents that a failover tolerates. */
+    public boolean hasNearlyAllOf(IndexData source, Duration maxLag) {
+        long tolerated = QueueReading.Comparison.tolerated(source.due.count());
+        var filled = new Documents(Math.max(all.count(), source.due.count()), all.newest());
+        return describeLoss(source).isEmpty() && all.count() >= source.due.count() - tolerated
+                && new IndexData(name, exists, filled, due, newestUncopied).describeLag(source, maxLag).isEmpty();
+    }
+
     /** Says how far this copy is behind, if it lacks more than the writes of the last {@code maxLag}. */
     public Optional<String> describeLag(IndexData source, Duration maxLag) {
         var newest = all.newest();

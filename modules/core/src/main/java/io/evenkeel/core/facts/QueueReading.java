@@ -2,6 +2,7 @@ package io.evenkeel.core.facts;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.text.Counts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -27,24 +28,38 @@ public record QueueReading(ServiceId service, ClusterId cluster, String index, D
     public record Backlog(long writes, @Nullable Instant oldest, long sharedSeconds) {}
 
     /**
-     * What the last comparison with the other cluster says about this one.
+     * What the last comparison with the other cluster says about this one. After a sample, the numbers are estimates.
      *
      * @param wrong documents that differ, unless the topic proves this cluster right; and later writes that only it has
      *     rejected
+     * @param lacking of these, the ones that are missing or outdated here. Surplus documents do not count, and neither
+     *     do log lines that are kept as dead letters
+     * @param comparedAt when it began; null if only a command compares this index
      * @param equalAt when both clusters were last found equal; null if they never were
      */
-    public record Comparison(long documents, long wrong, @Nullable Instant equalAt) {
+    public record Comparison(Coverage coverage, long wrong, long lacking, @Nullable Instant comparedAt,
+            @Nullable Instant equalAt) {
 
-        /** Up to 1 % of wrong documents are better than an outage. */
-        public boolean allowsFailover() {
-            return wrong <= documents / 100;
+        /** How many of these documents a cluster may lack, because that is better than an outage: 1 %, or one. */
+        public static long tolerated(long documents) {
+            return Math.max(1, documents / 100);
+        }
+
+        public boolean isComplete() {
+            return lacking <= tolerated(coverage.covered());
+        }
+
+        public boolean isNearlyEqual() {
+            return wrong <= coverage.covered() / 100;
         }
 
         /** Empty if no document is wrong. */
         public Optional<String> describeWrong() {
             return wrong == 0
                     ? Optional.empty()
-                    : Optional.of(wrong + " of " + documents + " documents " + (wrong == 1 ? "differs" : "differ"));
+                    : Optional.of((coverage.sampled() == null ? "" : "about ") + Counts.exact(wrong) + " of "
+                            + Counts.rounded(Math.max(wrong, coverage.covered())) + " documents "
+                            + (wrong == 1 ? "differs" : "differ"));
         }
     }
 }

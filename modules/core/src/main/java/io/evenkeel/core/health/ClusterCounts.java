@@ -14,15 +14,16 @@ import io.evenkeel.core.probe.Proof;
  * @param usable not failing
  * @param unserved the canary did not work, for whatever reason
  * @param serving {@link ClusterView#servesSearches()}
+ * @param red {@link ClusterView#isOnlyRed()}
  * @param masterless no elected master
  * @param withMaster an elected master
  * @param unhealthy any other result than {@link ClusterView#healthy()}
  * @param healthy {@link ClusterView#healthy()}
  */
-public record ClusterCounts(int gone, int unusable, int failing, int usable, int unserved, int serving, int masterless,
-        int withMaster, int unhealthy, int healthy) {
+public record ClusterCounts(int gone, int unusable, int failing, int usable, int unserved, int serving, int red,
+        int masterless, int withMaster, int unhealthy, int healthy) {
 
-    static final ClusterCounts NONE = new ClusterCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    static final ClusterCounts NONE = new ClusterCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
     /** Of a single result, such as that of the pre-flight check. */
     public static ClusterCounts of(ClusterView view) {
@@ -43,7 +44,8 @@ public record ClusterCounts(int gone, int unusable, int failing, int usable, int
         boolean fails = outage || view.canary() == Proof.OVERLOADED;
         return new ClusterCounts(next(gone, view.canary() == Proof.GONE), next(unusable, outage), next(failing, fails),
                 next(usable, !fails), next(unserved, view.canary() != Proof.SERVED),
-                next(serving, view.servesSearches()), next(masterless, view.master() == ClusterView.Master.ABSENT),
+                next(serving, view.servesSearches()), next(red, view.isOnlyRed()),
+                next(masterless, view.master() == ClusterView.Master.ABSENT),
                 next(withMaster, view.master() == ClusterView.Master.SEEN), next(unhealthy, !view.healthy()),
                 next(healthy, view.healthy()));
     }
@@ -57,8 +59,8 @@ public record ClusterCounts(int gone, int unusable, int failing, int usable, int
     ClusterCounts plusConfirmation(boolean refused) {
         int next = next(gone, refused);
         return next >= HealthDefaults.CONFIRMATIONS
-                ? new ClusterCounts(next, unusable, failing, 0, unserved, 0, masterless, 0, unhealthy, 0)
-                : new ClusterCounts(next, unusable, failing, usable, unserved, serving, masterless, withMaster,
+                ? new ClusterCounts(next, unusable, failing, 0, unserved, 0, 0, masterless, 0, unhealthy, 0)
+                : new ClusterCounts(next, unusable, failing, usable, unserved, serving, red, masterless, withMaster,
                         unhealthy, healthy);
     }
 
@@ -69,7 +71,8 @@ public record ClusterCounts(int gone, int unusable, int failing, int usable, int
     /** No rule looks at more than this many in a row. */
     ClusterCounts upTo(int most) {
         return new ClusterCounts(Math.min(gone, most), Math.min(unusable, most), Math.min(failing, most),
-                Math.min(usable, most), Math.min(unserved, most), Math.min(serving, most), Math.min(masterless, most),
-                Math.min(withMaster, most), Math.min(unhealthy, most), Math.min(healthy, most));
+                Math.min(usable, most), Math.min(unserved, most), Math.min(serving, most), Math.min(red, most),
+                Math.min(masterless, most), Math.min(withMaster, most), Math.min(unhealthy, most),
+                Math.min(healthy, most));
     }
 }

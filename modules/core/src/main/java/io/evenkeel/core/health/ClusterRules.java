@@ -237,6 +237,9 @@ final class ClusterRules {
         if (agreed(ClusterCounts::serving, better)) {
             return ClusterCause.STATUS_REFUSED;
         }
+        if (agreed(ClusterCounts::red, better)) {
+            return ClusterCause.RED;
+        }
         if (!agreed(ClusterCounts::unserved, better)) {
             return ClusterCause.NONE;
         }

@@ -137,6 +137,11 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Healt
         return canaryWorks() && master != Master.ABSENT && status != HealthStatus.RED;
     }
 
+    /** The canary works and there is a master, but some index lacks a primary shard. */
+    public boolean isOnlyRed() {
+        return canaryWorks() && master == Master.SEEN && status == HealthStatus.RED;
+    }
+
     /** One line for people, such as {@code searches work, status red}. */
     public String summary() {
         var findings = new ArrayList<String>();

@@ -32,8 +32,9 @@ public final class CommandLine {
             case Remedy.Acknowledge(var incident) -> words("alerts", "acknowledge", incident) + REASON;
             case Remedy.Silence(var subject) -> words("alerts", "silence", subject) + REASON;
             case Remedy.Restore(var cluster) -> words("restore", cluster, "--repository", "NAME");
-            case Remedy.VerifyWrites(var index) -> words("writes", "verify", index);
-            case Remedy.RepairWrites(var index) -> words("writes", "verify", index, "--repair");
+            case Remedy.Replay(var cluster, var index) -> words("restore", cluster, "--index", index, "--replay-only");
+            case Remedy.Compare(var service, var index) -> words("compare", service) + option("--index ", index);
+            case Remedy.Repair(var service, var index) -> words("compare", service, "--index", index, "--repair");
             case Remedy.ListDeadLetters(var index) -> words("writes", "dead-letters", index);
             case Remedy.SwapIndex(var alias, var to) -> words("writes", "swap", alias, to);
             case Remedy.PublishPolicy(var file) -> "config publish" + option("--config ", file);

@@ -63,11 +63,14 @@ public sealed interface Remedy {
 
     record Restore(ClusterId cluster) implements Remedy {}
 
-    /** Compares a queued index in both clusters. */
-    record VerifyWrites(String index) implements Remedy {}
+    /** Applies the whole topic of a queued index again. */
+    record Replay(ClusterId cluster, String index) implements Remedy {}
+
+    /** @param index null for all indices of the service */
+    record Compare(ServiceId service, @Nullable String index) implements Remedy {}
 
     /** Shows a plan, and changes nothing. */
-    record RepairWrites(String index) implements Remedy {}
+    record Repair(ServiceId service, String index) implements Remedy {}
 
     record ListDeadLetters(String index) implements Remedy {}
 

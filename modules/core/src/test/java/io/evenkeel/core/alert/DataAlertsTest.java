@@ -15,8 +15,11 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.ExternalIndex;
 import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.decision.policy.WriteQueue;
+import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.DefinitionDifference;
+import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.facts.MarkReading;
@@ -78,12 +81,74 @@ class DataAlertsTest {
     void thePageOfAFailoverSaysHowManyDocumentsDiffer() {
         service = new Service(SEARCH.id(), PRIMARY, STANDBY)
                 .with(List.of(new WriteQueue("products", DecisionPolicy.MAX_LAG)));
-        apply(new DecisionInput.QueueRead(new QueueReading(SEARCH.id(), STANDBY, "products", Duration.ZERO,
-                new QueueReading.Backlog(0, null, 0), false, null, new QueueReading.Comparison(300, 2, null))));
+        apply(new DecisionInput.QueueRead(
+                new QueueReading(SEARCH.id(), STANDBY, "products", Duration.ZERO, new QueueReading.Backlog(0, null, 0),
+                        false, null, new QueueReading.Comparison(Coverage.all(300), 2, 2, null, null))));
         cluster(PRIMARY, ClusterState.FAILED);
         moveTo(STANDBY);
         assertThat(named(AlertName.CLUSTER_FAILED).getLast().lines())
                 .contains("standby/products: 2 of 300 documents differ");
+    }
+
+    private void readDefinitionsFor(int minutes, DefinitionReading reading) {
+        for (int round = 0; round <= 2 * minutes; round++) {
+            apply(new DecisionInput.DefinitionsRead(reading));
+            tickFor(30);
+        }
+    }
+
+    @Test
+    void aDefinitionThatStaysDifferentWarnsAndPagesIfItBreaksSearches() {
+        var window = new DefinitionDifference("orders", "orders: settings.max_result_window", "50000", "10000", false);
+        var type = new DefinitionDifference("orders", "orders: mappings.properties.price.type", "long", "float", true);
+        readDefinitionsFor(2, DefinitionReading.of(SEARCH.id(), List.of(window)));
+        assertThat(named(AlertName.DEFINITIONS_DIFFER)).isEmpty();
+
+        readDefinitionsFor(3, DefinitionReading.of(SEARCH.id(), List.of(window, type)));
+        assertThat(named(AlertName.DEFINITIONS_DIFFER)).extracting(Alert::severity)
+                .containsExactly(Alert.Severity.WARN, Alert.Severity.PAGE);
+        assertThat(named(AlertName.DEFINITIONS_DIFFER).getLast().lines()).contains(
+                "orders: mappings.properties.price.type is long in primary, and float in standby",
+                "orders: settings.max_result_window is 50000 in primary, and 10000 in standby");
+
+        readDefinitionsFor(0, DefinitionReading.of(SEARCH.id(), List.of()));
+        assertThat(named(AlertName.DEFINITIONS_DIFFER).getLast().fires()).isFalse();
+    }
+
+    @Test
+    void definitionsThatCannotBeReadWarn() {
+        readDefinitionsFor(6, new DefinitionReading(SEARCH.id(), List.of(), "standby: the cluster answers 403"));
+
+        assertThat(named(AlertName.COMPARISON_FAILING).getLast().lines())
+                .contains("definitions: standby: the cluster answers 403");
+    }
+
+    @Test
+    void aResultThatIsTooOldWarns() {
+        service = new Service(SEARCH.id(), PRIMARY, STANDBY)
+                .with(List.of(new WriteQueue("products", DecisionPolicy.MAX_LAG)));
+        apply(new DecisionInput.QueueRead(
+                new QueueReading(SEARCH.id(), STANDBY, "products", Duration.ZERO, new QueueReading.Backlog(0, null, 0),
+                        false, null, new QueueReading.Comparison(Coverage.all(300), 0, 0, T0, T0))));
+        tickFor(31 * 60);
+        tickFor(4 * 60);
+        assertThat(named(AlertName.COMPARISON_FAILING)).isEmpty();
+
+        tickFor(60);
+        assertThat(named(AlertName.COMPARISON_FAILING).getLast().lines())
+                .contains("products was last compared at 10:00 UTC");
+    }
+
+    @Test
+    void thePageOfAFailoverNamesEachDoubt() {
+        compareForAMinute(900, 899, null);
+        readDefinitionsFor(0, DefinitionReading.of(SEARCH.id(),
+                List.of(new DefinitionDifference("orders", "orders: aliases.shop", "present", null, true))));
+        cluster(PRIMARY, ClusterState.FAILED);
+        moveTo(STANDBY);
+
+        assertThat(String.join(" ", named(AlertName.CLUSTER_FAILED).getLast().lines())).contains("899 of 900",
+                "aliases.shop");
     }
 
     @Test

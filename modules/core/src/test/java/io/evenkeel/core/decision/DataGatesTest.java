@@ -25,6 +25,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DataGatesTest {
 
@@ -191,6 +193,81 @@ class DataGatesTest {
                 .cluster(STANDBY, ClusterState.FAILED)
                 .cluster(STANDBY, ClusterState.HEALTHY);
         assertFailoverIsBlocked("not compared since its outage");
+    }
+
+    private static Side side(ClusterId cluster, int documents, String history, boolean partial) {
+        return new Side(cluster, side(cluster, documents).indices(), List.of(), partial, history);
+    }
+
+    /** Both clusters die, and the standby returns first. */
+    private void returnWith(Side standby) {
+        compare(side(PRIMARY, 900), side(STANDBY, 900, "old", false)).later(1)
+                .cluster(STANDBY, ClusterState.FAILED)
+                .cluster(PRIMARY, ClusterState.FAILED)
+                .later(7200)
+                .cluster(STANDBY, ClusterState.HEALTHY)
+                .later(1);
+        compare(standby).later(600);
+    }
+
+    @Test
+    void aStandbyThatReturnsFirstWithItsShardsGetsTheTraffic() {
+        returnWith(side(STANDBY, 900, "old", false));
+
+        assertThat(world.requested()).containsExactly("move search from primary to standby");
+    }
+
+    @Test
+    void aStandbyThatReturnsWithOtherShardsDoesNot() {
+        returnWith(side(STANDBY, 900, "restored", false));
+
+        assertThat(world.requests).isEmpty();
+    }
+
+    @Test
+    void aStandbyThatIsStillBeingRestoredDoesNot() {
+        returnWith(side(STANDBY, 900, "old", true));
+
+        assertThat(world.requests).isEmpty();
+    }
+
+    @Test
+    void aStandbyThatHasMissedWritesDuringItsOwnOutageDoesNot() {
+        compare(side(PRIMARY, 900), side(STANDBY, 900, "old", false)).later(1)
+                .cluster(STANDBY, ClusterState.FAILED)
+                .later(600);
+        compare(side(PRIMARY, 950)).cluster(PRIMARY, ClusterState.FAILED)
+                .later(1)
+                .cluster(STANDBY, ClusterState.HEALTHY)
+                .later(1);
+        compare(side(STANDBY, 900, "old", false)).later(600);
+
+        assertThat(world.requests).isEmpty();
+    }
+
+    @Test
+    void onePercentOfMissingDocumentsStopsASwitchButNoFailover() {
+        compare(side(PRIMARY, 900), side(STANDBY, 891)).switchTo("search", "standby");
+        assertThat(world.last().reason()).contains("is refused", "891 of 900");
+
+        failPrimary();
+        assertThat(world.requests).hasSize(1);
+    }
+
+    @Test
+    void moreThanThatStopsAFailover() {
+        compare(side(PRIMARY, 900), side(STANDBY, 890));
+        assertFailoverIsBlocked("890 of 900");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRedStandbyGetsTheTrafficOnlyIfTheServiceHasAllItsShards(boolean isOwnIndexRed) {
+        world.red(STANDBY).later(60);
+        compare(side(PRIMARY, 9), side(STANDBY, 9)).cluster(PRIMARY, ClusterState.FAILED).later(80);
+        compare(side(STANDBY, 9, "old", isOwnIndexRed)).later(10);
+
+        assertThat(world.requests).hasSize(isOwnIndexRed ? 0 : 1);
     }
 
     @Test

@@ -48,6 +48,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Two clusters and a service. Applies inputs to the rules and keeps the outputs. */
 public final class DecisionWorld {
@@ -210,12 +211,20 @@ public final class DecisionWorld {
                 transition(id, from == null ? ClusterState.UNKNOWN : from, to, now, version++)));
     }
 
+    /** The cluster is DEGRADED only because some index lacks a primary shard. */
+    DecisionWorld red(ClusterId id) {
+        return degraded(id, ClusterCause.RED, null);
+    }
+
     /** The cluster is DEGRADED because of these searches. */
     DecisionWorld searches(ClusterId id, SearchQuality searches) {
+        return degraded(id, ClusterCause.SEARCHES, searches);
+    }
+
+    private DecisionWorld degraded(ClusterId id, ClusterCause cause, @Nullable SearchQuality searches) {
         var from = clusterStates.put(id, ClusterState.DEGRADED);
-        return apply(new DecisionInput.ClusterChanged(
-                new ClusterTransition(id, from, ClusterState.DEGRADED, ClusterCause.SEARCHES, now, version,
-                        version++ - 1, now, "because", Voters.of(3, 3), VOTES, List.of(), "r1", null, searches)));
+        return apply(new DecisionInput.ClusterChanged(new ClusterTransition(id, from, ClusterState.DEGRADED, cause, now,
+                version, version++ - 1, now, "because", Voters.of(3, 3), VOTES, List.of(), "r1", null, searches)));
     }
 
     /** HEALTH processes everything up to the new time. */

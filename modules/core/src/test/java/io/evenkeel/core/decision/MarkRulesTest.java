@@ -17,6 +17,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.ExternalIndex;
 import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.decision.policy.WriteQueue;
+import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexData;
@@ -263,8 +264,9 @@ class MarkRulesTest {
     void onlyMoreThanOnePercentOfWrongDocumentsRemoveIt() {
         world = world(UNCHECKED.with(List.of(new WriteQueue("products", Duration.ofSeconds(30)))), true);
         for (int wrong : List.of(3, 4)) {
-            world.apply(new DecisionInput.QueueRead(new QueueReading(SERVICE, STANDBY, "products", Duration.ZERO,
-                    new QueueReading.Backlog(0, null, 0), false, null, new QueueReading.Comparison(300, wrong, null))));
+            world.apply(new DecisionInput.QueueRead(
+                    new QueueReading(SERVICE, STANDBY, "products", Duration.ZERO, new QueueReading.Backlog(0, null, 0),
+                            false, null, new QueueReading.Comparison(Coverage.all(300), wrong, wrong, null, null))));
             assertMark(STANDBY, wrong == 3 ? SET : REMOVE, "");
         }
     }

@@ -44,7 +44,7 @@ class OutageHistoryTest {
         var due = world.now.minus(DecisionPolicy.MAX_LAG);
         return new Side(cluster, List
                 .of(new IndexData("orders", true, documents(upTo), documents(upTo.isBefore(due) ? upTo : due), null)),
-                List.of(), partial);
+                List.of(), partial, null);
     }
 
     private static Documents documents(Instant upTo) {

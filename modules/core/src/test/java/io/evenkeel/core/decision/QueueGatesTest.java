@@ -8,14 +8,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.WriteQueue;
+import io.evenkeel.core.facts.Coverage;
+import io.evenkeel.core.facts.DefinitionDifference;
+import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.QueueReading.Backlog;
 import io.evenkeel.core.health.event.ClusterState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -43,9 +48,106 @@ class QueueGatesTest {
 
     /** Of 300 documents. */
     private DecisionWorld readWrong(ClusterId cluster, int wrong) {
+        return read(cluster, new QueueReading.Comparison(Coverage.all(300), wrong, wrong, world.now, null));
+    }
+
+    private DecisionWorld read(ClusterId cluster, QueueReading.Comparison found) {
         return world.later(1)
-                .apply(new DecisionInput.QueueRead(new QueueReading(SERVICE, cluster, "products", Duration.ZERO,
-                        NOTHING, false, null, new QueueReading.Comparison(300, wrong, null))));
+                .apply(new DecisionInput.QueueRead(
+                        new QueueReading(SERVICE, cluster, "products", Duration.ZERO, NOTHING, false, null, found)));
+    }
+
+    /** The standby has 5 % that the primary has lost. */
+    private DecisionWorld readSurplus(Instant comparedAt) {
+        return read(STANDBY, new QueueReading.Comparison(Coverage.all(300), 15, 0, comparedAt, null));
+    }
+
+    /** For so long, each comparison finds that the standby lacks an alias. */
+    private DecisionWorld lackAliasFor(int seconds) {
+        var reading = new DecisionInput.DefinitionsRead(DefinitionReading.of(SERVICE,
+                List.of(new DefinitionDifference("products", "products: aliases.shop", "present", null, true))));
+        world.apply(reading).later(seconds).apply(reading);
+        return read(STANDBY, NOTHING);
+    }
+
+    private Mark.Wish markOfStandby() {
+        return world.state.services().get(SERVICE.value()).status().mark(STANDBY).orElseThrow().wish();
+    }
+
+    @Test
+    void surplusDocumentsStopASwitchButNeitherTheMarkNorAFailover() {
+        readSurplus(world.now).switchTo("search", "standby");
+        assertThat(world.last().reason()).contains("is refused", "15 of 300 documents differ");
+        assertThat(markOfStandby()).isEqualTo(Mark.Wish.SET);
+
+        assertThat(world.cluster(PRIMARY, ClusterState.FAILED).requests).hasSize(1);
+    }
+
+    @Test
+    void aComparisonFromMoreThanAnHourAgoExcusesNoSurplus() {
+        readSurplus(world.now.minusSeconds(3700));
+        assertStays(PRIMARY, "15 of 300 documents differ");
+    }
+
+    @Test
+    void aClusterThatStillServesIsNotLeftForOneWithASurplus() {
+        readSurplus(world.now).cluster(PRIMARY, ClusterState.QUORUM_LOST);
+
+        assertThat(world.requests).isEmpty();
+        assertThat(catchUp()).contains("15 of 300 documents differ");
+    }
+
+    @Test
+    void aSingleOddDocumentOfASmallIndexStopsNoFailover() {
+        read(STANDBY, new QueueReading.Comparison(Coverage.all(20), 1, 1, world.now, null));
+
+        assertThat(world.cluster(PRIMARY, ClusterState.FAILED).requests).hasSize(1);
+    }
+
+    @Test
+    void aMissingAliasIsToleratedDuringADeployment() {
+        lackAliasFor(179);
+        assertThat(markOfStandby()).isEqualTo(Mark.Wish.SET);
+
+        world.switchTo("search", "standby");
+        assertThat(world.requests).hasSize(1);
+    }
+
+    @Test
+    void aMissingAliasThenRemovesTheMarkAndStopsASwitchButNoFailover() {
+        lackAliasFor(180).switchTo("search", "standby");
+        assertThat(world.last().reason()).contains("is refused",
+                "aliases.shop is present in primary, and missing in standby");
+        assertThat(markOfStandby()).isEqualTo(Mark.Wish.REMOVE);
+
+        assertThat(world.cluster(PRIMARY, ClusterState.FAILED).requests).hasSize(1);
+    }
+
+    @Test
+    void aFailedComparisonOfDefinitionsEndsNoDifferenceButASuccessfulOneDoes() {
+        lackAliasFor(180)
+                .apply(new DecisionInput.DefinitionsRead(new DefinitionReading(SERVICE, List.of(), "no answer")));
+        assertThat(markOfStandby()).isEqualTo(Mark.Wish.REMOVE);
+
+        world.apply(new DecisionInput.DefinitionsRead(DefinitionReading.of(SERVICE, List.of())));
+        read(STANDBY, NOTHING);
+        assertThat(markOfStandby()).isEqualTo(Mark.Wish.SET);
+    }
+
+    @Test
+    void aRedIndexOfAnotherServiceStopsASwitchButNoFailover() {
+        world.red(STANDBY).later(60);
+        read(STANDBY, NOTHING).switchTo("search", "standby");
+        assertThat(world.last().reason()).contains("is refused", "standby is DEGRADED");
+
+        assertThat(world.cluster(PRIMARY, ClusterState.FAILED).requests).hasSize(1);
+    }
+
+    @Test
+    void aReadingFromBeforeTheStandbyTurnedRedProvesNothing() {
+        read(STANDBY, NOTHING).later(1).red(STANDBY).later(60).cluster(PRIMARY, ClusterState.FAILED);
+
+        assertThat(world.last().decidedBy()).contains(GateName.STANDBY);
     }
 
     private Backlog behind(int seconds) {

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
+import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
@@ -244,6 +245,7 @@ class ClusterHealthTest {
         assertThat(states(slow)).last().isEqualTo(ClusterState.FAILED);
         slow.clusterRounds(1, RED);
         assertThat(states(slow)).last().isEqualTo(ClusterState.DEGRADED);
+        assertThat(slow.clusters.getLast().cause()).isEqualTo(ClusterCause.RED);
         slow.clusterRounds(2, GREEN);
         assertThat(states(slow)).last().isEqualTo(ClusterState.DEGRADED);
         slow.clusterRounds(1, GREEN);

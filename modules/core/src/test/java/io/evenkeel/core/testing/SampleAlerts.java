@@ -41,10 +41,14 @@ import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.DefinitionDifference;
+import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.MarkReading;
+import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.Cause;
 import io.evenkeel.core.health.event.ClusterCause;
@@ -265,6 +269,7 @@ public final class SampleAlerts {
                     .healthyStandby()
                     .onPrimary()
                     .compared(null, List.of());
+            case DEFINITIONS_DIFFER -> sample.onPrimary().withoutAlias();
             case WRITES_SPLIT -> sample.onStandby().compared(T0.plusSeconds(1), List.of());
             case FOLLOWER_ACTIVE -> sample.onStandby().compared(null, List.of("orders"));
             case WRITES_BLOCKED -> sample.blocked();
@@ -285,8 +290,9 @@ public final class SampleAlerts {
             case COMPARISON_FAILING ->
                 sample.report(PRODUCTS.report(name, "the cluster answers 403 security_exception"));
             case WRITES_LAGGING -> sample.report(BOTH_COPIES.lag(Duration.ofMinutes(2), false));
-            case DOCUMENTS_DIFFER -> sample.report(BOTH_COPIES.differences(1, 500,
-                    List.of("document 42 is only in primary, and the topic agrees with primary")));
+            case DOCUMENTS_DIFFER ->
+                sample.report(BOTH_COPIES.differences(new QueueReading.Comparison(Coverage.all(500), 1, 1, null, null),
+                        0, List.of("document 42 is only in primary, and the topic agrees with primary")));
             case SNAPSHOT_TOO_OLD -> sample.report(BOTH_COPIES.snapshots(Duration.ofHours(84), List
                     .of("primary: the newest is from 2026-11-17T02:00:00Z", "standby: no complete snapshot found")));
             case SERVICE_UNPROTECTED -> sample.cluster(ClusterState.HEALTHY, 3, "", null).onStandby();
@@ -413,6 +419,14 @@ public final class SampleAlerts {
                     now)).pass(Duration.ZERO);
         }
         return this;
+    }
+
+    private SampleAlerts withoutAlias() {
+        var reading = DefinitionReading.of(new ServiceId("search"),
+                List.of(new DefinitionDifference("orders", "orders: aliases.shop", "present", null, true)));
+        on(new DecisionInput.DefinitionsRead(reading)).pass(Duration.ofMinutes(3));
+        on(new DecisionInput.HealthProgressed(new HealthProgress(0, now)));
+        return on(new DecisionInput.DefinitionsRead(reading)).pass(Duration.ZERO);
     }
 
     private SampleAlerts healthyStandby() {

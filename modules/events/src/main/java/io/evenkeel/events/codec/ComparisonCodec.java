@@ -2,17 +2,21 @@ package io.evenkeel.events.codec;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.DefinitionDifference;
+import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.events.avro.ComparedIndex;
 import io.evenkeel.events.avro.ComparedSide;
+import io.evenkeel.events.avro.DifferentDefinition;
 import io.evenkeel.events.avro.QueueBacklog;
 import io.evenkeel.events.avro.QueueComparison;
 
-/** Comparisons of the data of two clusters, and readings of queued indices. */
+/** Comparisons of the data of two clusters, and readings of queued indices and of definitions. */
 final class ComparisonCodec {
 
     private ComparisonCodec() {}
@@ -25,7 +29,7 @@ final class ComparisonCodec {
 
     private static ComparedSide encode(Side side) {
         return new ComparedSide(side.cluster().value(), side.indices().stream().map(ComparisonCodec::encode).toList(),
-                side.followers(), side.partial());
+                side.followers(), side.partial(), side.history());
     }
 
     private static ComparedIndex encode(IndexData index) {
@@ -43,7 +47,8 @@ final class ComparisonCodec {
     private static Side decode(ComparedSide avro) {
         return new Side(new ClusterId(avro.getCluster()),
                 avro.getIndices().stream().map(ComparisonCodec::decode).toList(),
-                avro.getFollowers().stream().map(AvroValues::cut).toList(), avro.getPartial());
+                avro.getFollowers().stream().map(AvroValues::cut).toList(), avro.getPartial(),
+                AvroValues.cutOrNull(avro.getHistory()));
     }
 
     private static IndexData decode(ComparedIndex avro) {
@@ -60,13 +65,15 @@ final class ComparisonCodec {
                 reading.index(), AvroValues.micros(reading.age()),
                 backlog == null
                         ? null
-                        : new QueueBacklog(
-                                backlog.writes(), AvroValues.microsOrNull(backlog.oldest()), backlog.sharedSeconds()),
-                reading.needsRestore(), reading.problem(),
-                found == null
-                        ? null
-                        : new QueueComparison(found.documents(), found.wrong(),
-                                AvroValues.microsOrNull(found.equalAt())));
+                        : new QueueBacklog(backlog.writes(), AvroValues.microsOrNull(backlog.oldest()),
+                                backlog.sharedSeconds()),
+                reading.needsRestore(), reading.problem(), found == null ? null : encode(found));
+    }
+
+    private static QueueComparison encode(QueueReading.Comparison found) {
+        var coverage = found.coverage();
+        return new QueueComparison(coverage.documents(), coverage.leftOut(), coverage.sampled(), found.wrong(),
+                found.lacking(), AvroValues.microsOrNull(found.comparedAt()), AvroValues.microsOrNull(found.equalAt()));
     }
 
     static QueueReading decode(io.evenkeel.events.avro.QueueReading avro) {
@@ -78,10 +85,31 @@ final class ComparisonCodec {
                         ? null
                         : new QueueReading.Backlog(backlog.getWrites(),
                                 AvroValues.instantOrNull(backlog.getOldestMicros()), backlog.getSharedSeconds()),
-                avro.getNeedsRestore(), avro.getProblem(),
-                found == null
-                        ? null
-                        : new QueueReading.Comparison(found.getDocuments(), found.getWrong(),
-                                AvroValues.instantOrNull(found.getEqualAtMicros())));
+                avro.getNeedsRestore(), avro.getProblem(), found == null ? null : decode(found));
+    }
+
+    private static QueueReading.Comparison decode(QueueComparison avro) {
+        return new QueueReading.Comparison(new Coverage(avro.getDocuments(), avro.getLeftOut(), avro.getSampled()),
+                avro.getWrong(), avro.getLacking(), AvroValues.instantOrNull(avro.getComparedAtMicros()),
+                AvroValues.instantOrNull(avro.getEqualAtMicros()));
+    }
+
+    static io.evenkeel.events.avro.DefinitionReading encode(DefinitionReading reading) {
+        var differences = reading.differences()
+                .stream()
+                .map(found -> new DifferentDefinition(found.index(), found.path(), found.primary(), found.standby(),
+                        found.breaksSearches()));
+        return new io.evenkeel.events.avro.DefinitionReading(reading.service().value(), differences.toList(),
+                reading.problem());
+    }
+
+    static DefinitionReading decode(io.evenkeel.events.avro.DefinitionReading avro) {
+        var differences = avro.getDifferences()
+                .stream()
+                .map(found -> new DefinitionDifference(AvroValues.cutOrNull(found.getIndex()),
+                        AvroValues.cut(found.getPath()), AvroValues.cutOrNull(found.getPrimary()),
+                        AvroValues.cutOrNull(found.getStandby()), found.getBreaksSearches()));
+        return new DefinitionReading(new ServiceId(avro.getService()), differences.toList(),
+                AvroValues.cutOrNull(avro.getProblem()));
     }
 }

@@ -15,6 +15,7 @@ import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -69,6 +70,7 @@ public final class EventCodec {
             case TrafficCheck check -> FailoverCodec.encode(check);
             case MarkReading reading -> FailoverCodec.encode(reading);
             case QueueReading reading -> ComparisonCodec.encode(reading);
+            case DefinitionReading reading -> ComparisonCodec.encode(reading);
             case DataComparison comparison -> ComparisonCodec.encode(comparison);
             case ClusterFacts facts -> FactsCodec.encode(facts);
             case PolicyRecord policy -> new io.evenkeel.events.avro.Policy(policy.revision(), policy.part(),
@@ -117,6 +119,7 @@ public final class EventCodec {
             case io.evenkeel.events.avro.Delivery delivery -> NotificationCodec.decode(delivery);
             case io.evenkeel.events.avro.TrafficCheck check -> FailoverCodec.decode(check);
             case io.evenkeel.events.avro.MarkReading reading -> FailoverCodec.decode(reading);
+            case io.evenkeel.events.avro.DefinitionReading reading -> ComparisonCodec.decode(reading);
             case io.evenkeel.events.avro.QueueReading reading -> ComparisonCodec.decode(reading);
             case io.evenkeel.events.avro.DataComparison comparison -> ComparisonCodec.decode(comparison);
             case io.evenkeel.events.avro.ClusterFacts facts -> FactsCodec.decode(facts);

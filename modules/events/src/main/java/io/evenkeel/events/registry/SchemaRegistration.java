@@ -10,6 +10,7 @@ import io.evenkeel.events.avro.ClusterFacts;
 import io.evenkeel.events.avro.ClusterStatus;
 import io.evenkeel.events.avro.ClusterTransition;
 import io.evenkeel.events.avro.DataComparison;
+import io.evenkeel.events.avro.DefinitionReading;
 import io.evenkeel.events.avro.Delivery;
 import io.evenkeel.events.avro.DrillRun;
 import io.evenkeel.events.avro.FailoverTransition;
@@ -172,8 +173,8 @@ public final class SchemaRegistration {
         schemas.put(topics.decisionInputs(),
                 List.of(NodeTransition.SCHEMA$, ClusterTransition.SCHEMA$, VantageTransition.SCHEMA$,
                         FailoverTransition.SCHEMA$, TrafficCheck.SCHEMA$, ActionOutcome.SCHEMA$, Target.SCHEMA$,
-                        ClusterFacts.SCHEMA$, DataComparison.SCHEMA$, QueueReading.SCHEMA$, MarkReading.SCHEMA$,
-                        HealthProgress.SCHEMA$, Tick.SCHEMA$));
+                        ClusterFacts.SCHEMA$, DataComparison.SCHEMA$, QueueReading.SCHEMA$, DefinitionReading.SCHEMA$,
+                        MarkReading.SCHEMA$, HealthProgress.SCHEMA$, Tick.SCHEMA$));
         schemas.put(topics.decisions(), List.of(ActionVerdict.SCHEMA$, OperationProgress.SCHEMA$, Stop.SCHEMA$));
         schemas.put(topics.actionRequests(), List.of(ActionRequest.SCHEMA$));
         schemas.put(topics.actionOutcomes(), List.of(ActionOutcome.SCHEMA$));

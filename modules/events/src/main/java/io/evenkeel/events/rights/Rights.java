@@ -47,7 +47,8 @@ public final class Rights {
                     new Right(GROUP, List.of(prefix + "decision"), false, Set.of(DESCRIBE)));
             case WRITER -> List.of(beginning(TOPIC, topics.writesPrefix(), CREATE, READ, DESCRIBE_CONFIGS),
                     on(List.of(topics.writeCheckpoints()), CREATE, READ, WRITE, DESCRIBE_CONFIGS),
-                    on(List.of(topics.deadLetters(), topics.problems()), WRITE, DESCRIBE_CONFIGS),
+                    on(List.of(topics.deadLetters()), READ, WRITE, DESCRIBE_CONFIGS),
+                    on(List.of(topics.problems()), WRITE, DESCRIBE_CONFIGS),
                     beginning(GROUP, topics.writesPrefix(), READ));
             case PRODUCER ->
                 List.of(beginning(TOPIC, topics.writesPrefix(), WRITE), on(List.of(topics.serviceStates()), READ));

@@ -32,7 +32,10 @@ import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DefinitionDifference;
+import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.MarkReading;
@@ -262,11 +265,16 @@ public final class SampleEvents {
                                 List.of(new DataComparison.Side(new ClusterId("standby"),
                                         List.of(new IndexData("orders", true, new IndexData.Documents(9, T0),
                                                 new IndexData.Documents(7, T0.minusSeconds(1)), T0.minusSeconds(2))),
-                                        List.of("orders"), true)),
+                                        List.of("orders"), true, "a history")),
                                 "primary: no answer"),
                         new QueueReading(new ServiceId("search"), CLUSTER, "products", Duration.ofMillis(7),
                                 new QueueReading.Backlog(9, T0, 2), true, "the index has a new history",
-                                new QueueReading.Comparison(500, 3, T0)),
+                                new QueueReading.Comparison(new Coverage(5_000, 7, 3_000L), 3, 2, T0.plusSeconds(1),
+                                        T0)),
+                        new DefinitionReading(new ServiceId("search"),
+                                List.of(new DefinitionDifference("shop-*", "shop-1: aliases.shop", "{}", null, true),
+                                        new DefinitionDifference(null, "scripts.rank", null, "{}", false)),
+                                "refused"),
                         new QueueReading(new ServiceId("search"), CLUSTER, "products", Duration.ZERO, null, false,
                                 "no answer", null),
                         new TrafficCheck(new ServiceId("search"), Duration.ofMillis(7), "primary", "standby", true,

@@ -84,14 +84,14 @@ public record DataProbe(ServiceId service, ExternalIndices external, List<Cluste
         for (var index : external.entries()) {
             var due = reader.readUpTo(index, now.minus(index.maxLag()));
             var hits = reader.readAll(index);
-            var all = hits.documents();
+            var all = withUsableTimes(reader, index, hits.documents(), now);
             partial |= due.partial() || hits.partial();
-            requireUsableTime(index, all, now);
             var uncopied = other.flatMap(there -> findUncopied(there, index, due)).orElse(null);
             indices.add(new IndexData(index.name(), due.indexExists(), all, due.documents(), uncopied));
             followers.addAll(reader.findFollowers(index.name()));
         }
-        return new Side(cluster, indices, followers, partial);
+        return new Side(cluster, indices, followers, partial,
+                partial ? null : reader.readHistory(external.names()).orElse(null));
     }
 
     private static Optional<Instant> findUncopied(IndexReader other, ExternalIndex index, IndexReader.Hits due) {
@@ -103,16 +103,23 @@ public record DataProbe(ServiceId service, ExternalIndices external, List<Cluste
         }
     }
 
-    private void requireUsableTime(ExternalIndex index, Documents all, Instant now) throws IOException {
+    /** Leaves out the time of a single document from the future. More of them are the sign of a wrong clock. */
+    private Documents withUsableTimes(IndexReader reader, ExternalIndex index, Documents all, Instant now)
+            throws IOException {
         var newest = all.newest();
         if (all.count() > 0 && newest == null) {
             throw new IOException("no document of " + index.name() + " has the date field " + index.timeField()
                     + ". Check its timeField");
         }
-        // Such documents become due too late, which would hide a lag.
-        if (newest != null && newest.isAfter(now.plus(index.maxLag()).plus(external.maxAge()))) {
-            throw new IOException(index.timeField() + " of a document in " + index.name()
-                    + " is in the future. Check the document, and the clocks of writers and agents");
+        var latest = now.plus(index.maxLag()).plus(external.maxAge());
+        if (newest == null || !newest.isAfter(latest)) {
+            return all;
         }
+        var times = reader.readNewest(index, 2).times().values().stream().filter(time -> !time.isAfter(latest));
+        // Such documents become due too late, which would hide a lag.
+        return new Documents(all.count(),
+                times.findFirst()
+                        .orElseThrow(() -> new IOException(index.timeField() + " of documents in " + index.name()
+                                + " is in the future. Check the documents, and the clocks of writers and agents")));
     }
 }

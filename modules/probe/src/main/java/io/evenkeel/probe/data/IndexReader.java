@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeSet;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Reads indices through one node. A result without some shards is marked as partial. */
@@ -31,6 +33,8 @@ public record IndexReader(ProbeHttp http, String url) {
     private static final int SAMPLE_SIZE = 50;
     /** Queries travel in the URL, and Elasticsearch accepts 4 KiB there. */
     private static final int ID_CHARACTERS = 2500;
+    private static final String HISTORIES =
+            "_stats/docs?level=shards&filter_path=error,indices.*.shards.*.commit.user_data.history_uuid";
     /** The settings that mark a follower in Elasticsearch and in OpenSearch. */
     private static final String FOLLOWING = "index.xpack.ccr.following_index";
     private static final String LEADER = "index.plugins.replication.follower.leader_index";
@@ -49,7 +53,26 @@ public record IndexReader(ProbeHttp http, String url) {
     }
 
     Hits readAll(ExternalIndex index) throws IOException {
-        return search(index, Map.of("match_all", Map.of()), 1);
+        return readNewest(index, 1);
+    }
+
+    Hits readNewest(ExternalIndex index, int count) throws IOException {
+        return search(index, Map.of("match_all", Map.of()), count);
+    }
+
+    /** A digest of the histories of all shards. Empty if the login lacks {@code monitor}, or the read fails. */
+    Optional<String> readHistory(List<String> indices) {
+        var histories = new TreeSet<String>();
+        try {
+            for (String index : indices) {
+                histories.addAll(parse(index, send(index, HISTORIES)).findValuesAsText("history_uuid"));
+            }
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+        return histories.isEmpty()
+                ? Optional.empty()
+                : Optional.of(UUID.nameUUIDFromBytes(histories.toString().getBytes(UTF_8)).toString());
     }
 
     /** Includes documents without a time. */

@@ -7,6 +7,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.health.policy.HealthPolicy;
@@ -188,7 +189,7 @@ final class ConfigReader {
         var nodes = section.sections("nodes").stream().map(ConfigReader::staticNode).toList();
         boolean endpointOnly = seeds.isEmpty() && nodes.isEmpty();
         var cluster = new Cluster(id, section.textOrNull("clusterName"), seeds, nodes, groups(section),
-                aws(section.section("aws")), section.text("canaryIndex", "evenkeel-canary"), pace,
+                aws(section.section("aws")), section.text("canaryIndex", Mark.CANARY_INDEX), pace,
                 ClusterLogin.read(section, endpointOnly), ClusterLogin.read(section.section("admin"), endpointOnly),
                 section.optionalText("caCertificate").map(Path::of), clientCertificate(section),
                 section.optionalUrl("endpoint"));

@@ -81,9 +81,11 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
                 .distinct()
                 .toList();
         var findings = new ArrayList<Finding>();
-        if (!queued.isEmpty()) {
-            findings.addAll(privileges("the login of the agents", cluster.login(), List.of("monitor_snapshot"),
-                    new IndexPrivileges(queued, List.of("monitor", "view_index_metadata"))));
+        if (!queued.isEmpty() || !direct.isEmpty()) {
+            findings.addAll(privileges("the login of the agents", cluster.login(),
+                    queued.isEmpty() ? List.of() : List.of("monitor_snapshot"),
+                    new IndexPrivileges(Stream.concat(queued.stream(), direct.stream()).toList(),
+                            List.of("monitor", "view_index_metadata"))));
         }
         findings.addAll(privileges("the admin login", cluster.admin(), List.of("manage"),
                 new IndexPrivileges(List.of("*"), List.of("monitor")),

@@ -13,10 +13,11 @@ import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.apply.CopyStatus;
-import io.evenkeel.writer.apply.RejectedWrites;
 import io.evenkeel.writer.checkpoint.Inspector;
 import io.evenkeel.writer.checkpoint.WriterClients;
+import io.evenkeel.writer.definition.IndexGroup;
 import io.evenkeel.writer.lag.QueueReader;
+import io.evenkeel.writer.rejected.RejectedWrites;
 import io.evenkeel.writer.restore.SnapshotAges;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +58,8 @@ record WriterChecks(EvenkeelConfig config) {
                 return List.of(noWriter(copy));
             }
             var reading = new KnownQueue(new QueueReader(clients).read(copy), Instant.now());
-            return List.of(findProblem(copy, reading).orElseGet(() -> Finding.ok(lag + " writes behind")));
+            return List.of(findProblem(copy, reading).orElseGet(() -> Finding.ok(lag + " writes behind")),
+                    checkMapping(clients, copy));
         } catch (ObstacleException blocked) {
             boolean needsRestore = blocked.obstacle().kind() == Obstacle.Kind.NEEDS_RESTORE;
             return List.of(Finding.failed(blocked.obstacle().describe(),
@@ -65,8 +67,18 @@ record WriterChecks(EvenkeelConfig config) {
         }
     }
 
+    private static Finding checkMapping(WriterClients clients, IndexCopy copy) throws ObstacleException {
+        boolean isDynamic = false;
+        for (var index : IndexGroup.read(clients.cluster(copy.cluster()), copy.index().name()).values()) {
+            isDynamic |= IndexGroup.isDynamic(index.readMapping());
+        }
+        return Finding.warning(copy.id()
+                + " has a dynamic mapping. Each cluster takes the type of a new field from the first value that it gets, so the types can differ",
+                "map all fields, and set \"dynamic\": \"strict\" or false in both clusters").when(isDynamic);
+    }
+
     private static Optional<Finding> findProblem(IndexCopy copy, KnownQueue known) {
-        String verify = CommandLine.of(new Remedy.VerifyWrites(copy.index().name()));
+        String verify = CommandLine.of(new Remedy.Compare(copy.index().service(), copy.index().name()));
         var limit = Collections.min(List.of(copy.index().maxLag(), CopyStatus.STALL_PAGES_AFTER));
         return known.lag()
                 .filter(lag -> lag.compareTo(limit) > 0)

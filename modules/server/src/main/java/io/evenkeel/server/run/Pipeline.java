@@ -126,6 +126,9 @@ public final class Pipeline implements AutoCloseable {
         states.follow(kafka, topics, serdes, "evenkeel-services-" + instance);
         discoverTargets(groups, rules.watchdog());
         startActions(setup.handlers(rules.policies(), watchQueues(rules.publisher()), rehearsals), signals);
+        started(new DefinitionWatch(config, reading -> {
+            var _ = rules.publisher().send(topics.decisionInputs(), reading);
+        }));
         if (!rehearsals.isEmpty()) {
             started(marks.reporter(reading -> {
                 var _ = rules.publisher().send(topics.decisionInputs(), reading);

@@ -1,5 +1,7 @@
 package io.evenkeel.server.watch;
 
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.events.login.AwsRefusal;
@@ -8,7 +10,10 @@ import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AgentSetup;
+import io.evenkeel.server.writer.WriterSetup;
+import io.evenkeel.writer.ClusterAccess;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @Nullable String index,
         @Nullable String name, boolean endpointOnly) {
 
-    static final String CANARY = "evenkeel-canary";
+    static final String CANARY = Mark.CANARY_INDEX;
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     public sealed interface Login {
@@ -57,6 +62,24 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @
                 throw refused(url + " answers, but it is not Elasticsearch or OpenSearch.");
             }
             return new NamedCluster(id, url, login, ca, searchable(http), found, endpointOnly || hidesNodes(http));
+        } catch (IllegalArgumentException | IllegalStateException unusable) {
+            throw refused("Can't connect to " + url + ": " + unusable.getMessage());
+        }
+    }
+
+    /**
+     * For a comparison, which needs no right on the cluster as a whole.
+     *
+     * @throws ConfigException with one sentence that says what to correct
+     */
+    public ClusterAccess access(Function<String, Optional<String>> environment) {
+        try (var http = open(environment)) {
+            String health = "/_cluster/health?local=true";
+            if (!(get(http, health) instanceof ProbeResponse.Response(int status, String body) && status == 403
+                    && body.contains("security_exception"))) {
+                read(http, health);
+            }
+            return WriterSetup.readAccess(parse(environment), new ClusterId(id));
         } catch (IllegalArgumentException | IllegalStateException unusable) {
             throw refused("Can't connect to " + url + ": " + unusable.getMessage());
         }
@@ -89,8 +112,11 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @
 
     /** Goes through the configuration, so that it connects exactly as the agent will. */
     private ProbeHttp open(Function<String, Optional<String>> environment) {
-        var config = ConfigFile.parse("the command line", ConfigText.forOneRequest(this), environment);
-        return new ProbeHttp(AgentSetup.accessTo(url, config), 1);
+        return new ProbeHttp(AgentSetup.accessTo(url, parse(environment)), 1);
+    }
+
+    private EvenkeelConfig parse(Function<String, Optional<String>> environment) {
+        return ConfigFile.parse("the command line", ConfigText.forOneRequest(this), environment);
     }
 
     private ProbeResponse get(ProbeHttp http, String path) {
@@ -112,7 +138,7 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @
     private String advice(int status, ProbeResponse answer) {
         return switch (status) {
             case 401 -> login instanceof Login.None
-                    ? url + " needs a login: add --user NAME or " + option("api-key-file") + " FILE."
+                    ? url + " needs a login: add " + option("user") + " NAME or " + option("api-key-file") + " FILE."
                     : url + " refuses the login: check the "
                             + (login instanceof Login.ApiKey(var file) ? "API key in " + file : "name and the password")
                             + ".";

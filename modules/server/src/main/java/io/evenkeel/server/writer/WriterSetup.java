@@ -30,19 +30,27 @@ public final class WriterSetup {
 
     /** With the logins of the agents, so that a machine that only runs {@code run} needs no right to write. */
     public static WriterSettings forReading(EvenkeelConfig config) {
-        return settings(config, Set.of(), id -> {
-            var cluster = config.clusters().stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
-            return access(cluster.urls(), cluster.credentials(cluster.login()));
-        });
+        return settings(config, Set.of(), id -> readAccess(config, id));
+    }
+
+    /** With the login of the agents. */
+    public static ClusterAccess readAccess(EvenkeelConfig config, ClusterId id) {
+        var cluster = config.clusters().stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
+        return access(cluster.urls(), cluster.credentials(cluster.login()));
+    }
+
+    /** With the login that restores and repairs. */
+    public static ClusterAccess manageAccess(EvenkeelConfig config, ClusterId id) {
+        return access(target(config, id), Writes.Target::manageLogin);
     }
 
     public static WriterSettings forRestore(EvenkeelConfig config, ClusterId cluster) {
-        return settings(config, Set.of(cluster), id -> access(target(config, id), Writes.Target::manageLogin));
+        return settings(config, Set.of(cluster), id -> manageAccess(config, id));
     }
 
-    /** For {@code evenkeel writes}, which reads and repairs both clusters. */
+    /** For {@code evenkeel writes} and {@code evenkeel compare}, which read and repair both clusters. */
     public static WriterSettings forRepair(EvenkeelConfig config) {
-        return settings(config, Set.of(), id -> access(target(config, id), Writes.Target::manageLogin));
+        return settings(config, Set.of(), id -> manageAccess(config, id));
     }
 
     private static Writes.Target target(EvenkeelConfig config, ClusterId id) {

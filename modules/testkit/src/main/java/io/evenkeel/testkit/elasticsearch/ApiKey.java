@@ -10,7 +10,7 @@ public enum ApiKey {
     /** From first-steps.md, standby.md and writes.md. */
     AGENT("""
             {"cluster": ["monitor", "monitor_snapshot"], "indices": [{"names": ["evenkeel-canary"], "privileges": ["read"]},
-              {"names": ["orders", "evenkeel-drill"], "privileges": ["read", "view_index_metadata"]},
+              {"names": ["orders", "evenkeel-drill"], "privileges": ["read", "monitor", "view_index_metadata"]},
               {"names": ["products*", "evenkeel-drill-queued"], "privileges": ["monitor", "view_index_metadata"]}]}"""),
     /** From switch.md. */
     ADMIN("""

@@ -4,6 +4,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -44,6 +45,7 @@ public final class DecisionInputs {
                     new DecisionInput.DataCompared(comparison, Signer.vantageIn(record.headers()), writtenAt(record)));
             case TrafficCheck check -> Optional.of(new DecisionInput.TrafficChecked(check));
             case MarkReading reading -> Optional.of(new DecisionInput.MarkRead(reading));
+            case DefinitionReading reading -> Optional.of(new DecisionInput.DefinitionsRead(reading));
             case QueueReading reading -> Optional.of(new DecisionInput.QueueRead(reading));
             case Tick _ -> Optional.of(new DecisionInput.Ticked());
             case OrderRelease release -> Optional.of(new DecisionInput.StandingOrderReleased(release.key()));

@@ -28,6 +28,7 @@ import io.evenkeel.core.decision.state.EndedStop;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.decision.state.Isolation;
+import io.evenkeel.core.decision.state.KnownDefinitions;
 import io.evenkeel.core.decision.state.KnownMark;
 import io.evenkeel.core.decision.state.KnownQueue;
 import io.evenkeel.core.decision.state.KnownTraffic;
@@ -40,6 +41,7 @@ import io.evenkeel.core.decision.state.ServiceSituation;
 import io.evenkeel.core.decision.state.WriteBlock;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.KnownFacts;
@@ -148,8 +150,14 @@ class StoredDecisionStateTest {
                 Map.entry("partial-comparison", new Comparisons.PartialReadings(T0, T0, side)),
                 Map.entry("absences", new Absences(List.of(new Gaps.Gap(T0, T0.plusSeconds(9))), T0)),
                 Map.entry("queue",
-                        new KnownQueue(new QueueReading(MOVE.service(), CLUSTER, "products", Duration.ofSeconds(1),
-                                new QueueReading.Backlog(9, T0, 0), true, "a problem", null), T0)),
+                        new KnownQueue(
+                                new QueueReading(MOVE.service(), CLUSTER, "products", Duration.ofSeconds(1),
+                                        new QueueReading.Backlog(9, T0, 0), true, "a problem", null),
+                                T0)),
+                Map.entry("definitions",
+                        new KnownDefinitions(List.of(new KnownDefinitions.Seen(
+                                new DefinitionDifference("products", "products: aliases.shop", "present", null, true),
+                                T0)), T0, "a problem")),
                 Map.entry("write-block", new WriteBlock(MOVE.service(), CLUSTER, "inc-2")),
                 Map.entry("ended-stop", new EndedStop("primary", T0)),
                 Map.entry("missing-facts", new MissingFacts(CLUSTER, T0, "AccessDenied", true)),

@@ -4,6 +4,7 @@ import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.bulk.RecordFormat;
 import io.evenkeel.writer.bulk.WriteOutcome;
 import io.evenkeel.writer.checkpoint.Position;
+import io.evenkeel.writer.rejected.Rejection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The records of one bulk request, and which of them are finished afterwards. No I/O. */
 final class Batch {
-
-    /** A record that no retry can apply. */
-    record Rejection(ConsumerRecord<byte[], byte[]> record, String reason) {}
 
     /**
      * What became of the first records of the batch.

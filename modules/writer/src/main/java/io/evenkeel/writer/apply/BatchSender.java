@@ -10,23 +10,25 @@ import io.evenkeel.writer.checkpoint.Inspection;
 import io.evenkeel.writer.checkpoint.TopicScan;
 import io.evenkeel.writer.checkpoint.TopicState;
 import io.evenkeel.writer.checkpoint.WriterClients;
+import io.evenkeel.writer.rejected.RejectedWrites;
+import io.evenkeel.writer.rejected.Rejection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the batches of one copy, and adapts their size to what the cluster accepts. For one thread.
  *
  * <p>
  * A test decides whether a refused record becomes a dead letter: the index takes a <em>control</em> record, refuses the
- * record alone, and takes the control again. A control is never committed, so it is later applied again in its order.
+ * record without the others, and takes the control again. A control is never committed, so it is later applied again in
+ * its order.
  */
 final class BatchSender {
 
-    /** Each test is a request, and the group expects the next poll. */
-    private static final int TESTS_PER_BATCH = 100;
     /** How many of the next and of the newest records of a partition are tried as the control. */
     private static final int CONTROLS = 8;
 
@@ -35,6 +37,7 @@ final class BatchSender {
     private final IndexCopy copy;
     private final RecordFormat format;
     private int limit = BulkTarget.MAX_WRITES;
+    private @Nullable Inspection checkedForRouting;
 
     private record Channel(BulkTarget target, GroupMember member) {}
 
@@ -62,6 +65,7 @@ final class BatchSender {
             outcomes = testRefused(batch, outcomes, channel);
         }
         var result = batch.evaluate(outcomes);
+        requireDefaultRouting(inspection);
         if (!result.rejections().isEmpty()) {
             // After a change of the topic or the epoch, good records would look misplaced or outdated.
             CheckpointRules.requireOrdered(copy.index(), clients.checkpoints().last(copy).orElse(null),
@@ -70,6 +74,15 @@ final class BatchSender {
         }
         status.count(result);
         return result;
+    }
+
+    /** A pipeline may set a routing, and a delete would then miss its document. This stops before the commit. */
+    private void requireDefaultRouting(Inspection inspection) throws ObstacleException {
+        if (!copy.index().appends() && !inspection.index().pipelines().isEmpty()
+                && !inspection.equals(checkedForRouting)) {
+            clients.index(copy).requireDefaultRouting();
+            checkedForRouting = inspection;
+        }
     }
 
     /** Rejects the records that fail the test, and returns the outcomes of the others. */
@@ -88,13 +101,13 @@ final class BatchSender {
         if (control.isEmpty()) {
             return outcomes;
         }
-        var repeated = new ArrayList<Batch.Rejection>();
-        for (int i : IntStream.range(0, sent.size())
-                .filter(i -> !outcomes.get(i).isTaken())
-                .limit(TESTS_PER_BATCH)
-                .toArray()) {
-            if (requestAlone(sent.get(i), channel) instanceof WriteOutcome.Refused(var reason)) {
-                repeated.add(new Batch.Rejection(sent.get(i), reason));
+        var refused =
+                IntStream.range(0, sent.size()).filter(i -> !outcomes.get(i).isTaken()).mapToObj(sent::get).toList();
+        var again = request(refused, channel);
+        var repeated = new ArrayList<Rejection>();
+        for (int i = 0; i < refused.size(); i++) {
+            if (again.get(i) instanceof WriteOutcome.Refused(var reason)) {
+                repeated.add(new Rejection(refused.get(i), reason));
             }
         }
         if (requestAlone(control.get(), channel).isTaken()) {

@@ -135,6 +135,11 @@ public final class CopyStatus {
         return hasWorked ? Optional.empty() : Optional.of("starting");
     }
 
+    /** Whether the cluster or Kafka did not answer at the last attempt. */
+    synchronized boolean isUnavailable() {
+        return obstacle != null && obstacle.kind() == Obstacle.Kind.UNAVAILABLE;
+    }
+
     public synchronized boolean needsRestore() {
         return alerts.getOrDefault(AlertName.RESTORE_NEEDED, Optional.empty()).isPresent();
     }

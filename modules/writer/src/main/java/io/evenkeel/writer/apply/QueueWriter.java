@@ -19,7 +19,7 @@ public final class QueueWriter implements AutoCloseable {
 
     private final WriterClients clients;
     private final Map<CopyWorker, Thread> threads = new LinkedHashMap<>();
-    private final List<BackgroundComparison> comparisons = new ArrayList<>();
+    private final BackgroundComparison comparison;
 
     /**
      * Starts at once. The topics must exist.
@@ -28,20 +28,24 @@ public final class QueueWriter implements AutoCloseable {
      */
     public QueueWriter(WriterSettings settings, List<CopyStatus> copies) {
         clients = new WriterClients(settings);
+        var tasks = new ArrayList<BackgroundComparison.Task>();
         for (var status : copies) {
             var worker = new CopyWorker(settings, clients, status);
             threads.put(worker, Thread.ofPlatform().name("writer-" + status.copy().id()).daemon().start(worker::run));
             if (status.copy().isPrimary() && status.copy().index().hasOwnGroups()) {
-                comparisons.add(new BackgroundComparison(clients, status.copy().index(), worker::leads,
-                        status::setComparisonFailure));
+                var index = status.copy().index();
+                var both = copies.stream().filter(each -> each.copy().index().equals(index)).toList();
+                tasks.add(new BackgroundComparison.Task(index, worker::leads,
+                        () -> both.stream().noneMatch(CopyStatus::isUnavailable), status::setComparisonFailure));
             }
         }
+        comparison = new BackgroundComparison(clients, tasks);
     }
 
     /** Leaves the consumer groups, so that other processes take over at once. */
     @Override
     public void close() {
-        comparisons.forEach(BackgroundComparison::close);
+        comparison.close();
         threads.forEach((worker, thread) -> {
             worker.stop();
             thread.interrupt();

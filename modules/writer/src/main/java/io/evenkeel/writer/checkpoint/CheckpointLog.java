@@ -74,8 +74,10 @@ public final class CheckpointLog implements AutoCloseable {
             if (!tree.isObject()) {
                 throw new IOException("it is no object");
             }
-            return tree.has("differing")
-                    ? JSON.readValue(json, Verification.class)
+            return tree.has("result")
+                    ? JSON.readerFor(Verification.class)
+                            .without(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+                            .<Verification>readValue(json)
                     : JSON.readValue(json, Checkpoint.class);
         } catch (IOException unreadable) {
             throw new UndecodableEventException(UndecodableEventException.Reason.BAD_BODY,
@@ -95,7 +97,7 @@ public final class CheckpointLog implements AutoCloseable {
             }
         } else if (entry.value() instanceof Verification verification) {
             var current = verifications.merge(entry.key(), verification, Verification::merge);
-            if (current.foundEqual()) {
+            if (current.result().foundEqual() && current.result().isConclusive()) {
                 equalAt.put(entry.key(), current.startedAt());
             }
         }
@@ -107,7 +109,7 @@ public final class CheckpointLog implements AutoCloseable {
         return Optional.ofNullable(latest.get(copy.id()));
     }
 
-    /** When the newest generation began. Like the next three methods, it does not wait for Kafka. */
+    /** When the newest generation began. Like the next four methods, it does not wait for Kafka. */
     public Optional<Instant> startedAt(IndexCopy copy) {
         return Optional.ofNullable(starts.get(copy.id()));
     }
@@ -119,6 +121,15 @@ public final class CheckpointLog implements AutoCloseable {
 
     public Optional<Verification> verification(QueuedIndex index) {
         return Optional.ofNullable(verifications.get(key(index)));
+    }
+
+    /** The same, but empty if a copy has started over since. */
+    public Optional<Verification> currentVerification(QueuedIndex index) {
+        return verification(index).filter(found -> index.copies()
+                .stream()
+                .allMatch(copy -> Optional.ofNullable(latest.get(copy.id()))
+                        .map(checkpoint -> found.about(copy, checkpoint).isPresent())
+                        .orElse(true)));
     }
 
     /** When the last comparison began that found no difference. */

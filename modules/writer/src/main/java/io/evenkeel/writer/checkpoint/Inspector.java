@@ -3,7 +3,6 @@ package io.evenkeel.writer.checkpoint;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.DocumentReader;
 import io.evenkeel.writer.elasticsearch.IndexState;
 import java.util.Collections;
 import java.util.function.LongConsumer;
@@ -23,7 +22,7 @@ public record Inspector(WriterClients clients, IndexCopy copy, LongConsumer lagL
     public Inspection inspect() throws ObstacleException, InterruptedException {
         var inspection = inspect(true);
         if (inspection.startsOver() && copy.hasOwnGroup() && !copy.index().appends()) {
-            requireReplaceableDocuments();
+            requireReplaceableDocuments(inspection.index());
         }
         return inspection;
     }
@@ -65,11 +64,11 @@ public record Inspector(WriterClients clients, IndexCopy copy, LongConsumer lagL
                 .orElse(last);
     }
 
-    private void requireReplaceableDocuments() throws ObstacleException, InterruptedException {
-        var documents = new DocumentReader(clients.index(copy));
-        documents.index().refresh();
-        documents.requireDefaultRouting();
-        long highest = documents.findHighestVersion();
+    private void requireReplaceableDocuments(IndexState state) throws ObstacleException, InterruptedException {
+        var index = clients.index(copy);
+        index.requireNoRoutingIn(state.pipelines());
+        index.requireDefaultRouting();
+        long highest = index.findHighestVersion();
         if (highest > copy.index().version(Collections.max(clients.readTopic(copy).ends()))) {
             throw Obstacle.Kind.UNSAFE.exception("a document has " + CheckpointRules.describeForeign(highest));
         }

@@ -8,13 +8,18 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Reads a part of a topic once, without a consumer group. */
-public record TopicScan(KafkaSettings kafka, String topic) {
+/**
+ * Reads a part of a topic once, without a consumer group.
+ *
+ * @param readsUncommitted whether it also sees the records of transactions that are open or aborted
+ */
+public record TopicScan(KafkaSettings kafka, String topic, boolean readsUncommitted) {
 
     /** Kafka limits only the compressed size of a fetch. A poll unpacks this many records, however large they are. */
     public static final int RECORDS_PER_POLL = 8;
@@ -25,6 +30,10 @@ public record TopicScan(KafkaSettings kafka, String topic) {
     public interface Visitor<E extends Exception> {
         /** Returns whether to continue in this partition. */
         boolean visit(ConsumerRecord<byte[], byte[]> record) throws E, InterruptedException;
+    }
+
+    public TopicScan uncommitted() {
+        return new TopicScan(kafka, topic, true);
     }
 
     /**
@@ -46,6 +55,9 @@ public record TopicScan(KafkaSettings kafka, String topic) {
             return reached;
         }
         var properties = kafka.reader("evenkeel-queue-scan");
+        if (readsUncommitted) {
+            properties.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, IsolationLevel.READ_UNCOMMITTED.toString());
+        }
         properties.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 10);
         properties.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, 256 << 10);
         properties.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, RECORDS_PER_POLL);

@@ -1,60 +1,78 @@
 package io.evenkeel.writer.checkpoint;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.compare.IndexResult;
+import io.evenkeel.writer.elasticsearch.DocumentId;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The result of one full comparison of both copies of an index.
+ * The result of comparing both copies of an index, and where the next comparison continues.
  *
- * @param withContent false if it took documents with the same queued version as equal
+ * @param fullPasses how many it builds on. A sample that knows nothing of the last one must not replace its result
+ * @param sampledAt when the last sample or full pass began
  * @param offsets both copies had applied the records below them when it began
- * @param documents in the larger copy
  * @param copies by cluster
- * @param examples a few ids, and how they differ
  */
-public record Verification(Instant startedAt, boolean withContent, List<Long> offsets, long documents, long differing,
-        Map<String, Copy> copies, List<String> examples) implements CheckpointRecord {
+public record Verification(Instant startedAt, long fullPasses, Instant sampledAt, List<Long> offsets,
+        IndexResult result, Map<String, Copy> copies, Known known) implements CheckpointRecord {
 
     /**
      * @param generation the result says nothing about another one
-     * @param wrong differing documents, except those in which the topic proves this copy right
+     * @param wrong see {@link QueueReading.Comparison}, also for {@code lacking}
+     * @param seqNos by index and shard, up to where the changes were compared
      */
-    public record Copy(long generation, long wrong) {}
+    public record Copy(long generation, long wrong, long lacking, Map<String, List<Long>> seqNos) {
 
-    public Verification {
-        offsets = List.copyOf(offsets);
-        copies = Map.copyOf(copies);
-        examples = List.copyOf(examples);
+        public Copy {
+            seqNos = Map.copyOf(seqNos);
+        }
     }
 
-    public boolean foundEqual() {
-        return differing == 0;
+    /**
+     * What a sample would not find again.
+     *
+     * @param ids a random part of the documents that are known to differ
+     * @param count how many differences these stand for
+     * @param surplus how many more documents the primary has; negative if the standby has more
+     * @param doubled the same for log lines that a retry has doubled. They are no difference
+     * @param lost some documents that both copies lack. Their records may no longer be recent
+     * @param letterOffsets up to where the dead letters were read
+     */
+    public record Known(List<DocumentId> ids, long count, long surplus, long doubled, List<String> lost,
+            List<Long> letterOffsets) {
+
+        public Known {
+            ids = List.copyOf(ids);
+            lost = List.copyOf(lost);
+            letterOffsets = List.copyOf(letterOffsets);
+        }
+    }
+
+    public Verification {
+        Stream.of(startedAt, sampledAt, result, known).forEach(Objects::requireNonNull);
+        offsets = List.copyOf(offsets);
+        copies = Map.copyOf(copies);
     }
 
     /** Empty if the copy has started over since. */
     public Optional<Copy> about(IndexCopy copy, Checkpoint current) {
         return Optional.ofNullable(copies.get(copy.cluster().value()))
-                .filter(known -> known.generation() == current.generation());
-    }
-
-    public String describe() {
-        return new QueueReading.Comparison(documents, differing, null).describeWrong()
-                .orElse("all " + documents + " documents are equal");
+                .filter(own -> own.generation() == current.generation());
     }
 
     /** Which of two results counts. The writer and a command may compare at the same time. */
     Verification merge(Verification next) {
-        if (next.overlooks(this)) {
-            return this;
-        }
-        return overlooks(next) || !next.startedAt.isBefore(startedAt) ? next : this;
-    }
-
-    private boolean overlooks(Verification other) {
-        return !withContent && other.withContent && differing < other.differing;
+        return Comparator.comparingLong(Verification::fullPasses)
+                .thenComparing(Verification::startedAt)
+                .compare(next, this) >= 0 ? next : this;
     }
 }

@@ -53,7 +53,7 @@ public final class WriterClients implements AutoCloseable {
     }
 
     public TopicScan scan(TopicSpec<?> topic) {
-        return new TopicScan(settings.kafka(), topic.name());
+        return new TopicScan(settings.kafka(), topic.name(), false);
     }
 
     /** The next offset that the copy has to apply in each partition. Known also while its cluster is down. */

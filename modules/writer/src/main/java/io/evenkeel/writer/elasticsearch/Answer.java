@@ -10,10 +10,17 @@ import java.util.StringJoiner;
  * The response to a request, or to one item of a bulk request.
  *
  * @param body a missing node if it is not JSON
+ * @param cluster its name in errors
  */
-public record Answer(int status, JsonNode body) {
+public record Answer(int status, JsonNode body, String cluster) {
+
+    static final String UNNAMED = "the cluster";
 
     private static final int LONGEST_ERROR = 2_000;
+
+    public Answer(int status, JsonNode body) {
+        this(status, body, UNNAMED);
+    }
 
     public boolean isSuccess() {
         return status / 100 == 2;
@@ -41,7 +48,7 @@ public record Answer(int status, JsonNode body) {
         // A full disk is a block with 429. A missing master is a block with 503.
         boolean isBusy = status == 429 && !errorType().equals("cluster_block_exception");
         var kind = status / 100 == 4 && !isBusy ? Obstacle.Kind.REFUSED : Obstacle.Kind.UNAVAILABLE;
-        return kind.because("the cluster answers " + error());
+        return kind.because(cluster + " answers " + error());
     }
 
     /** The body of a success. */

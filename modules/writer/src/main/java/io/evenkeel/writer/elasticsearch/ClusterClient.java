@@ -16,10 +16,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.client5.http.ssl.DefaultHostnameVerifier;
 import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
+import org.apache.hc.core5.http.ContentTooLongException;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
@@ -41,12 +44,19 @@ public final class ClusterClient implements AutoCloseable {
     private static final ScopedValue<HttpHost> ONLY_HOST = ScopedValue.newInstance();
 
     private final ClusterAccess access;
+    private final String name;
     private SSLContext tls;
     private Rest5Client client;
     private volatile HttpHost lastAnswered;
 
     public ClusterClient(ClusterAccess access) {
+        this(access, Answer.UNNAMED);
+    }
+
+    /** @param name of the cluster, for the errors of a caller that reads two */
+    public ClusterClient(ClusterAccess access, String name) {
         this.access = access;
+        this.name = name;
         tls = access.tls().get();
         client = connect(access.urls(), tls);
         lastAnswered = client.getNodes().getFirst().getHost();
@@ -106,9 +116,9 @@ public final class ClusterClient implements AutoCloseable {
         return ScopedValue.where(ONLY_HOST, lastAnswered).call(() -> send("POST", path, json));
     }
 
-    /** For a request that the caller can split if it fails. */
+    /** For a request that the caller can split if it fails, or sends in several threads. */
     Answer postForSmallAnswer(String path, Map<String, ?> body) throws ObstacleException {
-        return send("POST", path, Sources.writeRequest(body), MAX_RESPONSE_BYTES / 8);
+        return send("POST", path, Sources.writeRequest(body), MAX_RESPONSE_BYTES / 4);
     }
 
     private Answer send(String method, String path, byte[] json, int maxResponseBytes) throws ObstacleException {
@@ -123,11 +133,17 @@ public final class ClusterClient implements AutoCloseable {
         try {
             var response = perform(request);
             byte[] body = response.getEntity() == null ? new byte[0] : EntityUtils.toByteArray(response.getEntity());
-            return new Answer(response.getStatusCode(), Sources.parseAnswer(body));
+            return new Answer(response.getStatusCode(), Sources.parseAnswer(body), name);
         } catch (IOException failed) {
             throw new ObstacleException(
-                    Obstacle.Kind.UNAVAILABLE.because("the cluster does not answer: " + failed.getMessage()), failed);
+                    Obstacle.Kind.UNAVAILABLE.because(name + " does not answer: " + failed.getMessage()), failed);
         }
+    }
+
+    /** Whether a request has failed because its answer was larger than this client accepts. */
+    public static boolean isTooLarge(ObstacleException failed) {
+        return Stream.iterate((Throwable) failed, Objects::nonNull, Throwable::getCause)
+                .anyMatch(ContentTooLongException.class::isInstance);
     }
 
     private Map<String, String> logIn(String method, String path, byte[] json) throws ObstacleException {
@@ -157,6 +173,10 @@ public final class ClusterClient implements AutoCloseable {
             client = connect(access.urls(), trusted);
         }
         return client;
+    }
+
+    public String name() {
+        return name;
     }
 
     @Override

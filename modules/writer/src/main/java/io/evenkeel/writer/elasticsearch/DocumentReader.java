@@ -4,178 +4,284 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BinaryNode;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
-import java.util.Collection;
+import io.evenkeel.writer.elasticsearch.Storage.Shard;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
+import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Reads the documents of an index, with one page in memory at a time. For one thread. */
+/**
+ * Reads the documents of an index, with one page in memory at a time. It needs only the privilege {@code read}. For one
+ * thread, except for {@link #scroll}.
+ */
 public final class DocumentReader {
 
+    public static final Map<String, ?> ALL = Map.of("match_all", Map.of());
+    /** The most ids in one request. */
     public static final int PAGE = 1_000;
+
     private static final int PAGE_BYTES = 2 << 20;
+    private static final int MAX_SCROLL_PAGE = 5_000;
+    /** A repair may work for minutes between two pages. */
     private static final String KEEP_ALIVE = "30m";
+    /** Several indices of a rollover may have the same id. */
+    private static final int HITS_PER_ID = 10;
+
+    /** @param total the documents that the ids were drawn from */
+    public record Draw(List<DocumentId> ids, long total) {
+
+        public boolean isComplete() {
+            return ids.size() >= total;
+        }
+    }
 
     @FunctionalInterface
     public interface PageVisitor {
-        /** @param total documents on all pages */
-        void visit(Map<String, Long> versions, long total) throws ObstacleException, InterruptedException;
+        /** Returns whether to continue. */
+        boolean visit(List<Map.Entry<DocumentId, StoredDocument>> page) throws InterruptedException;
     }
 
     @FunctionalInterface
     public interface SourceVisitor {
-        /** @param source empty if the index keeps none */
-        void visit(String id, long version, byte[] source) throws ObstacleException, InterruptedException;
+        void visit(DocumentId id, byte[] source) throws ObstacleException, InterruptedException;
     }
 
     private final TargetIndex index;
+    private final Storage storage;
+    private final Digester digester;
+    private final Set<DocumentId> unread = new HashSet<>();
     /** Starts small, because nothing says how large the documents are. */
     private int sourcesAtOnce = 8;
 
-    public DocumentReader(TargetIndex index) {
+    public DocumentReader(TargetIndex index, Storage storage, Digester digester) {
         this.index = index;
+        this.storage = storage;
+        this.digester = digester;
     }
 
     public TargetIndex index() {
         return index;
     }
 
-    /** Lists the documents that match now. It scrolls, because OpenSearch has another API for a point in time. */
-    public void list(Map<String, ?> query, PageVisitor visitor) throws ObstacleException, InterruptedException {
+    public Storage storage() {
+        return storage;
+    }
+
+    /** The documents whose content {@link #get} has left out, because it is too large. */
+    public Set<DocumentId> unread() {
+        return unread;
+    }
+
+    public long count(Map<String, ?> query) throws ObstacleException {
+        return index.search(Map.of("size", 0, "track_total_hits", true, "query", query))
+                .at("/hits/total/value")
+                .asLong();
+    }
+
+    /** Each matching document has the same chance, however often it was updated. The order is random too. */
+    public Draw draw(Map<String, ?> query, int size) throws ObstacleException {
+        return draw(index.searchPath(), query, size);
+    }
+
+    /** The same, from the documents of one shard that were written after this sequence number. */
+    public Draw drawChanged(Shard shard, long after, int size) throws ObstacleException {
+        return draw(index.searchPath(shard), Map.of("range", Map.of("_seq_no", Map.of("gt", after))), size);
+    }
+
+    private Draw draw(String path, Map<String, ?> query, int size) throws ObstacleException {
+        var hits = index
+                .complete(
+                        index.cluster()
+                                .post(path, Map.of("query", shuffled(query), "size", Math.min(size, storage.maxHits()),
+                                        "_source", false, "track_total_hits", true)))
+                .path("hits");
+        return new Draw(hits.path("hits").valueStream().map(this::idOf).toList(), hits.at("/total/value").asLong());
+    }
+
+    static Map<String, ?> shuffled(Map<String, ?> query) {
+        return Map.of("function_score", Map.of("query", query, "random_score", Map.of(), "boost_mode", "replace"));
+    }
+
+    /**
+     * Lists the documents of one shard, with one search context. It scrolls, because OpenSearch has another API for a
+     * point in time.
+     *
+     * @throws ObstacleException also if the content of a page is too large
+     */
+    public void scroll(Shard shard, Map<String, ?> query, boolean withContent, PageVisitor visitor)
+            throws ObstacleException, InterruptedException {
+        int size = Math.min(storage.maxHits(), withContent ? fittingPage(shard) : MAX_SCROLL_PAGE);
         var page = index.complete(index.cluster()
-                .post(index.searchPath() + "&scroll=" + KEEP_ALIVE,
-                        Map.of("query", query, "size", PAGE, "sort", "_doc", "version", true, "_source", false)));
-        long total = page.at("/hits/total/value").asLong();
+                .postForSmallAnswer(index.searchPath(shard) + "&scroll=" + KEEP_ALIVE, Map.of("query", query, "size",
+                        size, "sort", "_doc", "version", true, "_source", sourceOption(withContent))));
+        var scrollId = page.path("_scroll_id");
         try {
-            for (long seen = 0; seen < total; seen += page.at("/hits/hits").size()) {
-                if (seen > 0) {
-                    page = index.complete(index.cluster()
-                            .post("/_search/scroll",
-                                    Map.of("scroll", KEEP_ALIVE, "scroll_id", page.path("_scroll_id"))));
-                }
-                var hits = page.at("/hits/hits").valueStream().toList();
-                if (hits.isEmpty()) {
+            long total = page.at("/hits/total/value").asLong();
+            long seen = page.at("/hits/hits").size();
+            while (visitor
+                    .visit(page.at("/hits/hits").valueStream().map(hit -> Map.entry(idOf(hit), stored(hit))).toList())
+                    && seen < total) {
+                page = index.complete(index.cluster()
+                        .postForSmallAnswer("/_search/scroll", Map.of("scroll", KEEP_ALIVE, "scroll_id", scrollId)));
+                scrollId = page.path("_scroll_id");
+                if (page.at("/hits/hits").isEmpty()) {
                     throw Obstacle.Kind.UNAVAILABLE
                             .exception("the cluster has listed only " + seen + " of " + total + " documents");
                 }
-                requireDefaultRouting(hits);
-                visitor.visit(versionsOf(hits), total);
+                seen += page.at("/hits/hits").size();
             }
         } finally {
-            index.cluster()
-                    .send("DELETE", "/_search/scroll",
-                            Sources.writeRequest(Map.of("scroll_id", page.path("_scroll_id"))));
+            index.cluster().send("DELETE", "/_search/scroll", Sources.writeRequest(Map.of("scroll_id", scrollId)));
         }
     }
 
-    /** The mapping need not require the routing that was used. */
-    public void requireDefaultRouting() throws ObstacleException {
-        var routed = index
-                .search(Map.of("size", 1, "_source", false, "query", Map.of("exists", Map.of("field", "_routing"))));
-        requireDefaultRouting(routed.at("/hits/hits").valueStream().toList());
+    /** A scroll cannot change its size, so a few random documents decide it. */
+    private int fittingPage(Shard shard) throws ObstacleException {
+        var hits = index
+                .complete(
+                        index.cluster()
+                                .postForSmallAnswer(
+                                        index.searchPath(shard),
+                                        Map.of("query", shuffled(ALL), "size", Math.min(20, storage.maxHits()),
+                                                "_source", sourceOption(true))))
+                .at("/hits/hits");
+        double bytes = hits.valueStream().mapToInt(hit -> sourceOf(hit).length).average().orElse(0);
+        return Math.clamp(Math.round(PAGE_BYTES / (bytes + 1)), 1, MAX_SCROLL_PAGE);
     }
 
-    private void requireDefaultRouting(List<JsonNode> hits) throws ObstacleException {
-        for (var hit : hits) {
-            if (hit.has("_routing") && !index.appends()) {
-                throw Obstacle.Kind.UNSAFE.exception("document " + hit.path("_id").asText() + " of " + index.name()
-                        + " was written with custom routing, so a queued write would double it. Reindex with \"routing\": \"discard\"");
-            }
+    private Object sourceOption(boolean withContent) {
+        return withContent && storage.hidesVectors() ? Map.of("exclude_vectors", false) : withContent;
+    }
+
+    /** Those that do not exist are left out, here and below. */
+    public Map<DocumentId, Long> getVersions(List<DocumentId> ids) throws ObstacleException {
+        var versions = new HashMap<DocumentId, Long>();
+        for (int from = 0; from < ids.size(); from += maxIds()) {
+            fetch(ids.subList(from, Math.min(ids.size(), from + maxIds())), false)
+                    .forEach((id, document) -> versions.put(id, document.path("_version").asLong()));
         }
+        return versions;
     }
 
-    /** 0 for an empty index. OpenSearch cannot sort by version, so there it is the highest of a random page. */
-    public long findHighestVersion() throws ObstacleException {
-        var sorted = index.cluster()
-                .post("/" + index.name() + "/_search",
-                        Map.of("size", 1, "_source", false, "version", true, "sort", Map.of("_version", "desc")));
-        var found = sorted.isSuccess()
-                ? index.complete(sorted)
-                : index.search(Map.of("size", PAGE, "_source", false, "version", true, "query",
-                        Map.of("function_score", Map.of("random_score", Map.of()))));
-        return found.at("/hits/hits").valueStream().mapToLong(hit -> hit.path("_version").asLong()).max().orElse(0);
-    }
-
-    /** @param ids at most a page. Those that do not exist are left out, here and below */
-    public Map<String, Long> getVersions(Collection<String> ids) throws ObstacleException {
-        return versionsOf(fetch(ids, false));
-    }
-
-    public Map<String, StoredDocument> get(List<String> ids) throws ObstacleException, InterruptedException {
-        var found = new HashMap<String, StoredDocument>();
-        getSources(ids, (id, version, source) -> found.put(id,
-                new StoredDocument(version, source.length > 0 ? Sources.digest(source) : new UUID(0, version))));
+    /** A document that is too large has no content, and is added to {@link #unread}. */
+    public Map<DocumentId, StoredDocument> get(List<DocumentId> ids) throws ObstacleException {
+        var found = new HashMap<DocumentId, StoredDocument>();
+        for (int from = 0; from < ids.size();) {
+            var part = fetchFitting(ids.subList(from, ids.size()));
+            part.documents().forEach((id, document) -> found.put(id, stored(document)));
+            from += part.asked();
+        }
         return found;
     }
 
-    public void getSources(List<String> ids, SourceVisitor visitor) throws ObstacleException, InterruptedException {
+    /** @throws ObstacleException also if a document is too large, or has no source */
+    public void getSources(List<DocumentId> ids, SourceVisitor visitor) throws ObstacleException, InterruptedException {
         for (int from = 0; from < ids.size();) {
-            var part = ids.subList(from, Math.min(ids.size(), from + sourcesAtOnce));
-            var documents = fetchUnlessTooMany(part);
-            if (documents.isEmpty()) {
-                sourcesAtOnce = 1;
-                continue;
+            var part = fetchFitting(ids.subList(from, ids.size()));
+            for (var document : part.documents().entrySet()) {
+                byte[] source = sourceOf(document.getValue());
+                if (source.length == 0) {
+                    throw Obstacle.Kind.REFUSED
+                            .exception("failed to read document " + document.getKey() + ": it is too large");
+                }
+                visitor.visit(document.getKey(), source);
             }
-            int largest = 1;
-            for (var document : documents.get()) {
-                byte[] source =
-                        document.path("_source") instanceof BinaryNode bytes ? bytes.binaryValue() : new byte[0];
-                largest = Math.max(largest, source.length);
-                visitor.visit(document.path("_id").asText(), document.path("_version").asLong(), source);
-            }
-            from += part.size();
-            sourcesAtOnce = Math.clamp(PAGE_BYTES / largest, 1, Math.min(PAGE, 2 * sourcesAtOnce));
+            from += part.asked();
         }
     }
 
-    /** An answer that is too large fails in many ways, so only the failure of a single document counts. */
-    private Optional<List<JsonNode>> fetchUnlessTooMany(List<String> ids) throws ObstacleException {
+    private record Part(int asked, Map<DocumentId, JsonNode> documents) {}
+
+    /** Reads the first ids, as many as fit into an answer. */
+    private Part fetchFitting(List<DocumentId> ids) throws ObstacleException {
+        var part = ids.subList(0, Math.min(ids.size(), sourcesAtOnce));
         try {
-            return Optional.of(fetch(ids, true));
+            var documents = fetch(part, true);
+            int largest = documents.values().stream().mapToInt(document -> sourceOf(document).length).max().orElse(0);
+            sourcesAtOnce = Math.clamp(PAGE_BYTES / (largest + 1), 1, Math.min(maxIds(), 4 * sourcesAtOnce));
+            return new Part(part.size(), documents);
         } catch (ObstacleException failed) {
-            if (ids.size() == 1) {
-                throw new ObstacleException(
-                        failed.obstacle()
-                                .kind()
-                                .because("failed to read document " + ids.getFirst() + ": " + failed.getMessage()),
-                        failed);
+            if (!ClusterClient.isTooLarge(failed)) {
+                throw failed;
             }
-            return Optional.empty();
+            sourcesAtOnce = 1;
+            if (part.size() > 1) {
+                return fetchFitting(ids);
+            }
+            unread.addAll(part);
+            return new Part(1, fetch(part, false));
         }
     }
 
-    private List<JsonNode> fetch(Collection<String> ids, boolean withSource) throws ObstacleException {
-        if (index.appends()) {
-            // Only a search reaches all indices of a rollover, and several of them may have the same id.
-            var search = Map.of("size", 10 * ids.size(), "_source", withSource, "version", true, "query",
-                    Map.of("ids", Map.of("values", ids)));
-            return index.complete(post(index.searchPath(), search, ids)).at("/hits/hits").valueStream().toList();
-        }
-        var documents = post("/" + index.name() + "/_mget?_source=" + withSource, Map.of("ids", ids), ids).orThrow()
-                .path("docs");
-        if (documents.valueStream().filter(document -> document.has("found")).count() != ids.size()) {
+    private int maxIds() {
+        return index.appends() ? Math.clamp(storage.maxHits() / HITS_PER_ID, 1, PAGE) : PAGE;
+    }
+
+    private Map<DocumentId, JsonNode> fetch(List<DocumentId> ids, boolean withSource) throws ObstacleException {
+        var documents = index.appends() ? search(ids, withSource) : multiGet(ids, withSource);
+        // Of two documents with one id, both clusters must choose the same.
+        return documents.collect(Collectors.toMap(this::idOf, document -> document, BinaryOperator
+                .minBy(Comparator.comparingLong(document -> digester.digest(sourceOf(document)).digest()))));
+    }
+
+    /** Only a search reaches all indices of a rollover. */
+    private Stream<JsonNode> search(List<DocumentId> ids, boolean withSource) throws ObstacleException {
+        var search = Map.of("size", Math.min(HITS_PER_ID * ids.size(), storage.maxHits()), "_source",
+                sourceOption(withSource), "version", true, "query",
+                Map.of("ids", Map.of("values", ids.stream().map(DocumentId::id).toList())));
+        return index.complete(post(index.searchPath(), search, ids)).at("/hits/hits").valueStream();
+    }
+
+    private Stream<JsonNode> multiGet(List<DocumentId> ids, boolean withSource) throws ObstacleException {
+        var wanted = ids.stream()
+                .map(id -> id.routing() == null
+                        ? Map.of("_id", id.id())
+                        : Map.of("_id", id.id(), "routing", id.routing()));
+        String options =
+                withSource && storage.hidesVectors() ? "_source_exclude_vectors=false" : "_source=" + withSource;
+        var documents =
+                post(index.path() + "/_mget?" + options, Map.of("docs", wanted.toList()), ids).orThrow().path("docs");
+        var errors = documents.valueStream()
+                .filter(document -> !document.has("found"))
+                .map(document -> document.at("/error/type").asText())
+                .filter(type -> !type.equals("routing_missing_exception"))
+                .toList();
+        if (!errors.isEmpty() || documents.size() != ids.size()) {
             throw Obstacle.Kind.UNAVAILABLE.exception("not all documents of " + index.name() + " can be read: "
-                    + documents.valueStream()
-                            .map(document -> document.at("/error/type").asText())
-                            .max(Comparator.naturalOrder())
-                            .orElse("no answer"));
+                    + errors.stream().findFirst().orElse("no answer"));
         }
-        return documents.valueStream().filter(document -> document.path("found").asBoolean()).toList();
+        // A get also finds a document with another routing, if that leads to the same shard.
+        return IntStream.range(0, ids.size())
+                .filter(i -> documents.get(i).path("found").asBoolean() && idOf(documents.get(i)).equals(ids.get(i)))
+                .mapToObj(documents::get);
     }
 
-    private Answer post(String path, Map<String, ?> request, Collection<String> ids) throws ObstacleException {
+    private Answer post(String path, Map<String, ?> request, List<DocumentId> ids) throws ObstacleException {
         return ids.size() == 1
                 ? index.cluster().post(path, request)
                 : index.cluster().postForSmallAnswer(path, request);
     }
 
-    private static Map<String, Long> versionsOf(List<JsonNode> documents) {
-        return documents.stream()
-                .collect(Collectors.toMap(document -> document.path("_id").asText(),
-                        document -> document.path("_version").asLong(), Math::max));
+    /** A search by id needs no routing. */
+    private DocumentId idOf(JsonNode document) {
+        return new DocumentId(document.path("_id").asText(),
+                index.appends() ? null : document.path("_routing").textValue());
+    }
+
+    private StoredDocument stored(JsonNode document) {
+        byte[] source = sourceOf(document);
+        return new StoredDocument(document.path("_version").asLong(),
+                source.length == 0 ? null : digester.digest(source));
+    }
+
+    /** Empty if the answer has none. */
+    private static byte[] sourceOf(JsonNode document) {
+        return document.path("_source") instanceof BinaryNode bytes ? bytes.binaryValue() : new byte[0];
     }
 }

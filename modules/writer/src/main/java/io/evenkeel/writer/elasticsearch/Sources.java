@@ -9,14 +9,12 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.BinaryNode;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 
 /** Reads documents as bytes and tokens. A tree would round their numbers, and can take 25 times their size. */
 public final class Sources {
@@ -50,7 +48,9 @@ public final class Sources {
             return array;
         }
         if (!parser.isExpectedStartObjectToken()) {
-            return JSON.readTree(parser);
+            return parser.hasToken(JsonToken.VALUE_STRING)
+                    ? JSON.getNodeFactory().textNode(parser.getText())
+                    : JSON.readTree(parser);
         }
         if ("_source".equals(parser.currentName())) {
             int start = (int) parser.currentTokenLocation().getByteOffset();
@@ -68,33 +68,13 @@ public final class Sources {
         return JSON.valueToTree(request).toString().getBytes(UTF_8);
     }
 
-    /** 122 bits that are equal for documents that differ only in white space and in the order of their fields. */
-    public static UUID digest(byte[] document) {
-        try (var parser = JSON.createParser(document)) {
-            parser.nextToken();
-            return UUID.nameUUIDFromBytes(canonical(parser).getBytes(UTF_8));
-        } catch (IOException _) {
-            return UUID.nameUUIDFromBytes(document);
-        }
+    /** For the {@code _source} of a mapping, which an answer keeps as bytes like that of a document. */
+    public static JsonNode asTree(JsonNode source) {
+        return source instanceof BinaryNode bytes ? parseAnswer(bytes.binaryValue()) : source;
     }
 
-    private static String canonical(JsonParser parser) throws IOException {
-        var start = parser.currentToken();
-        if (start.isScalarValue()) {
-            return start == JsonToken.VALUE_STRING ? delimited(parser.getText()) : parser.getText();
-        }
-        var parts = new ArrayList<String>();
-        while (!parser.nextValue().isStructEnd()) {
-            parts.add((start == JsonToken.START_OBJECT ? delimited(parser.currentName()) : "") + canonical(parser));
-        }
-        if (start == JsonToken.START_OBJECT) {
-            Collections.sort(parts);
-        }
-        return start.asString() + parts;
-    }
-
-    private static String delimited(String text) {
-        return text.length() + ":" + text;
+    static JsonParser parser(byte[] document) throws IOException {
+        return JSON.createParser(document);
     }
 
     /** All values as they are written; empty if the document cannot be read. */

@@ -1,6 +1,6 @@
 package io.evenkeel.writer.elasticsearch;
 
-import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
-/** @param digest of its source; or of its version, if the index keeps no source */
-public record StoredDocument(long version, UUID digest) {}
+/** @param content null if the index keeps no source, or it was not read */
+public record StoredDocument(long version, @Nullable Content content) {}

@@ -2,21 +2,25 @@ package io.evenkeel.writer.elasticsearch;
 
 import static io.evenkeel.writer.Obstacle.Kind.UNAVAILABLE;
 import static io.evenkeel.writer.Obstacle.Kind.UNSAFE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.writer.ObstacleException;
+import java.net.URLEncoder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An index that the writer writes to. It needs the privileges {@code read}, {@code write}, {@code monitor},
- * {@code view_index_metadata} and {@code maintenance}.
+ * An index that the writer writes to, or that a comparison reads. The writer needs the privileges {@code read},
+ * {@code write}, {@code monitor}, {@code view_index_metadata} and {@code maintenance}.
  *
  * @param name of the index, its alias or its data stream
  * @param appends whether documents are only created, so that the name may stand for several indices
@@ -27,7 +31,12 @@ public record TargetIndex(ClusterClient cluster, String name, boolean appends) {
             + "indices.*.shards.*.commit.user_data.history_uuid";
     private static final String DEFINITION = "?filter_path=error,*.aliases,*.data_stream,*.mappings._routing,"
             + "*.settings.index.number_of_shards,*.settings.index.translog,*.settings.index.creation_date,*.settings.index.blocks,"
-            + "*.settings.index.verified_before_close";
+            + "*.settings.index.verified_before_close,*.settings.index.*_pipeline";
+    private static final String CHECKPOINTS =
+            "/_stats/docs?level=shards&filter_path=error,indices.*.shards.*.routing," + "indices.*.shards.*.seq_no";
+    /** A processor that writes the field, or a script that assigns it. */
+    private static final Pattern SETS_ROUTING =
+            Pattern.compile("\"(set\":\\{[^{}]*\"field|target_field)\":\"_routing\"|_routing\\W{0,3}\\s*=[^=]");
 
     /**
      * Empty if the index does not exist.
@@ -55,9 +64,16 @@ public record TargetIndex(ClusterClient cluster, String name, boolean appends) {
                 .filter(member -> !member.getValue().at("/settings/index/verified_before_close").asBoolean())
                 .collect(Collectors.toMap(Map.Entry::getKey, member -> Instant
                         .ofEpochMilli(member.getValue().at("/settings/index/creation_date").asLong())));
+        boolean hasAllShards = members.keySet()
+                .stream()
+                .allMatch(member -> stats.path(member)
+                        .path("shards")
+                        .valueStream()
+                        .filter(copies -> copies.valueStream().anyMatch(TargetIndex::isActivePrimary))
+                        .count() == definitions.path(member).at("/settings/index/number_of_shards").asInt());
         return Optional.of(new IndexState(index.getKey(),
-                histories(stats.path(index.getKey()), settings.path("number_of_shards").asInt()), members,
-                settings.path("blocks").valueStream().anyMatch(JsonNode::asBoolean)));
+                histories(stats.path(index.getKey()), settings.path("number_of_shards").asInt()), members, hasAllShards,
+                settings.path("blocks").valueStream().anyMatch(JsonNode::asBoolean), IndexState.pipelines(settings)));
     }
 
     private long rankForWrites(Map.Entry<String, JsonNode> index) {
@@ -123,6 +139,52 @@ public record TargetIndex(ClusterClient cluster, String name, boolean appends) {
         }
     }
 
+    /**
+     * Reads these ingest pipelines, if the login may. Otherwise {@link #requireDefaultRouting} finds their first write.
+     */
+    public void requireNoRoutingIn(List<String> pipelines) throws ObstacleException {
+        for (String pipeline : pipelines) {
+            require(!SETS_ROUTING.matcher(cluster.get("/_ingest/pipeline/" + encode(pipeline)).body().toString())
+                    .find(),
+                    "has the pipeline " + pipeline
+                            + ", which sets _routing. A delete would miss its document. Remove that processor");
+        }
+    }
+
+    /** The mapping need not require the routing that was used. */
+    public void requireDefaultRouting() throws ObstacleException {
+        refresh();
+        var routed = search(Map.of("size", 1, "_source", false, "query", Map.of("exists", Map.of("field", "_routing"))))
+                .at("/hits/hits/0");
+        require(routed.isMissingNode(), "has document " + routed.path("_id").asText()
+                + " with custom routing, so a queued write would double it. Let no pipeline set _routing, and reindex with \"routing\": \"discard\"");
+    }
+
+    /** 0 for an empty index. OpenSearch cannot sort by version, so there it is the highest of 1,000 random ones. */
+    public long findHighestVersion() throws ObstacleException {
+        var sorted = cluster.post(path() + "/_search",
+                Map.of("size", 1, "_source", false, "version", true, "sort", Map.of("_version", "desc")));
+        var found = sorted.isSuccess()
+                ? complete(sorted)
+                : search(Map.of("size", DocumentReader.PAGE, "_source", false, "version", true, "query",
+                        DocumentReader.shuffled(DocumentReader.ALL)));
+        return found.at("/hits/hits").valueStream().mapToLong(hit -> hit.path("_version").asLong()).max().orElse(0);
+    }
+
+    /** The global checkpoint of each active primary shard: all its copies have every write up to this number. */
+    public Map<Storage.Shard, Long> readCheckpoints() throws ObstacleException {
+        var checkpoints = new HashMap<Storage.Shard, Long>();
+        cluster.get(path() + CHECKPOINTS + "&" + skipClosed())
+                .orThrow()
+                .path("indices")
+                .forEachEntry((index, stats) -> stats.path("shards")
+                        .forEachEntry((number, copies) -> copies.valueStream()
+                                .filter(TargetIndex::isActivePrimary)
+                                .forEach(primary -> checkpoints.put(new Storage.Shard(index, Integer.parseInt(number)),
+                                        primary.at("/seq_no/global_checkpoint").asLong()))));
+        return checkpoints;
+    }
+
     /** Makes each applied write searchable. */
     public void refresh() throws ObstacleException {
         complete(cluster.send("POST", "/" + name + "/_refresh?" + skipClosed(), ""));
@@ -134,7 +196,26 @@ public record TargetIndex(ClusterClient cluster, String name, boolean appends) {
     }
 
     String searchPath() {
-        return "/" + name + "/_search?allow_partial_search_results=false&" + skipClosed();
+        return path() + "/_search?allow_partial_search_results=false&" + skipClosed();
+    }
+
+    String searchPath(Storage.Shard shard) {
+        return pathOf(shard.index()) + "/_search?allow_partial_search_results=false&preference=_shards:"
+                + shard.number();
+    }
+
+    public String path() {
+        return "/" + encode(name);
+    }
+
+    /** Of one of the indices that the name stands for. A login may have its rights only on an alias. */
+    public String pathOf(String member) {
+        return appends ? "/" + encode(member) : path();
+    }
+
+    /** For the path of a URL. */
+    public static String encode(String name) {
+        return URLEncoder.encode(name, UTF_8).replace("+", "%20");
     }
 
     /** Teams close the old indices of a rollover. These count as expired. */
@@ -147,7 +228,7 @@ public record TargetIndex(ClusterClient cluster, String name, boolean appends) {
         var body = answer.orThrow();
         if (body.path("timed_out").asBoolean() || body.at("/_shards/failed").asInt() > 0
                 || body.at("/_shards/total").asInt() == 0) {
-            throw UNAVAILABLE.exception("not all shards of " + name + " have answered");
+            throw UNAVAILABLE.exception("not all shards of " + name + " have answered in " + cluster.name());
         }
         return body;
     }

@@ -4,6 +4,7 @@ import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.IndexProblems;
 import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.QueueProbe;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.events.kafka.KafkaFailures;
@@ -15,7 +16,9 @@ import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.checkpoint.Inspection;
 import io.evenkeel.writer.checkpoint.Inspector;
+import io.evenkeel.writer.checkpoint.TopicScan;
 import io.evenkeel.writer.checkpoint.TopicState;
+import io.evenkeel.writer.checkpoint.Verification;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
@@ -84,14 +88,22 @@ public final class QueueReader implements QueueProbe {
             throws InterruptedException {
         var about = new IndexProblems(index.service(), index.name());
         var problems = new ArrayList<ProblemReported>();
-        clients.checkpoints()
-                .verification(index)
-                .ifPresent(found -> problems
-                        .add(about.differences(found.differing(), found.documents(), found.examples())));
+        clients.checkpoints().verification(index).ifPresent(found -> problems.add(judge(found, about)));
         if (backlog != null) {
             problems.add(judgeWriter(index, backlog, about));
         }
         return problems;
+    }
+
+    private static ProblemReported judge(Verification found, IndexProblems about) {
+        var result = found.result();
+        if (result.foundEqual()) {
+            return about.noDifference(result.coverage());
+        }
+        var copies = found.copies().values();
+        var worst = new QueueReading.Comparison(result.coverage(), result.differing(),
+                copies.stream().mapToLong(Verification.Copy::lacking).max().orElse(0), null, null);
+        return about.differences(worst, result.lostInBoth(), result.examples());
     }
 
     private ProblemReported judgeWriter(QueuedIndex index, QueueReading.Backlog backlog, IndexProblems about)
@@ -128,6 +140,9 @@ public final class QueueReader implements QueueProbe {
      */
     private Optional<QueueReading.Comparison> readComparison(IndexCopy copy, Inspection inspection)
             throws ObstacleException, InterruptedException {
+        if (!inspection.index().hasAllShards()) {
+            throw Obstacle.Kind.UNAVAILABLE.exception("one of its older indices lacks a primary shard");
+        }
         var last = clients.checkpoints().verification(copy.index());
         var own = last.flatMap(found -> found.about(copy, inspection.checkpoint()));
         if (own.isEmpty() && copy.index().hasOwnGroups()) {
@@ -137,9 +152,15 @@ public final class QueueReader implements QueueProbe {
         if (own.isEmpty()) {
             return Optional.empty();
         }
-        long rejected = rejections.countOneSided(copy, last.orElseThrow().offsets());
-        return Optional.of(new QueueReading.Comparison(last.orElseThrow().documents() + rejected,
-                own.get().wrong() + rejected, clients.checkpoints().equalAt(copy.index()).orElse(null)));
+        var found = last.orElseThrow();
+        var coverage = found.result().coverage();
+        long rejected = rejections.countOneSided(copy, found.offsets());
+        // A rejected log line is kept as a dead letter, and replaces nothing.
+        return Optional.of(new QueueReading.Comparison(
+                new Coverage(coverage.documents() + rejected, coverage.leftOut(), coverage.sampled()),
+                own.get().wrong() + rejected, own.get().lacking() + (copy.index().appends() ? 0 : rejected),
+                copy.index().hasOwnGroups() ? found.startedAt() : null,
+                clients.checkpoints().equalAt(copy.index()).orElse(null)));
     }
 
     private QueueReading.Backlog readBacklog(IndexCopy copy) throws InterruptedException {
@@ -147,7 +168,7 @@ public final class QueueReader implements QueueProbe {
         var ends = clients.readTopic(copy).ends();
         var own = new HashMap<Integer, Instant>();
         long writes = TopicState.distance(findUnapplied(copy, applied, ends, own), ends);
-        // Without a record, the rest is an open transaction, which no consumer can apply yet.
+
         if (own.isEmpty()) {
             return new QueueReading.Backlog(0, null, 0);
         }
@@ -166,7 +187,9 @@ public final class QueueReader implements QueueProbe {
             return Duration.ZERO;
         }
         var reached = new HashMap<>(next);
-        findUnapplied(copy, applied.stream().map(offset -> Math.max(0, offset - 1)).toList(), applied, reached);
+        var lastApplied = new HashMap<Integer, Instant>();
+        findUnapplied(copy, applied.stream().map(offset -> Math.max(0, offset - 1)).toList(), applied, lastApplied);
+        reached.putAll(lastApplied);
         return sharedLag(own, reached, Collections.min(next.values()), Instant.now());
     }
 
@@ -196,10 +219,18 @@ public final class QueueReader implements QueueProbe {
      */
     private List<Long> findUnapplied(IndexCopy copy, List<Long> commits, List<Long> ends, Map<Integer, Instant> times)
             throws InterruptedException {
-        return clients.scan(copy.index().topic()).read(commits, ends, record -> {
+        TopicScan.Visitor<RuntimeException> first = record -> {
             times.put(record.partition(), Instant.ofEpochMilli(record.timestamp()));
             return false;
-        });
+        };
+        var scan = clients.scan(copy.index().topic());
+        var reached = scan.read(commits, ends, first);
+        // An open transaction ends its partition for consumers, and holds back the acknowledged writes behind it.
+        var held = IntStream.range(0, Math.min(reached.size(), ends.size()))
+                .mapToObj(partition -> (times.containsKey(partition) ? ends : reached).get(partition))
+                .toList();
+        scan.uncommitted().read(held, ends, first);
+        return reached;
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.evenkeel.writer.lag;
 
 import io.evenkeel.writer.IndexCopy;
-import io.evenkeel.writer.apply.RejectedWrites;
 import io.evenkeel.writer.checkpoint.Position;
 import io.evenkeel.writer.checkpoint.WriterClients;
+import io.evenkeel.writer.rejected.RejectedWrites;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -16,17 +16,22 @@ import io.evenkeel.writer.checkpoint.Inspection;
 import io.evenkeel.writer.checkpoint.Inspector;
 import io.evenkeel.writer.checkpoint.TopicState;
 import io.evenkeel.writer.checkpoint.WriterClients;
+import io.evenkeel.writer.compare.Difference;
+import io.evenkeel.writer.compare.FullPass;
+import io.evenkeel.writer.compare.IndexPair;
+import io.evenkeel.writer.elasticsearch.Digester;
+import io.evenkeel.writer.elasticsearch.DocumentId;
 import io.evenkeel.writer.elasticsearch.IndexState;
 import io.evenkeel.writer.elasticsearch.TargetIndex;
 import io.evenkeel.writer.restore.ReplayStart;
-import io.evenkeel.writer.verify.Difference;
-import io.evenkeel.writer.verify.DocumentPass;
 import io.evenkeel.writer.verify.InspectedCopy;
 import io.evenkeel.writer.verify.TopicLookup;
+import io.evenkeel.writer.verify.TopicRecheck;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,8 +48,13 @@ public final class AliasSwap {
     /** Each round has only the writes that came during the one before. */
     private static final int LAST_ROUNDS = 3;
 
-    /** @param examples of the differences, and of the records that the new index has refused */
-    public record Comparison(String cluster, String from, long documents, long differing, List<String> examples) {}
+    /**
+     * @param examples of the differences, and of the records that the new index has refused
+     * @param withoutChanges if the reindex has changed the content: the writes that came from the topic instead, as
+     *     they were published. Otherwise 0
+     */
+    public record Comparison(String cluster, String from, long documents, long differing, List<String> examples,
+            long withoutChanges) {}
 
     private final WriterClients clients;
     private final IndexCopy copy;
@@ -52,8 +62,10 @@ public final class AliasSwap {
     private final Inspection live;
     private final TargetIndex next;
     private final IndexState nextState;
+    private final IndexPair pair;
     private final List<Write> buffer = new ArrayList<>();
     private long bytes;
+    private long replayed;
     private Tally refused = Tally.NONE;
     private Tally differing = Tally.NONE;
     private List<Long> offsets;
@@ -63,7 +75,7 @@ public final class AliasSwap {
             throws ObstacleException, InterruptedException {
         this.clients = clients;
         this.copy = copy;
-        topic = new TopicLookup(clients, copy.index(), progress);
+        topic = new TopicLookup(clients, copy.index(), Digester.PLAIN, progress);
         require(!copy.index().appends(), "it appends. Change its template, and roll it over");
         Rewriter.requireWritable(clients, copy.index());
         live = InspectedCopy.read(clients, copy).inspection();
@@ -74,6 +86,8 @@ public final class AliasSwap {
                 .filter(found -> found.name().equals(index))
                 .orElseThrow(() -> Obstacle.Kind.REFUSED
                         .exception(copy.cluster() + " has no index " + index + ". Create it, and reindex into it"));
+        // A reindex may change the content, but keeps the version.
+        pair = IndexPair.read(clients.index(copy), next, OptionalLong::of);
         var createdAt = requireNonNull(nextState.members().get(index));
         offsets =
                 ReplayStart
@@ -103,21 +117,31 @@ public final class AliasSwap {
     /** Lets the new index catch up, and compares it with the live one. */
     public Comparison prepare() throws ObstacleException, InterruptedException {
         catchUp();
-        // A reindex may change the content, but keeps the version.
-        long documents = new DocumentPass(topic, clients.index(copy), next, Long::equals,
-                () -> TopicState.combine(offsets, clients.readApplied(copy), Math::min))
-                .run(DocumentPass.ALL, this::count);
+        var recheck =
+                new TopicRecheck(topic, pair, () -> TopicState.combine(offsets, clients.readApplied(copy), Math::min));
+        long documents = new FullPass(pair, recheck, topic.progress()).run(this::count).larger();
         return new Comparison(copy.cluster().value(), live.index().name(), documents, differing.failed(),
                 differing.failed() == 0
                         ? List.of()
-                        : Stream.concat(differing.failures().stream(), refused.failures().stream()).toList());
+                        : Stream.concat(differing.failures().stream(), refused.failures().stream()).toList(),
+                replayed > 0 && hasChangedContent() ? replayed : 0);
+    }
+
+    private boolean hasChangedContent() throws ObstacleException {
+        return !pair.right().storage().hasPipeline()
+                && new IndexPair(pair.left(), pair.right(), pair.scope(), IndexPair.UNKNOWN_ORIGIN).sample()
+                        .suspects()
+                        .stream()
+                        .anyMatch(found -> found.left() != null && found.right() != null
+                                && found.left().version() == found.right().version());
     }
 
     /** A new mapping may take a record that the old one has rejected. That is no loss. */
     private void count(List<Difference> differences) throws ObstacleException, InterruptedException {
-        var records = topic.findLast(differences.stream().map(Difference::id).collect(Collectors.toSet())).records();
+        var records = topic.findLast(differences.stream().map(found -> found.id().id()).collect(Collectors.toSet()))
+                .records();
         for (var found : differences) {
-            var last = records.get(found.id());
+            var last = records.get(found.id().id());
             var stored = found.right();
             if (last == null || stored == null || stored.version() != copy.index().version(last.position().offset())) {
                 differing = differing.plus(Tally.failure(found.describe(live.index().name(), next.name())));
@@ -171,7 +195,13 @@ public final class AliasSwap {
     }
 
     private void flush() throws ObstacleException, InterruptedException {
+        // An equal version would win, and undo what a script of the reindex has done.
+        var stored =
+                pair.right().getVersions(buffer.stream().map(write -> DocumentId.of(write.id())).distinct().toList());
+        buffer.removeIf(write -> write.source() != null
+                && stored.getOrDefault(DocumentId.of(write.id()), -1L) == write.version());
         for (var sent : new BulkTarget(next, next.name(), false).sendAll(buffer, all -> all)) {
+            replayed += sent.outcome() instanceof WriteOutcome.Applied && sent.write().source() != null ? 1 : 0;
             if (sent.outcome() instanceof WriteOutcome.Refused(var reason)) {
                 refused = refused.plus(Tally.failure(next.name() + " refuses " + sent.write().id() + ": " + reason));
             }

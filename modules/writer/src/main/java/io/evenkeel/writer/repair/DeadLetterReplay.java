@@ -2,12 +2,12 @@ package io.evenkeel.writer.repair;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.apply.RejectedWrites;
-import io.evenkeel.writer.apply.RejectedWrites.Letter;
 import io.evenkeel.writer.checkpoint.Position;
-import io.evenkeel.writer.elasticsearch.DocumentReader;
+import io.evenkeel.writer.compare.FullPass;
+import io.evenkeel.writer.elasticsearch.DocumentId;
 import io.evenkeel.writer.elasticsearch.StoredDocument;
-import io.evenkeel.writer.verify.DocumentPass;
+import io.evenkeel.writer.rejected.RejectedWrites;
+import io.evenkeel.writer.rejected.RejectedWrites.Letter;
 import io.evenkeel.writer.verify.InspectedCopy;
 import io.evenkeel.writer.verify.LastRecord;
 import io.evenkeel.writer.verify.Verifier;
@@ -74,7 +74,7 @@ public final class DeadLetterReplay {
             if (letter.copy().index().equals(index)) {
                 chunk.put(new Key(letter.copy().cluster(), letter.position()), letter);
             }
-            if (chunk.size() == DocumentPass.CHUNK) {
+            if (chunk.size() == FullPass.CHUNK) {
                 finishChunk();
             }
         });
@@ -91,9 +91,10 @@ public final class DeadLetterReplay {
         var records = new HashSet<Position>();
         for (var copy : verifier.copies()) {
             copy.index().refresh();
-            var stored = new DocumentReader(copy.index()).get(List.copyOf(found.records().keySet()));
+            var stored = verifier.reader(copy).get(found.records().keySet().stream().map(DocumentId::of).toList());
             for (var letter : chunk.values().stream().filter(each -> each.copy().equals(copy.copy())).toList()) {
-                var state = judge(letter, copy, found.records().get(letter.id()), stored.get(letter.id()));
+                var state =
+                        judge(letter, copy, found.records().get(letter.id()), stored.get(DocumentId.of(letter.id())));
                 counts.merge(state, 1L, Long::sum);
                 entries.add(new Entry(copy.cluster().value(), letter.id(), letter.position().partition(),
                         letter.position().offset(), state, letter.reason()));
@@ -108,6 +109,10 @@ public final class DeadLetterReplay {
                 .limit(LISTED)
                 .toList();
         chunk.clear();
+        if (verifier.changesDocuments() && !verifier.topic().index().appends()) {
+            // Only equal versions show that such documents are equal.
+            targets.replaceAll((_, _) -> verifier.copies());
+        }
         if (applies) {
             tally = tally.plus(new Rewriter(verifier, targets, found.ends()).fromTopic(records));
         }

@@ -3,48 +3,74 @@ package io.evenkeel.writer.repair;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.text.Plural;
+import io.evenkeel.core.text.Counts;
 import io.evenkeel.writer.Deadline;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.checkpoint.Position;
 import io.evenkeel.writer.checkpoint.WriterClients;
-import io.evenkeel.writer.verify.Difference;
+import io.evenkeel.writer.compare.Difference;
+import io.evenkeel.writer.compare.FullPass;
+import io.evenkeel.writer.compare.IndexResult;
+import io.evenkeel.writer.repair.RepairRules.Step;
+import io.evenkeel.writer.verify.Finding;
 import io.evenkeel.writer.verify.InspectedCopy;
 import io.evenkeel.writer.verify.Verifier;
-import io.evenkeel.writer.verify.Verifier.Finding;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Makes both copies equal. The topic is the truth as far as it reaches. Beyond that, one copy is the source. */
+/** Makes both copies equal, as far as {@link RepairRules} allow. For one use. */
 public final class Repair {
 
     private static final Duration SOURCE_CATCHES_UP_WITHIN = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(200);
 
+    /**
+     * The cluster that is right where the topic has no record.
+     *
+     * @param isNamed whether a person has chosen it. Otherwise it is the active cluster
+     */
+    public record Source(ClusterId cluster, boolean isNamed) {}
+
+    /** @param ids of the documents that it leaves, at most 10,000; empty if it writes */
+    public record PlanLine(String text, List<String> ids) {}
+
+    /** @param result after the repair, if it was carried out */
+    public record Outcome(IndexResult result, List<PlanLine> plan, Tally repaired) {}
+
+    private record Key(Step step, IndexCopy target) {}
+
     private final Verifier verifier;
-    private final @Nullable InspectedCopy source;
+    private final @Nullable Source source;
     private final boolean deletes;
+    private final Map<Key, Long> counts =
+            new TreeMap<>(Comparator.comparing(Key::step).thenComparing(key -> key.target().id()));
+    private final Map<Key, SortedSet<String>> left = new HashMap<>();
     private Tally tally = Tally.NONE;
 
     /**
      * @param source null to repair only from the topic
      * @throws ObstacleException if the repair could do harm
      */
-    public Repair(Verifier verifier, @Nullable ClusterId source, boolean deletes)
+    public Repair(Verifier verifier, @Nullable Source source, boolean deletes)
             throws ObstacleException, InterruptedException {
         this.verifier = verifier;
-        this.source = verifier.copies().stream().filter(copy -> copy.cluster().equals(source)).findFirst().orElse(null);
-        this.deletes = deletes && !verifier.topic().index().appends();
-        Rewriter.requireWritable(verifier.topic().clients(), verifier.topic().index());
-        if (this.source != null) {
-            requireCurrent(verifier.topic().clients(), this.source.copy());
+        this.source = source;
+        this.deletes = deletes;
+        var index = verifier.topic().index();
+        Rewriter.requireWritable(verifier.topic().clients(), index);
+        if (source != null) {
+            requireCurrent(verifier.topic().clients(), new IndexCopy(index, source.cluster()));
         }
     }
 
@@ -61,64 +87,53 @@ public final class Repair {
         }
     }
 
-    /** For the operator: one line for each kind of change. */
-    public List<String> plan(Verifier.Sample sample) {
-        var steps = new TreeMap<String, Long>();
-        sample.findings()
-                .forEach(finding -> targets(finding)
-                        .forEach(target -> steps.merge(describe(finding, target), 1L, Long::sum)));
-        return steps.entrySet()
-                .stream()
-                .map(step -> step.getKey()
-                        .formatted((sample.weight() > 1 ? "about " : "")
-                                + Plural.of(Math.round(step.getValue() * sample.weight()), "document")))
-                .toList();
+    /** One full pass that changes nothing. */
+    public Outcome plan() throws ObstacleException, InterruptedException {
+        var found = verifier.compareAll();
+        decide(found.findings());
+        return new Outcome(found.result(), describe(found.weight()), tally);
     }
 
-    private String describe(Finding finding, InspectedCopy target) {
-        String origin = finding.truth() != null ? "the topic" : requireNonNull(source).cluster().value();
-        if (!isDelete(finding)) {
-            return isAllowed(finding)
-                    ? "write %s from " + origin + " to " + target.cluster()
-                    : "leave %s of " + target.cluster()
-                            + ": vectors, a filtered _source or a final pipeline prevent an exact copy from " + origin
-                            + ". Restore the index instead";
+    /** One full pass that repairs each chunk of differences, and checks it. It is safe to interrupt and to repeat. */
+    public Outcome run() throws ObstacleException, InterruptedException {
+        var remaining = verifier.compareAll(this::repair).result();
+        return new Outcome(remaining, describe(1), tally);
+    }
+
+    private record Decided(Finding finding, InspectedCopy target, Step step) {}
+
+    /** Notes each step for the plan, and returns those that write. */
+    private List<Decided> decide(List<Finding> findings) throws InterruptedException {
+        var rules = new RepairRules(verifier.topic().index(), source, deletes, verifier.topic().readTopic().starts());
+        var decided = new ArrayList<Decided>();
+        for (var finding : findings) {
+            for (var copies : List.of(verifier.copies(), verifier.copies().reversed())) {
+                rules.decide(finding, copies.getFirst(), copies.getLast())
+                        .ifPresent(step -> decided.add(new Decided(finding, copies.getFirst(), step)));
+            }
         }
-        String which =
-                "%s in " + target.cluster() + " that " + origin + (finding.truth() != null ? " has deleted" : " lacks");
-        if (deletes) {
-            return "delete " + which;
+        decided.forEach(this::note);
+        return decided.stream().filter(each -> each.step().writes()).toList();
+    }
+
+    private void note(Decided decided) {
+        var key = new Key(decided.step(), decided.target().copy());
+        counts.merge(key, 1L, Long::sum);
+        var ids = left.computeIfAbsent(key, _ -> new TreeSet<>());
+        if (!decided.step().writes() && ids.size() < FullPass.CHUNK) {
+            ids.add(decided.finding().difference().id().toString());
         }
-        return "keep " + which
-                + (target.index().appends()
-                        ? ". A repair never deletes appended documents"
-                        : ". To delete, add --delete");
     }
 
-    private List<InspectedCopy> targets(Finding finding) {
-        return verifier.copies()
-                .stream()
-                .filter(copy -> finding.truth() != null
-                        ? finding.countsAgainst(copy)
-                        : source != null && !copy.equals(source))
-                .toList();
-    }
-
-    private boolean isDelete(Finding finding) {
-        var truth = finding.truth();
-        return truth != null ? truth.deletes() : source != null && source.sideOf(finding.difference()) == null;
-    }
-
-    private boolean isAllowed(Finding finding) {
-        return isDelete(finding)
-                ? deletes
-                : finding.truth() != null || (source != null && !source.storage().changesCopies());
-    }
-
-    /** Compares again, and repairs each chunk of differences. It is safe to interrupt and to repeat. */
-    public Tally run() throws ObstacleException, InterruptedException {
-        verifier.findDifferences(true, this::repair);
-        return tally;
+    private List<PlanLine> describe(double weight) {
+        var lines = new ArrayList<PlanLine>();
+        counts.forEach((key,
+                count) -> lines.add(new PlanLine(
+                        key.step()
+                                .describe((weight > 1 ? "about " : "")
+                                        + Counts.exact(Math.round(count * weight), "document"), key.target()),
+                        List.copyOf(requireNonNull(left.get(key))))));
+        return lines;
     }
 
     private void repair(List<Difference> differences) throws ObstacleException, InterruptedException {
@@ -128,14 +143,22 @@ public final class Repair {
         var fromTopic = new HashMap<String, List<InspectedCopy>>();
         var fromSource = new HashMap<String, List<InspectedCopy>>();
         var records = new HashSet<Position>();
-        for (var finding : findings.list().stream().filter(this::isAllowed).toList()) {
-            var truth = Optional.ofNullable(finding.truth());
-            truth.ifPresent(record -> records.add(record.position()));
-            (truth.isPresent() ? fromTopic : fromSource).put(finding.difference().id(), targets(finding));
+        var surplus = new HashSet<String>();
+        for (var decided : decide(findings.list())) {
+            String id = decided.finding().difference().id().id();
+            boolean isCopy = decided.step() == Step.COPY || decided.step() == Step.DELETE_AS_IN_SOURCE;
+            (isCopy ? fromSource : fromTopic).computeIfAbsent(id, _ -> new ArrayList<>()).add(decided.target());
+            if (!isCopy) {
+                records.add(requireNonNull(decided.finding().truth()).position());
+            } else if (decided.step() == Step.DELETE_AS_IN_SOURCE) {
+                surplus.add(id);
+            }
         }
         tally = tally.plus(new Rewriter(verifier, fromTopic, findings.ends()).fromTopic(records));
-        if (source != null) {
-            tally = tally.plus(new Rewriter(verifier, fromSource, findings.ends()).fromCopy(source, deletes));
+        for (var copy : verifier.copies()) {
+            if (source != null && copy.cluster().equals(source.cluster())) {
+                tally = tally.plus(new Rewriter(verifier, fromSource, findings.ends()).fromCopy(copy, surplus));
+            }
         }
     }
 }

@@ -10,7 +10,7 @@ import io.evenkeel.writer.bulk.WriteOutcome;
 import io.evenkeel.writer.checkpoint.CheckpointRules;
 import io.evenkeel.writer.checkpoint.Position;
 import io.evenkeel.writer.checkpoint.WriterClients;
-import io.evenkeel.writer.elasticsearch.DocumentReader;
+import io.evenkeel.writer.elasticsearch.DocumentId;
 import io.evenkeel.writer.verify.InspectedCopy;
 import io.evenkeel.writer.verify.Verifier;
 import java.util.ArrayList;
@@ -72,10 +72,7 @@ final class Rewriter {
 
     /** Applies these records again. */
     Tally fromTopic(Set<Position> records) throws ObstacleException, InterruptedException {
-        if (verifier.changesDocuments() && !index.appends()) {
-            // Only equal versions show that such documents are equal.
-            targets.replaceAll((_, _) -> verifier.copies());
-        }
+
         var from = new ArrayList<>(ends);
         records.forEach(
                 record -> from.set(record.partition(), Math.min(from.get(record.partition()), record.offset())));
@@ -90,20 +87,22 @@ final class Rewriter {
         return flush();
     }
 
-    /** Copies the documents as they are stored now. Those that the source lacks are deleted, if they may be. */
-    Tally fromCopy(InspectedCopy source, boolean deletes) throws ObstacleException, InterruptedException {
+    /**
+     * Copies the documents as they are stored now.
+     *
+     * @param surplus those that are deleted, if the source still lacks them
+     */
+    Tally fromCopy(InspectedCopy source, Set<String> surplus) throws ObstacleException, InterruptedException {
         skipsPipeline = true;
-        var lacking = new HashSet<>(targets.keySet());
-        new DocumentReader(source.index()).getSources(List.copyOf(lacking), (id, _, document) -> {
-            lacking.remove(id);
-            add(id, document);
+        var lacking = new HashSet<>(surplus);
+        verifier.reader(source).getSources(targets.keySet().stream().map(DocumentId::of).toList(), (id, document) -> {
+            lacking.remove(id.id());
+            add(id.id(), document);
         });
         // A lost index lacks every document.
         verifier.readApplied();
-        if (deletes) {
-            for (String id : lacking) {
-                add(id, null);
-            }
+        for (String id : lacking) {
+            add(id, null);
         }
         return flush();
     }

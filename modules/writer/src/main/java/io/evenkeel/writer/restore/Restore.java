@@ -121,11 +121,10 @@ public final class Restore implements AutoCloseable {
     private Outcome catchUp(IndexCopy copy, Progress progress) throws ObstacleException, InterruptedException {
         awaitReplay(copy, progress);
         try {
-            var found = new Verifier(clients, copy.index(), progress).verify(true).verification();
-            return new Outcome(found.foundEqual(),
-                    found.describe() + (found.foundEqual()
-                            ? ""
-                            : ". Next: " + CommandLine.of(new Remedy.RepairWrites(copy.index().name()))));
+            var found = new Verifier(clients, copy.index(), progress).sample();
+            return new Outcome(found.foundEqual(), found.describe() + (found.foundEqual()
+                    ? ""
+                    : ". Next: " + CommandLine.of(new Remedy.Repair(copy.index().service(), copy.index().name()))));
         } catch (ObstacleException unknown) {
             return new Outcome(true, "replayed, but not compared: " + unknown.getMessage());
         }

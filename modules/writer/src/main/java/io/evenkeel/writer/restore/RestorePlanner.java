@@ -83,7 +83,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
         if (existing.get().members().size() > 1) {
             return new IndexPlan.Blocked(index,
                     "it has rolled over, so a replay would double its documents. To add the missing ones: "
-                            + CommandLine.of(new Remedy.RepairWrites(index)));
+                            + CommandLine.of(new Remedy.Repair(copy.index().service(), index)));
         }
         var topic = readTopic(copy);
         long deleted = topic.gap(topic.origin());

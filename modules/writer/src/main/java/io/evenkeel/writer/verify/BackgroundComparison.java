@@ -1,12 +1,14 @@
 package io.evenkeel.writer.verify;
 
 import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.writer.Deadline;
 import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.Progress;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.WriterClients;
-import io.evenkeel.writer.elasticsearch.DocumentReader;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -14,103 +16,133 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares the copies of one index again and again. It works a tenth of the time, so a busy cluster slows it down. */
+/**
+ * Compares all queued indices in turn, with one thread and no search context. It works a tenth of the time, however
+ * many they are, so a busy cluster slows it down. Only an index without a result comes at once: its gates wait.
+ */
 public final class BackgroundComparison implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundComparison.class);
     private static final int REST_PER_WORK = 9;
-    private static final Duration LONGEST_REST = Duration.ofMinutes(1);
-    private static final Duration POLL = Duration.ofSeconds(2);
+    /** In intervals: five minutes by default. A cluster that has hung must not stop the comparisons for longer. */
+    private static final int LONGEST_REST = 10;
+    private static final Duration POLL = Duration.ofSeconds(1);
+    /** Five minutes by default. More than so many indices take turns, so that samples do not crowd out the changes. */
+    private static final int ROUNDS_PER_SAMPLE = 10;
     private static final int FAILURES_UNTIL_ALERT = 3;
 
+    /**
+     * @param isResponsible true in one of the writer's processes
+     * @param isReachable false while a cluster does not answer. Its timeouts would hold up the indices of other
+     *     clusters
+     * @param failureListener gets the reason if comparisons keep failing although both clusters work, and else nothing
+     */
+    public record Task(QueuedIndex index, BooleanSupplier isResponsible, BooleanSupplier isReachable,
+            Consumer<Optional<String>> failureListener) {}
+
+    private static final class Schedule {
+
+        private final Task task;
+        private Deadline due = Deadline.after(Duration.ZERO);
+        private Deadline retry = due;
+        private int failures;
+
+        Schedule(Task task) {
+            this.task = task;
+        }
+    }
+
     private final WriterClients clients;
-    private final QueuedIndex index;
-    private final BooleanSupplier isResponsible;
-    private final Consumer<Optional<String>> failureListener;
+    private final Duration interval;
+    private final List<Schedule> schedules;
     private final Thread thread;
     private volatile boolean closed;
-    private long workingSince;
-    private int failures;
+    private Deadline rested = Deadline.after(Duration.ZERO);
 
-    /**
-     * Starts at once.
-     *
-     * @param isResponsible true in one of the writer's processes
-     * @param failureListener gets the reason if passes keep failing although both clusters work, and else nothing
-     */
-    public BackgroundComparison(WriterClients clients, QueuedIndex index, BooleanSupplier isResponsible,
-            Consumer<Optional<String>> failureListener) {
+    /** Starts at once. */
+    public BackgroundComparison(WriterClients clients, List<Task> tasks) {
         this.clients = clients;
-        this.index = index;
-        this.isResponsible = isResponsible;
-        this.failureListener = failureListener;
-        thread = Thread.ofPlatform().name("comparison-" + index.name()).daemon().start(this::run);
+        interval = clients.settings().checkpointInterval();
+        schedules = tasks.stream().map(Schedule::new).toList();
+        thread = Thread.ofPlatform().name("comparison").daemon().start(this::run);
     }
 
     private void run() {
-        var interval = clients.settings().checkpointInterval();
         try {
             while (!closed) {
-                if (!isResponsible.getAsBoolean()) {
-                    if (failures > 0) {
-                        succeed();
-                    }
-                } else if (attempt()) {
-                    Thread.sleep(interval);
+                schedules.stream()
+                        .filter(each -> each.failures > 0 && !each.task.isResponsible().getAsBoolean())
+                        .forEach(this::succeed);
+                var next = findNext();
+                if (next.isPresent()) {
+                    work(next.get());
+                } else {
+                    Thread.sleep(Collections.min(List.of(POLL, interval)));
                 }
-                Thread.sleep(Collections.min(List.of(POLL, interval)));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Returns false if a copy cannot be inspected. That has its own alert. */
-    private boolean attempt() throws InterruptedException {
-        Verifier verifier;
+    private Optional<Schedule> findNext() {
+        return schedules.stream()
+                .filter(each -> each.retry.hasPassed() && each.task.isResponsible().getAsBoolean()
+                        && each.task.isReachable().getAsBoolean())
+                .filter(each -> isNew(each) || (rested.hasPassed() && each.due.hasPassed()))
+                .min(Comparator.comparing((Schedule each) -> !isNew(each))
+                        .thenComparingLong(each -> each.due.nanos() - rested.nanos()));
+    }
+
+    /** One that fails loses its priority, so that it cannot keep the others waiting. */
+    private boolean isNew(Schedule schedule) {
+        return schedule.failures == 0 && clients.checkpoints().currentVerification(schedule.task.index()).isEmpty();
+    }
+
+    private void work(Schedule schedule) throws InterruptedException {
+        var index = schedule.task.index();
+        long began = System.nanoTime();
+
         try {
-            verifier = new Verifier(clients, index, (_, done, _) -> rest(done));
+            compare(schedule, new Verifier(clients, index, Progress.NONE));
+            rested = Deadline.after(
+                    Collections.min(List.of(Duration.ofNanos(System.nanoTime() - began).multipliedBy(REST_PER_WORK),
+                            interval.multipliedBy(LONGEST_REST))));
         } catch (ObstacleException | RuntimeException unknown) {
+            // A copy that cannot be inspected has its own alert.
             LOG.atDebug().setCause(unknown).addKeyValue("index", index.name()).log("the comparison waits");
-            return false;
         }
+        schedule.due = Deadline.after(interval);
+        // The pause also lets a result come back from Kafka.
+        schedule.retry = Deadline.after(Collections.min(List.of(POLL.multipliedBy(schedules.size()), interval)));
+    }
+
+    private void compare(Schedule schedule, Verifier verifier) throws InterruptedException {
         try {
-            workingSince = System.nanoTime();
-            // Versions alone could not show that a difference in the content is still there.
-            verifier.verify(clients.checkpoints().verification(index).filter(last -> !last.foundEqual()).isPresent());
-            succeed();
+            verifier.follow(interval.multipliedBy(Math.max(ROUNDS_PER_SAMPLE, schedules.size())));
+            succeed(schedule);
         } catch (ObstacleException failed) {
-            fail(failed.obstacle().text());
+            fail(schedule, failed.obstacle().text());
         } catch (RuntimeException | Error failed) {
-            // Errors too: if this thread died, the last result would stay for ever.
-            fail(KafkaFailures.text(failed));
-        }
-        return true;
-    }
-
-    /** A small index needs no rest, and its gates wait for the first result. */
-    private void rest(long done) throws InterruptedException {
-        if (done > 2 * DocumentReader.PAGE) {
-            var worked = Duration.ofNanos(System.nanoTime() - workingSince);
-            Thread.sleep(Collections.min(List.of(worked.multipliedBy(REST_PER_WORK), LONGEST_REST)));
-            workingSince = System.nanoTime();
+            // Errors too: if this thread died, no index would be compared any more.
+            fail(schedule, KafkaFailures.text(failed));
         }
     }
 
-    private void succeed() {
-        failures = 0;
-        failureListener.accept(Optional.empty());
+    private void succeed(Schedule schedule) {
+        schedule.failures = 0;
+        schedule.task.failureListener().accept(Optional.empty());
     }
 
-    private void fail(String reason) {
+    private void fail(Schedule schedule, String reason) {
         if (!closed) {
             LOG.atWarn()
-                    .addKeyValue("index", index.name())
+                    .addKeyValue("index", schedule.task.index().name())
                     .addKeyValue("error", reason)
                     .log("failed to compare the clusters");
         }
-        if (++failures >= FAILURES_UNTIL_ALERT) {
-            failureListener.accept(Optional.of(reason));
+        if (++schedule.failures >= FAILURES_UNTIL_ALERT) {
+            schedule.task.failureListener().accept(Optional.of(reason));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.evenkeel.writer.verify;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.ObstacleException;
@@ -7,6 +9,7 @@ import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.Inspection;
 import io.evenkeel.writer.checkpoint.Inspector;
 import io.evenkeel.writer.checkpoint.WriterClients;
+import io.evenkeel.writer.compare.Difference;
 import io.evenkeel.writer.elasticsearch.Storage;
 import io.evenkeel.writer.elasticsearch.StoredDocument;
 import io.evenkeel.writer.elasticsearch.TargetIndex;
@@ -54,7 +57,10 @@ public record InspectedCopy(IndexCopy copy, TargetIndex index, Inspection inspec
         if (stored == null || record.deletes()) {
             return stored == null && record.deletes();
         }
-        return index.appends() || stored.digest().equals(record.digest())
-                || (storage.changesDocuments() && QueuedIndex.offsetOf(stored.version()) == record.position().offset());
+        if (stored.content() != null && stored.content().matches(requireNonNull(record.content()))) {
+            return true;
+        }
+        return (storage.changesDocuments() || stored.content() == null)
+                && (index.appends() || QueuedIndex.offsetOf(stored.version()) == record.position().offset());
     }
 }

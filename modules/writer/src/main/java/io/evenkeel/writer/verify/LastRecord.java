@@ -1,17 +1,17 @@
 package io.evenkeel.writer.verify;
 
 import io.evenkeel.writer.checkpoint.Position;
-import java.util.UUID;
+import io.evenkeel.writer.elasticsearch.Content;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the topic says about a document.
  *
- * @param digest of its value; null if it deletes the document
+ * @param content of its value; null if it deletes the document
  */
-public record LastRecord(Position position, @Nullable UUID digest) {
+public record LastRecord(Position position, @Nullable Content content) {
 
     public boolean deletes() {
-        return digest == null;
+        return content == null;
     }
 }

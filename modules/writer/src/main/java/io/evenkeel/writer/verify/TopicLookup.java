@@ -7,19 +7,23 @@ import io.evenkeel.writer.bulk.RecordFormat;
 import io.evenkeel.writer.checkpoint.Position;
 import io.evenkeel.writer.checkpoint.TopicState;
 import io.evenkeel.writer.checkpoint.WriterClients;
-import io.evenkeel.writer.elasticsearch.Sources;
+import io.evenkeel.writer.elasticsearch.Digester;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the records of a few documents. Kafka has no index of keys, so each lookup reads a range of the topic. */
-public record TopicLookup(WriterClients clients, QueuedIndex index, Progress progress) {
+public record TopicLookup(WriterClients clients, QueuedIndex index, Digester digester, Progress progress) {
 
     private static final int REPORT_EVERY = 5_000;
+    private static final int RECENT_RECORDS = 20_000;
+    private static final int RECENT_BYTES = 32 << 20;
 
     /** @param ends where the lookup has stopped */
     public record Found(Map<String, LastRecord> records, List<Long> ends) {}
@@ -34,15 +38,31 @@ public record TopicLookup(WriterClients clients, QueuedIndex index, Progress pro
      * partitions. A misplaced record counts only if retention cannot have deleted a later one from the right partition.
      */
     public Found findLast(Set<String> ids) throws ObstacleException, InterruptedException {
+        return findLast(ids::contains, readTopic().starts());
+    }
+
+    /** The same, but only among the newest records, so that the time does not grow with the topic. */
+    Found findRecent(Predicate<String> ids) throws ObstacleException, InterruptedException {
+        var topic = readTopic();
+        var sizes = new LongSummaryStatistics();
+        readFrom(before(topic, 1), (_, record) -> sizes.accept(Math.max(0, record.serializedValueSize())));
+        double records = Math.min(RECENT_RECORDS, RECENT_BYTES / (sizes.getAverage() + 1));
+        return findLast(ids, before(topic, (long) Math.ceil(records / topic.partitions())));
+    }
+
+    private static List<Long> before(TopicState topic, long records) {
+        return TopicState.combine(topic.starts(), topic.ends(), (start, end) -> Math.max(start, end - records));
+    }
+
+    private Found findLast(Predicate<String> ids, List<Long> starts) throws ObstacleException, InterruptedException {
         var format = new RecordFormat(index);
-        var starts = readTopic().starts();
         var last = new HashMap<String, LastRecord>();
         var oldest = new HashMap<Integer, Long>();
         var ends = readFrom(starts, (id, record) -> {
             oldest.putIfAbsent(record.partition(), record.timestamp());
-            if (ids.contains(id) && format.whyMalformed(record).isEmpty() && follows(id, record, last.get(id))) {
-                var digest = record.value() == null ? null : Sources.digest(record.value());
-                last.put(id, new LastRecord(Position.of(record), digest));
+            if (ids.test(id) && format.whyMalformed(record).isEmpty() && follows(id, record, last.get(id))) {
+                var content = record.value() == null ? null : digester.digest(record.value());
+                last.put(id, new LastRecord(Position.of(record), content));
             }
         });
         last.entrySet().removeIf(entry -> {
@@ -78,7 +98,7 @@ public record TopicLookup(WriterClients clients, QueuedIndex index, Progress pro
         });
     }
 
-    private TopicState readTopic() throws InterruptedException {
+    public TopicState readTopic() throws InterruptedException {
         return clients.readTopic(index.copies().getFirst());
     }
 }

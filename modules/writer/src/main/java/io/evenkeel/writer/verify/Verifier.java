@@ -1,67 +1,69 @@
 package io.evenkeel.writer.verify;
 
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.Progress;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.Inspector;
 import io.evenkeel.writer.checkpoint.TopicState;
-import io.evenkeel.writer.checkpoint.Verification;
 import io.evenkeel.writer.checkpoint.WriterClients;
+import io.evenkeel.writer.compare.Difference;
+import io.evenkeel.writer.compare.FullPass;
+import io.evenkeel.writer.compare.IndexPair;
+import io.evenkeel.writer.compare.IndexResult;
+import io.evenkeel.writer.elasticsearch.DocumentId;
+import io.evenkeel.writer.elasticsearch.DocumentReader;
+import io.evenkeel.writer.rejected.RejectedWrites;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/** Compares both copies of a queued index. For one thread. */
+/** Compares both copies of a queued index, and publishes each result for the gates and the alerts. For one thread. */
 public final class Verifier {
-
-    private static final int EXAMPLES = 5;
-
-    /** @param truth null if the topic does not reach back to the last write of the document */
-    public record Finding(Difference difference, @Nullable LastRecord truth) {
-
-        /** Without a record, nothing proves either copy right. */
-        public boolean countsAgainst(InspectedCopy copy) {
-            return truth == null || !copy.hasApplied(truth, copy.sideOf(difference));
-        }
-    }
 
     /** @param ends the topic has no later record of these documents below them */
     public record Findings(List<Finding> list, List<Long> ends) {}
 
     /**
-     * The differences of a pass: all of them, or a random part if they are many.
-     *
+     * @param findings all differences, or a random part if they are many
      * @param weight how many differences each finding stands for
      */
-    public record Sample(List<Finding> findings, double weight) {
-
-        public long count(Predicate<Finding> kind) {
-            return Math.round(findings.stream().filter(kind).count() * weight);
-        }
-    }
-
-    public record Result(Verification verification, Sample sample) {}
+    public record FullResult(IndexResult result, List<Finding> findings, double weight) {}
 
     private final WriterClients clients;
     private final QueuedIndex index;
-    private final TopicLookup topic;
     private final InspectedCopy primary;
     private final InspectedCopy standby;
+    private final IndexPair pair;
+    private final TopicLookup topic;
+    private final TopicRecheck recheck;
 
     /** @throws ObstacleException if a copy cannot be read, or needs a restore */
     public Verifier(WriterClients clients, QueuedIndex index, Progress progress)
             throws ObstacleException, InterruptedException {
         this.clients = clients;
         this.index = index;
-        topic = new TopicLookup(clients, index, progress);
         primary = InspectedCopy.read(clients, index.copies().getFirst());
         standby = InspectedCopy.read(clients, index.copies().getLast());
+        var digester = primary.storage().digesterWith(standby.storage());
+        var scope = comparedSince()
+                .<Map<String, ?>>map(since -> Map.of("range",
+                        Map.of("@timestamp", Map.of("gte", since.toEpochMilli(), "format", "epoch_millis"))))
+                .orElse(DocumentReader.ALL);
+        pair = new IndexPair(new DocumentReader(primary.index(), primary.storage(), digester),
+                new DocumentReader(standby.index(), standby.storage(), digester), scope, this::originOf);
+        topic = new TopicLookup(clients, index, digester, progress);
+        recheck = new TopicRecheck(topic, pair, this::readApplied);
     }
 
     public TopicLookup topic() {
@@ -70,6 +72,18 @@ public final class Verifier {
 
     public List<InspectedCopy> copies() {
         return List.of(primary, standby);
+    }
+
+    public DocumentReader reader(InspectedCopy copy) {
+        return copy.copy().isPrimary() ? pair.left() : pair.right();
+    }
+
+    IndexPair pair() {
+        return pair;
+    }
+
+    TopicRecheck recheck() {
+        return recheck;
     }
 
     /** An ingest pipeline may add the time of day, so the same record can give different content. */
@@ -82,75 +96,82 @@ public final class Verifier {
         return copies().stream().flatMap(copy -> copy.keptSince().stream()).max(Comparator.naturalOrder());
     }
 
-    /** Does one full pass, and publishes its result for the gates and the alerts. */
-    public Result verify(boolean withContent) throws ObstacleException, InterruptedException {
-        var startedAt = Instant.now();
-        var offsets = readApplied();
-        var reservoir = new Reservoir<Difference>(DocumentPass.CHUNK);
-        long documents = findDifferences(withContent, differences -> differences.forEach(reservoir::add));
-        var sample = new Sample(reservoir.items().isEmpty() ? List.of() : consultTopic(reservoir.items()).list(),
-                reservoir.weight());
-        // Throws if a copy has started over during the pass.
-        readApplied();
-        var wrong = copies().stream()
-                .collect(Collectors.toMap(copy -> copy.cluster().value(),
-                        copy -> new Verification.Copy(copy.generation(),
-                                sample.count(finding -> finding.countsAgainst(copy)))));
-        var examples = sample.findings().stream().map(this::describe).limit(EXAMPLES).sorted().toList();
-        long differing = sample.count(_ -> true);
-        var verification = new Verification(startedAt, withContent, offsets, Math.max(documents, differing), differing,
-                wrong, examples);
-        clients.checkpoints().publish(index, verification);
-        return new Result(verification, sample);
-    }
-
-    /** Returns the number of documents in the larger copy. */
-    public long findDifferences(boolean withContent, DocumentPass.Sink sink)
-            throws ObstacleException, InterruptedException {
-        var pass = new DocumentPass(topic, primary.index(), standby.index(),
-                (one, other) -> proveEqual(one, other, withContent), this::readApplied);
-        if (!index.appends()) {
-            return pass.run(DocumentPass.ALL, sink);
+    /** The id of a log line already says which record it is. */
+    private OptionalLong originOf(long version) {
+        if (!changesDocuments() || !(index.appends() || index.isQueued(version))) {
+            return OptionalLong.empty();
         }
-        var counts = HourlyCounts.compare(primary.index(), standby.index(), comparedSince());
-        pass.run(counts.query(), sink);
-        return counts.documents();
+        return OptionalLong.of(index.appends() ? 0 : QueuedIndex.offsetOf(version));
     }
 
-    private boolean proveEqual(long one, long other, boolean withContent) {
-        if (index.appends()) {
-            return true;
-        }
-        // Documents from before the first queued write have small versions, which each cluster counts by itself.
-        boolean areQueued = index.epoch() == 0 || QueuedIndex.epochOf(Math.min(one, other) + 1) > 0;
-        return areQueued && (changesDocuments()
-                ? QueuedIndex.offsetOf(one) == QueuedIndex.offsetOf(other)
-                : one == other && !withContent);
+    /** Compares the counts, a random sample, and what has changed since the last comparison. */
+    public IndexResult sample() throws ObstacleException, InterruptedException {
+        return follow(Duration.ZERO);
     }
 
-    /** Leaves out the documents that were written again since they were compared. */
+    /** The same, but it takes no new sample while the last one is younger than this, and nothing differs. */
+    IndexResult follow(Duration sampleEvery) throws ObstacleException, InterruptedException {
+        return new Round(this).follow(sampleEvery);
+    }
+
+    /** Compares every document. */
+    public FullResult compareAll() throws ObstacleException, InterruptedException {
+        return new Round(this).compareAll(differences -> differences);
+    }
+
+    /** The same, but it hands each chunk of differences to a repair. The result has those that remain. */
+    public FullResult compareAll(FullPass.Sink repair) throws ObstacleException, InterruptedException {
+        return new Round(this).compareAll(differences -> {
+            repair.accept(differences);
+            return findAgain(Difference.ids(differences));
+        });
+    }
+
+    /** Those of these documents that differ now. */
+    List<Difference> findAgain(List<DocumentId> ids) throws ObstacleException, InterruptedException {
+        recheck.begin();
+        return recheck.confirm(pair.findSuspects(ids));
+    }
+
+    /** Reads the whole topic. Leaves out the documents that were written again since they were compared. */
     public Findings consultTopic(List<Difference> differences) throws ObstacleException, InterruptedException {
-        var found = topic.findLast(differences.stream().map(Difference::id).collect(Collectors.toSet()));
-        var findings = new ArrayList<Finding>();
-        for (var difference : differences) {
-            var truth = found.records().get(difference.id());
-            if (truth == null || truth.position().precedes(difference.applied())) {
-                findings.add(new Finding(difference, truth));
-            }
-        }
-        return new Findings(findings, found.ends());
+        var found = topic.findLast(idsOf(differences));
+        return new Findings(explain(differences, found, findRejections(idsOf(differences))), found.ends());
     }
 
-    private String describe(Finding finding) {
-        String right = copies().stream()
-                .filter(copy -> !finding.countsAgainst(copy))
-                .map(copy -> copy.cluster().value())
-                .findFirst()
-                .orElse("neither");
-        return finding.difference().describe(primary.cluster().value(), standby.cluster().value())
-                + (finding.truth() == null
-                        ? ", and the topic has no record of it"
-                        : ", and the topic agrees with " + right);
+    /** Reads only the newest records, and the dead letters only if they could decide a failover. */
+    List<Finding> consultRecent(List<Difference> differences, long documents)
+            throws ObstacleException, InterruptedException {
+        var ids = idsOf(differences);
+        boolean areMany = Difference.count(differences) > QueueReading.Comparison.tolerated(documents) / 2;
+        return ids.isEmpty()
+                ? List.of()
+                : explain(differences, topic.findRecent(ids::contains), areMany ? findRejections(ids) : Map.of());
+    }
+
+    private static Set<String> idsOf(List<Difference> differences) {
+        return differences.stream().map(difference -> difference.id().id()).collect(Collectors.toSet());
+    }
+
+    private List<Finding> explain(List<Difference> differences, TopicLookup.Found found,
+            Map<String, Set<ClusterId>> rejections) {
+        return differences.stream()
+                .map(each -> new Finding(each, each.id().routing() == null ? found.records().get(each.id().id()) : null,
+                        rejections.getOrDefault(each.id().id(), Set.of())))
+                .filter(finding -> finding.truth() == null || finding.truth().position().precedes(recheck.offsets()))
+                .toList();
+    }
+
+    /** By id, the clusters that have a dead letter of it. */
+    Map<String, Set<ClusterId>> findRejections(Set<String> ids) throws InterruptedException {
+        var rejections = new HashMap<String, Set<ClusterId>>();
+        var letters = new RejectedWrites(clients);
+        letters.read(letters.origin(), letter -> {
+            if (letter.copy().index().equals(index) && ids.contains(letter.id())) {
+                rejections.computeIfAbsent(letter.id(), _ -> new HashSet<>()).add(letter.copy().cluster());
+            }
+        });
+        return rejections;
     }
 
     /**

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
@@ -44,6 +45,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -225,6 +227,37 @@ public final class TestIndex implements AutoCloseable {
     public void delete(String id) {
         expected.remove(id);
         send(null, id, null);
+    }
+
+    /** Fills both clusters directly with {@code old-0} and so on, as before the first queued write. */
+    public void load(int documents) {
+        for (int from = 0; from < documents; from += 1_000) {
+            String bulk = IntStream.range(from, Math.min(documents, from + 1_000))
+                    .mapToObj(i -> "{\"index\": {\"_id\": \"old-%1$d\"}}\n{\"price\": %1$d}\n".formatted(i))
+                    .collect(Collectors.joining());
+            BOTH.forEach(cluster -> call(cluster, "POST", "/_bulk?filter_path=errors", bulk));
+        }
+    }
+
+    public void deleteDirectly(ClusterId cluster, Stream<String> ids) {
+        call(cluster, "POST", "/_bulk?refresh=true&filter_path=errors",
+                ids.map(id -> "{\"delete\": {\"_id\": \"" + id + "\"}}\n").collect(Collectors.joining()));
+    }
+
+    /** Does what {@code _reindex} does, which the default engine lacks. The new index has the suffix {@code -2}. */
+    public void reindex(ClusterId cluster, UnaryOperator<String> script) {
+        call(cluster, "POST", "/_refresh", "");
+        call(cluster, "POST", "-2/_bulk", call(cluster, "GET", "/_search?size=1000&version=true", "").at("/hits/hits")
+                .valueStream()
+                .map(hit -> "{\"index\": {\"_id\": %s, \"version_type\": \"external\", \"version\": %s}}\n%s\n"
+                        .formatted(hit.path("_id"), hit.path("_version"), script.apply(hit.path("_source").toString())))
+                .collect(Collectors.joining()));
+    }
+
+    /** The alert about differences, as {@code run} would report it now. */
+    public ProblemReported differences() throws InterruptedException {
+        read(STANDBY);
+        return reader().findProblems(copy(STANDBY).index(), null).getFirst();
     }
 
     /** Changes some of 1,000 documents. Every fourth change is a delete. */

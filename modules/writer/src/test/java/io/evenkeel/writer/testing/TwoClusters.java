@@ -23,12 +23,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Two real clusters of one node each, with a common folder for snapshots.
  *
  * <p>
- * {@code -Dwriter.engine=opensearch-3} tests another engine of the lab.
+ * {@code -Dwriter.engine=opensearch-3} tests another engine of the lab. {@code -Dwriter.standbyEngine} sets only that
+ * of the standby.
  */
 public final class TwoClusters implements AutoCloseable {
 
@@ -39,7 +41,7 @@ public final class TwoClusters implements AutoCloseable {
     private final LabProcesses processes;
     private final List<ElasticsearchNode> nodes = new ArrayList<>();
     private final List<URI> urls;
-    private final ElasticsearchDistribution distribution;
+    private final List<ElasticsearchDistribution> distributions;
     private final Path password;
 
     /** Returns before the nodes are up. */
@@ -50,9 +52,13 @@ public final class TwoClusters implements AutoCloseable {
     /** @param limits further settings of the nodes */
     public TwoClusters(Path folder, Map<String, String> limits) throws IOException {
         processes = LabProcesses.over(folder);
-        var engine = Engine.valueOf(
-                System.getProperty("writer.engine", "elasticsearch-9").toUpperCase(Locale.ROOT).replace('-', '_'));
-        distribution = ElasticsearchDistribution.unpack(folder, engine, List.of("127.0.0.1"));
+        String engine = System.getProperty("writer.engine", "elasticsearch-9");
+        String standbyEngine = System.getProperty("writer.standbyEngine", engine);
+        var first = unpack(folder, engine);
+        distributions = List.of(first,
+                standbyEngine.equals(engine)
+                        ? first
+                        : unpack(Files.createDirectory(folder.resolve("standby")), standbyEngine));
         password = Files.writeString(folder.resolve("password"), NodeLogin.PASSWORD);
         var snapshots = Files.setPosixFilePermissions(Files.createDirectory(folder.resolve("snapshots")),
                 PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -60,13 +66,31 @@ public final class TwoClusters implements AutoCloseable {
         settings.put("path.repo", snapshots.toString());
         for (var cluster : BOTH) {
             int transport = FreePorts.find();
-            nodes.add(new ElasticsearchNode(new ElasticsearchNodeSpec(cluster.value(), cluster.value(), "127.0.0.1",
-                    FreePorts.find(), transport, List.of("master", "data", "ingest"), "a", Map.of(),
-                    List.of("127.0.0.1:" + transport), List.of(cluster.value()), ElasticsearchNodeSpec.DEFAULT_HEAP_MB,
-                    settings), distribution, processes));
+            nodes.add(new ElasticsearchNode(
+                    new ElasticsearchNodeSpec(cluster.value(), cluster.value(), "127.0.0.1", FreePorts.find(),
+                            transport, List.of("master", "data", "ingest"), "a", Map.of(),
+                            List.of("127.0.0.1:" + transport), List.of(cluster.value()),
+                            ElasticsearchNodeSpec.DEFAULT_HEAP_MB, settings),
+                    distributions.get(BOTH.indexOf(cluster)), processes));
         }
         nodes.forEach(ElasticsearchNode::start);
         urls = nodes.stream().map(ElasticsearchNode::url).toList();
+    }
+
+    private static ElasticsearchDistribution unpack(Path folder, String engine) {
+        return ElasticsearchDistribution.unpack(folder,
+                Engine.valueOf(engine.toUpperCase(Locale.ROOT).replace('-', '_')), List.of("127.0.0.1"));
+    }
+
+    public Engine engine(ClusterId cluster) {
+        return distributions.get(BOTH.indexOf(cluster)).engine();
+    }
+
+    /** Empty unless its engine is secured. */
+    public Optional<Path> certificate(ClusterId cluster) {
+        return Optional.of(distributions.get(BOTH.indexOf(cluster)))
+                .filter(own -> own.engine().isSecured())
+                .map(ElasticsearchDistribution::certificate);
     }
 
     public void awaitGreen() {
@@ -80,7 +104,7 @@ public final class TwoClusters implements AutoCloseable {
 
     /** The keys of a cluster in the configuration, apart from its addresses. */
     public String access() {
-        return login() + (distribution.engine().isSecured() ? ", caCertificate: " + distribution.certificate() : "");
+        return login() + certificate(PRIMARY).map(file -> ", caCertificate: " + file).orElse("");
     }
 
     /** Whether the engine has ingest processors and reindex, as in {@code .ci/full writer-pipelines}. */

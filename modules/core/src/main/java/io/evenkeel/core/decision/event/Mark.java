@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Mark(ClusterId cluster, Wish wish, String reason, @Nullable Instant checkedAt) {
 
+    /** The index that has the mark, unless the configuration names another canary. */
+    public static final String CANARY_INDEX = "evenkeel-canary";
+    public static final String ALIAS_PREFIX = "evenkeel-readable-";
+
     public enum Wish {
         SET,
         REMOVE,
@@ -30,6 +34,6 @@ public record Mark(ClusterId cluster, Wish wish, String reason, @Nullable Instan
     }
 
     public static String alias(ServiceId service) {
-        return "evenkeel-readable-" + service;
+        return ALIAS_PREFIX + service;
     }
 }

@@ -20,10 +20,12 @@ final class DataGates {
     private DataGates() {}
 
     static GateAnswer catchUp(GateContext.Move move) {
+        var comparisons = move.state().comparisons();
+        var doubts = comparisons.doubts(move.service(), move.to());
         // A person has the time to repair a few documents first. A failover has not.
-        var verdict = isFailover(move)
-                ? verdict(move)
-                : move.state().comparisons().strictly(verdict(move), move.service(), move.to());
+        var verdict = leavesFailedPrimary(move)
+                ? comparisons.judgeSurvivor(move.service(), move.to(), writtenUntil(move), move.now())
+                : isFailover(move) ? doubts.cautiously(verdict(move)) : doubts.strictly(verdict(move));
         if (verdict.allowsMove()) {
             return GateAnswer.yes(GateName.CATCH_UP, verdict.detail());
         }
@@ -60,6 +62,10 @@ final class DataGates {
                         : GateAnswer.no(GateName.FOLLOWER, steps))
                 .orElseGet(() -> GateAnswer.yes(GateName.FOLLOWER,
                         "no index of " + move.to() + " is known as a CCR follower"));
+    }
+
+    static boolean leavesFailedPrimary(GateContext.Move move) {
+        return isFailover(move) && move.state().cluster(move.from()).state() == ClusterState.FAILED;
     }
 
     private static boolean isFailover(GateContext.Move move) {

@@ -46,7 +46,7 @@ final class ServiceGates {
         var proof = context.policy().standbyHealthyFor();
         var since = standby.since();
         var gaps = context.gaps(context.to());
-        if (since == null || !standby.servesSearches()) {
+        if (since == null || !(standby.servesSearches() || isRedElsewhere(context))) {
             return notYet(GateName.STANDBY, standby.cluster() + " is " + standby.state() + ", and must be healthy for "
                     + proof.toSeconds() + " s");
         }
@@ -62,6 +62,14 @@ final class ServiceGates {
         var provedAt = gaps.after(since, proof);
         return context.now().isBefore(provedAt)
                 ? waitUntil(provedAt, GateName.STANDBY, numbers)
-                : yes(GateName.STANDBY, numbers);
+                : yes(GateName.STANDBY, numbers
+                        + (standby.isOnlyRed() ? "; it is red, but not in an index of " + context.service().id() : ""));
+    }
+
+    /** A red index that the service does not list is no reason to stay on a dead cluster. */
+    private static boolean isRedElsewhere(GateContext.Move context) {
+        return DataGates.leavesFailedPrimary(context) && context.state()
+                .comparisons()
+                .isRedElsewhere(context.service(), context.state().cluster(context.to()), context.now());
     }
 }

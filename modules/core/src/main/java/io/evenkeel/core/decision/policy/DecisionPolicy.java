@@ -3,9 +3,12 @@ package io.evenkeel.core.decision.policy;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,6 +94,24 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
 
         public Service with(FailoverPolicy own) {
             return new Service(id, primary, standby, external, placement, metric, queues, own);
+        }
+
+        /** The names and patterns of its indices, the queued ones first. */
+        public List<String> indexNames() {
+            return Stream
+                    .concat(queues.stream().map(WriteQueue::index),
+                            external == null ? Stream.empty() : external.names().stream())
+                    .toList();
+        }
+
+        /** Of this entry of its indices. For any other name, and for null, the longest of all. */
+        public Duration maxLag(@Nullable String index) {
+            var lags = new HashMap<@Nullable String, Duration>();
+            queues.forEach(queue -> lags.put(queue.index(), queue.maxLag()));
+            if (external != null) {
+                external.entries().forEach(entry -> lags.put(entry.name(), entry.maxLag()));
+            }
+            return lags.getOrDefault(index, lags.values().stream().max(Comparator.naturalOrder()).orElse(MAX_LAG));
         }
 
         /** Whether Evenkeel can find out if a cluster has the data of the service. */

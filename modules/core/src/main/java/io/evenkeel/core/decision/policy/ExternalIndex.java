@@ -14,6 +14,11 @@ public record ExternalIndex(String name, String timeField, Duration maxLag) {
 
     /** Whether it names this index, or is a pattern that matches it. */
     public boolean covers(String index) {
-        return Pattern.matches(Pattern.quote(name).replace("\\*", ".*"), index);
+        return matches(name, index);
+    }
+
+    /** @param pattern a name, in which {@code *} stands for any text */
+    public static boolean matches(String pattern, String index) {
+        return Pattern.matches(Pattern.quote(pattern).replace("\\*", ".*"), index);
     }
 }

@@ -55,6 +55,24 @@ record CatchUpRules(ExternalIndices external, ClusterId source, ClusterId target
                 : Optional.empty();
     }
 
+    /**
+     * Whether the target was 99 % complete in the hour before the source stopped, and is so now.
+     *
+     * @param original the newest complete reading of the source. The target may have been down at that time
+     */
+    boolean isNearlyComplete(Reading complete, Reading original, Reading own) {
+        return isFresh(complete.at(), upTo, KnownQueue.COMPARISON_COUNTS)
+                && isFresh(original.at(), upTo, external.maxAge()) && hasNearlyAll(complete, complete)
+                && hasNearlyAll(original, own);
+    }
+
+    private boolean hasNearlyAll(Reading original, Reading copy) {
+        return external.entries()
+                .stream()
+                .allMatch(entry -> index(copy, target, entry.name())
+                        .hasNearlyAllOf(index(original, source, entry.name()), entry.maxLag()));
+    }
+
     private boolean isFresh(Instant readAt, Instant at, Duration maxAge) {
         return absences.between(readAt, at).compareTo(maxAge) <= 0;
     }

@@ -80,8 +80,8 @@ public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCau
         }
         boolean serves = serves(transition.to(), transition.cause(), transition.searches());
         // After a missed transition, nothing proves that it has served all the time.
-        boolean continues =
-                state == transition.from() && servesSearches() == serves && (serves || transition.isUpdate());
+        boolean continues = state == transition.from() && servesSearches() == serves && (serves
+                || (transition.isUpdate() && (cause == ClusterCause.RED) == (transition.cause() == ClusterCause.RED)));
         return new ClusterSituation(cluster, transition.to(), transition.cause(),
                 continues && since != null ? since : transition.at(), transition.version(), transition.votes(),
                 transition.searches(), nodes, vantages, zones);
@@ -101,10 +101,18 @@ public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCau
         return serves(state, cause, searches);
     }
 
+    /** It would serve searches, but some index lacks a primary shard. */
+    public boolean isOnlyRed() {
+        return state == ClusterState.DEGRADED && cause == ClusterCause.RED && servesMost(searches);
+    }
+
     private static boolean serves(ClusterState state, ClusterCause cause, @Nullable SearchQuality searches) {
         return state == ClusterState.HEALTHY || (state == ClusterState.DEGRADED
-                && (cause == ClusterCause.STATUS_REFUSED || cause == ClusterCause.SEARCHES)
-                && (searches == null || searches.failedPercent() < 50));
+                && (cause == ClusterCause.STATUS_REFUSED || cause == ClusterCause.SEARCHES) && servesMost(searches));
+    }
+
+    private static boolean servesMost(@Nullable SearchQuality searches) {
+        return searches == null || searches.failedPercent() < 50;
     }
 
     /** The vantages that probe its nodes, by name. Without nodes, those of its last transition. */

@@ -1,16 +1,18 @@
 package io.evenkeel.core.decision.state;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.ExternalIndices;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
-import io.evenkeel.core.text.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +75,8 @@ public final class Comparisons {
     private final Table<Instant> shrunkAt;
     /** By {@code cluster/index}. */
     private final Table<KnownQueue> queues;
+    /** By service. */
+    private final Table<KnownDefinitions> definitions;
 
     public Comparisons(Tables tables) {
         newest = tables.table("comparison", Reading.class);
@@ -83,6 +88,7 @@ public final class Comparisons {
         awayAt = tables.table("away", Instant.class);
         shrunkAt = tables.table("shrunk", Instant.class);
         queues = tables.table("queue", KnownQueue.class);
+        definitions = tables.table("definitions", KnownDefinitions.class);
     }
 
     /** @param vantage that has signed it; null if it is not signed */
@@ -135,6 +141,22 @@ public final class Comparisons {
         }
     }
 
+    public void add(DefinitionReading reading, Instant receivedAt) {
+        String key = reading.service().value();
+        definitions.put(key,
+                Objects.requireNonNullElse(definitions.get(key), new KnownDefinitions(List.of(), receivedAt, null))
+                        .after(reading, receivedAt));
+    }
+
+    /** Empty if they were never read. */
+    public Optional<KnownDefinitions> definitions(Service service) {
+        return Optional.ofNullable(definitions.get(service.id().value()));
+    }
+
+    public Doubts doubts(Service service, ClusterId cluster) {
+        return new Doubts(this, service, cluster);
+    }
+
     /** Empty if the index was never read in this cluster. */
     public Optional<KnownQueue> queue(ClusterId cluster, String index) {
         return Optional.ofNullable(queues.get(cluster + "/" + index));
@@ -166,20 +188,29 @@ public final class Comparisons {
     }
 
     /**
-     * Judges whether a cluster has the data of the other one. It tolerates a few wrong documents: see
-     * {@link #strictly}.
+     * Judges whether a cluster has the data of the other one. It tolerates some wrong documents: see {@link Doubts}.
      *
      * @param upTo until when the other one took writes: now, or the beginning of its outage
      */
     public DataVerdict judge(Service service, ClusterId target, Instant upTo, Instant now) {
+        return judge(service, target, upTo, now, ExternalRules::judge);
+    }
+
+    /** As {@link #judge}, for a failover from a cluster that has FAILED. It accepts more in external indices. */
+    public DataVerdict judgeSurvivor(Service service, ClusterId target, Instant upTo, Instant now) {
+        return judge(service, target, upTo, now, ExternalRules::judgeSurvivor);
+    }
+
+    private DataVerdict judge(Service service, ClusterId target, Instant upTo, Instant now,
+            BiFunction<ExternalRules, Instant, DataVerdict> rule) {
         var verdicts = new ArrayList<DataVerdict>();
-        var external = service.external();
-        if (external != null) {
-            verdicts.add(median(service, source -> judgeDirect(source, service, external, target, upTo), BEST_FIRST)
+        if (service.external() != null) {
+            verdicts.add(median(service, source -> rule.apply(rules(source, service, target), upTo), BEST_FIRST)
                     .orElseGet(() -> new DataVerdict.Unknown("the data of " + target + " was never compared")));
         }
         for (var queue : service.queues()) {
-            verdicts.add(queue(target, queue.index()).map(known -> known.judge(queue, awayAt.get(target.value()), now))
+            verdicts.add(queue(target, queue.index())
+                    .map(known -> known.judge(queue, awayAt.get(target.value()), upTo, now))
                     .orElseGet(() -> new DataVerdict.Unknown(target + "/" + queue.index() + " was never checked")));
         }
         return verdicts.isEmpty()
@@ -243,29 +274,29 @@ public final class Comparisons {
                 Comparator.<Boolean>naturalOrder()).orElse(false);
     }
 
-    private Stream<KnownQueue> queues(Service service, ClusterId cluster) {
+    public Stream<KnownQueue> queues(Service service, ClusterId cluster) {
         return service.queues().stream().flatMap(queue -> queue(cluster, queue.index()).stream());
     }
 
-    /** The verdict for a switch or a failback, which tolerate no wrong document. */
-    public DataVerdict strictly(DataVerdict verdict, Service service, ClusterId target) {
-        return queues(service, target)
-                .flatMap(known -> known.describeWrong().map(wrong -> wrong + known.howToRepair()).stream())
-                .findFirst()
-                .filter(_ -> verdict.allowsMove())
-                .<DataVerdict>map(DataVerdict.Behind::new)
-                .orElse(verdict);
+    /** Whether the cluster is only red, and the newest readings since then have found all shards of the service. */
+    public boolean isRedElsewhere(Service service, ClusterSituation situation, Instant now) {
+        var cluster = situation.cluster();
+        var since = situation.since();
+        return situation.isOnlyRed() && since != null && service.checksData()
+                && service.queues()
+                        .stream()
+                        .allMatch(queue -> queue(cluster, queue.index())
+                                .filter(known -> known.reading().problem() == null && !known.at().isBefore(since))
+                                .isPresent())
+                && (service.external() == null
+                        || median(service, source -> rules(source, service, cluster).hasAllShards(since, now),
+                                Comparator.<Boolean>reverseOrder()).orElse(false));
     }
 
-    /** If queued indices of the cluster have wrong documents: how many. */
-    public Optional<String> describeWrong(Service service, ClusterId cluster) {
-        return queues(service, cluster).flatMap(known -> known.describeWrong().stream())
-                .reduce((one, other) -> one + "; " + other);
-    }
-
-    /** The first queued index of the cluster with too many wrong documents for a failover. */
-    public Optional<String> describeDamage(Service service, ClusterId cluster) {
-        return queues(service, cluster).flatMap(known -> known.describeDamage().stream()).findFirst();
+    /** What only {@link #judgeSurvivor} accepts in the external indices. */
+    Optional<String> describeExternalDoubt(Service service, ClusterId cluster) {
+        return median(service, source -> rules(source, service, cluster).describeDoubt(),
+                Comparator.comparing(Optional::isPresent)).flatMap(doubt -> doubt);
     }
 
     /**
@@ -289,37 +320,15 @@ public final class Comparisons {
         return answers.stream().skip(answers.size() / 2).findFirst();
     }
 
-    private DataVerdict judgeDirect(String source, Service service, ExternalIndices external, ClusterId target,
-            Instant upTo) {
-        var reading = complete.get(source);
-        if (reading == null || !covers(reading, service.primary(), external)
-                || !covers(reading, service.standby(), external)) {
-            return unknown(source, target, "was never compared");
-        }
-        var lastAway = awayAt.get(target.value());
-        if (lastAway != null && reading.at().isBefore(lastAway)) {
-            return unknown(source, target, "was not compared since its outage");
-        }
+    private ExternalRules rules(String source, Service service, ClusterId target) {
         var other = service.other(target);
-        return new CatchUpRules(external, other, target, upTo, absences(other).upTo(upTo))
-                .judge(reading, partial.get(source + "@" + other),
-                        Objects.requireNonNullElse(bySide.get(source + "@" + target), reading))
-                .orElseGet(() -> unknown(source, target, "was last compared at " + Times.minute(reading.at(), upTo)));
+        return new ExternalRules(requireNonNull(service.external()), requireNonNull(newest.get(source)),
+                complete.get(source), readings(source, other), readings(source, target));
     }
 
-    /** An agent with an older file may compare other clusters or indices. */
-    private static boolean covers(Reading reading, ClusterId cluster, ExternalIndices external) {
-        return reading.comparison()
-                .side(cluster)
-                .filter(side -> side.indices().stream().map(IndexData::name).toList().containsAll(external.names()))
-                .isPresent();
-    }
-
-    private DataVerdict unknown(String source, ClusterId target, String why) {
-        var reading = newest.get(source);
-        String problem = reading == null ? null : reading.comparison().problem();
-        return new DataVerdict.Unknown(
-                "the data of " + target + " " + why + (problem == null ? "" : " (" + problem + ")"));
+    private ExternalRules.ClusterReadings readings(String source, ClusterId cluster) {
+        return new ExternalRules.ClusterReadings(cluster, bySide.get(source + "@" + cluster),
+                partial.get(source + "@" + cluster), awayAt.get(cluster.value()), absences(cluster));
     }
 
     private Optional<Side> side(String source, ClusterId cluster) {

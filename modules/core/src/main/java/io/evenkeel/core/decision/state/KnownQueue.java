@@ -11,6 +11,7 @@ import io.evenkeel.core.text.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param at when the reading began, on the broker's clock
  */
 public record KnownQueue(QueueReading reading, Instant at) {
+
+    /** An older comparison raises an alert, while the next limit is still far. */
+    private static final Duration COMPARISON_IS_OLD = Duration.ofMinutes(30);
+    /** A comparison from longer before an outage no longer excuses more than 1 % of surplus documents. */
+    static final Duration COMPARISON_COUNTS = Duration.ofHours(1);
 
     /** The age of the oldest write that was not applied, in whole seconds; empty if Kafka could not be read. */
     public Optional<Duration> lag() {
@@ -42,16 +48,34 @@ public record KnownQueue(QueueReading reading, Instant at) {
                 .map(wrong -> name() + ": " + wrong);
     }
 
-    /** Says so if too many documents are wrong even for a failover. */
-    Optional<String> describeDamage() {
+    /** Says so if the cluster lacks too many documents even for a failover from a dead one. */
+    Optional<String> describeIncomplete() {
+        return describeTooMany(found -> !found.isComplete());
+    }
+
+    Optional<String> describeManyWrong() {
+        return describeTooMany(found -> !found.isNearlyEqual());
+    }
+
+    private Optional<String> describeTooMany(Predicate<QueueReading.Comparison> areTooMany) {
         return Optional.ofNullable(reading.comparison())
-                .filter(found -> !found.allowsFailover())
+                .filter(areTooMany)
                 .flatMap(_ -> describeWrong())
                 .map(wrong -> wrong + ", 1 % allowed" + howToRepair());
     }
 
+    /** Says so if the writer has not compared the index for long. */
+    public Optional<String> describeOldComparison(Instant now) {
+        return comparedBefore(now.minus(COMPARISON_IS_OLD))
+                .map(time -> reading.index() + " was last compared at " + Times.minute(time, now));
+    }
+
+    private Optional<Instant> comparedBefore(Instant time) {
+        return Optional.ofNullable(reading.comparison()).map(QueueReading.Comparison::comparedAt).filter(time::isAfter);
+    }
+
     String howToRepair() {
-        return ". To repair: " + CommandLine.of(new Remedy.RepairWrites(reading.index()));
+        return ". To repair: " + CommandLine.of(new Remedy.Repair(reading.service(), reading.index()));
     }
 
     Optional<String> describeLoss() {
@@ -75,10 +99,12 @@ public record KnownQueue(QueueReading reading, Instant at) {
 
     /**
      * @param awayAt when the last outage of the cluster began or ended; null if it had none
+     * @param upTo until when the other cluster took writes
      */
-    DataVerdict judge(WriteQueue queue, @Nullable Instant awayAt, Instant now) {
+    DataVerdict judge(WriteQueue queue, @Nullable Instant awayAt, Instant upTo, Instant now) {
         var backlog = reading.backlog();
-        var damage = describeLoss().or(this::describeDamage);
+        var damage = describeLoss().or(this::describeIncomplete)
+                .or(() -> comparedBefore(upTo.minus(COMPARISON_COUNTS)).flatMap(_ -> describeManyWrong()));
         if (damage.isPresent()) {
             return new DataVerdict.Behind(damage.get());
         }

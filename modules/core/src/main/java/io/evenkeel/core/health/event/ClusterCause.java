@@ -19,5 +19,7 @@ public enum ClusterCause {
     /** DEGRADED only because of the finding of its {@link SearchQuality}. */
     SEARCHES,
     /** FAILED or UNKNOWN: an unknown cluster answers in its place, and no person has accepted it. */
-    REPLACED
+    REPLACED,
+    /** DEGRADED: the test search works and it has a master, but some index lacks a primary shard. */
+    RED
 }

@@ -20,7 +20,8 @@ import java.util.Set;
 
 /**
  * Rule 5: traffic only moves to a cluster that has been healthy for long enough, and after a cool-down, which is waived
- * once to leave a FAILED cluster. Without indices, it never returns by itself. The active cluster only changes to one
+ * once to leave a FAILED cluster. A FAILED primary may also be left for a standby that has been only red for as long,
+ * if the service has indices. Without indices, traffic never returns by itself. The active cluster only changes to one
  * that Route 53 was led to.
  */
 final class StandbyRule extends Rule {
@@ -30,6 +31,7 @@ final class StandbyRule extends Rule {
     private final Set<String> ordered = new HashSet<>();
     private final Map<ClusterId, ClusterTransition> clusters = new HashMap<>();
     private final Map<ClusterId, Instant> servingSince = new HashMap<>();
+    private final Map<ClusterId, Instant> redSince = new HashMap<>();
     /** Services whose last failover came within a cool-down. */
     private final Set<ServiceId> waived = new HashSet<>();
     private final Map<ServiceId, FailoverTransition> services = new HashMap<>();
@@ -68,6 +70,11 @@ final class StandbyRule extends Rule {
         } else {
             servingSince.remove(newest.cluster());
         }
+        if (newest.cause() == ClusterCause.RED) {
+            redSince.putIfAbsent(newest.cluster(), newest.at());
+        } else {
+            redSince.remove(newest.cluster());
+        }
     }
 
     private boolean coolsDown(ServiceId service, long at) {
@@ -84,7 +91,10 @@ final class StandbyRule extends Rule {
         }
         long at = request.issuedAt().toEpochMilli();
         var standby = clusters.get(over.to());
-        var since = servingSince.get(over.to());
+        var configured = context.policy().decision().service(over.subject()).orElseThrow();
+        boolean mayBeRed = configured.external() != null && configured.standby().equals(over.to())
+                && clusters.get(over.from()).to() == ClusterState.FAILED;
+        var since = servingSince.getOrDefault(over.to(), mayBeRed ? redSince.get(over.to()) : null);
         require(since != null && since.plus(context.policy().decision().standbyHealthyFor()).toEpochMilli() <= at,
                 request.id() + " was requested to a standby that is " + standby);
         var service = services.get(over.service());
@@ -92,7 +102,6 @@ final class StandbyRule extends Rule {
                 && service.phase().equals(new ServicePhase.Switching(over.to()))
                 && service.active().equals(over.from()),
                 request.id() + " was requested while the service is " + service);
-        var configured = context.policy().decision().service(over.subject()).orElseThrow();
         require(configured.standby().equals(over.to()) || configured.external() != null,
                 request.id() + " moves traffic back without a person");
         boolean mayWaive = configured.external() != null && !waived.contains(over.service())

@@ -13,7 +13,9 @@ const queueCell = (queue) => html`${backlog(queue)} <span class="muted">${queue.
 export function lag({ status, copied, queues }, clusters) {
   const rows = [...Map.groupBy(queues, (queue) => queue.index)].map(([index, copies]) => {
     const equalAt = copies.map((copy) => copy.equalAt).find(Boolean);
-    return [index, ...clusters.map((name) => queueCell(copies.find((copy) => copy.cluster === name))), equalAt ? ago(equalAt) : '–'];
+    const coverage = copies.map((copy) => copy.coverage).find(Boolean);
+    const compared = html`${equalAt ? ago(equalAt) : '–'} <span class="muted">${coverage}</span>`;
+    return [index, ...clusters.map((name) => queueCell(copies.find((copy) => copy.cluster === name))), compared];
   });
   if (copied) {
     const verdict = html`${copied.caughtUp ? nothing : badge('WARN', 'not caught up')} ${copied.detail}`;

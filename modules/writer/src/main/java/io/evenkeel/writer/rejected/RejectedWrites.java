@@ -1,4 +1,4 @@
-package io.evenkeel.writer.apply;
+package io.evenkeel.writer.rejected;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.RecordTooLargeException;
@@ -42,7 +43,7 @@ public record RejectedWrites(WriterClients clients) {
     }
 
     /** Returns when Kafka has them. */
-    void store(IndexCopy copy, List<Batch.Rejection> rejections) throws InterruptedException {
+    public void store(IndexCopy copy, List<Rejection> rejections) throws InterruptedException {
         try {
             clients.sender().send(rejections.stream().map(rejection -> whole(copy, rejection)).toList());
         } catch (RecordTooLargeException _) {
@@ -52,7 +53,7 @@ public record RejectedWrites(WriterClients clients) {
         }
     }
 
-    private void storeAlone(IndexCopy copy, Batch.Rejection rejection) throws InterruptedException {
+    private void storeAlone(IndexCopy copy, Rejection rejection) throws InterruptedException {
         try {
             clients.sender().send(List.of(whole(copy, rejection)));
         } catch (RecordTooLargeException _) {
@@ -67,14 +68,14 @@ public record RejectedWrites(WriterClients clients) {
         return key == null ? new byte[0] : Arrays.copyOf(key, Math.min(key.length, KEPT_KEY_BYTES));
     }
 
-    private ProducerRecord<byte[], byte[]> whole(IndexCopy copy, Batch.Rejection rejection) {
+    private ProducerRecord<byte[], byte[]> whole(IndexCopy copy, Rejection rejection) {
         var record = rejection.record();
         var letter = new ProducerRecord<>(topic().name(), null, record.key(), record.value(), record.headers());
         describe(letter, copy, rejection);
         return letter;
     }
 
-    private static void describe(ProducerRecord<byte[], byte[]> letter, IndexCopy copy, Batch.Rejection rejection) {
+    private static void describe(ProducerRecord<byte[], byte[]> letter, IndexCopy copy, Rejection rejection) {
         var record = rejection.record();
         var reason =
                 new RecordFormat(copy.index()).whyMalformed(record).isPresent() ? Reason.BAD_BODY : Reason.REJECTED;
@@ -93,15 +94,29 @@ public record RejectedWrites(WriterClients clients) {
     public <E extends Exception> List<Long> read(List<Long> offsets, Visitor<E> visitor)
             throws E, InterruptedException {
         var copies = clients.settings().copies();
-        return clients.scan(topic()).<E>read(offsets, clients.readEnds(topic()), letter -> {
-            for (var copy : copies) {
-                if (header(letter, CLUSTER).equals(copy.cluster().value())
-                        && header(letter, DeadLetters.TOPIC).equals(copy.index().topic().name())) {
-                    visitor.visit(parse(copy, letter));
-                }
+        return clients.scan(topic()).<E>read(offsets, clients.readEnds(topic()), record -> {
+            for (var letter : parse(copies, record)) {
+                visitor.visit(letter);
             }
             return true;
         });
+    }
+
+    /** The same, but it ends each partition before the first letter for which the visitor returns false. */
+    public List<Long> readWhile(List<Long> offsets, Predicate<Letter> visitor) throws InterruptedException {
+        var copies = clients.settings().copies();
+        return clients.scan(topic())
+                .read(offsets, clients.readEnds(topic()), record -> parse(copies, record).stream().allMatch(visitor));
+    }
+
+    /** Empty if it is about none of these copies. */
+    private static List<Letter> parse(List<IndexCopy> copies, ConsumerRecord<byte[], byte[]> letter) {
+        String cluster = header(letter, CLUSTER);
+        String topic = header(letter, DeadLetters.TOPIC);
+        return copies.stream()
+                .filter(copy -> cluster.equals(copy.cluster().value()) && topic.equals(copy.index().topic().name()))
+                .map(copy -> parse(copy, letter))
+                .toList();
     }
 
     /** How many dead letters each copy has had since this time. Copies without any are left out. */

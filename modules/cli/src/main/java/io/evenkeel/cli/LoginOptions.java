@@ -1,0 +1,123 @@
+package io.evenkeel.cli;
+
+import io.evenkeel.events.url.HttpUrl;
+import io.evenkeel.server.config.ConfigException;
+import io.evenkeel.server.watch.NamedCluster;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * How to log in to clusters that the command line names. No option takes a secret, because other users can list
+ * processes.
+ */
+public final class LoginOptions {
+
+    private static final String PASSWORD = "EVENKEEL_PASSWORD";
+    private static final String STANDBY_PASSWORD = "EVENKEEL_STANDBY_PASSWORD";
+
+    @Option(names = "--user", paramLabel = "NAME",
+            description = "log in with this name; the password is $" + PASSWORD + ", or you are asked for it")
+    private @Nullable String user;
+    @Option(names = "--api-key-file", paramLabel = "FILE", description = "log in with the API key in this file")
+    private @Nullable Path apiKey;
+    @Option(names = "--sigv4", paramLabel = "REGION",
+            description = "sign with your AWS credentials, for Amazon OpenSearch Service in this Region")
+    private @Nullable String sigv4;
+    @Option(names = "--ca-certificate", paramLabel = "FILE", description = "PEM file with the CA of the nodes")
+    private @Nullable Path ca;
+    @Option(names = "--standby-user", paramLabel = "NAME", description = "for the second cluster; its password is $"
+            + STANDBY_PASSWORD + ". Default: as for the first")
+    private @Nullable String standbyUser;
+    @Option(names = "--standby-api-key-file", paramLabel = "FILE", description = "default: the same as the first")
+    private @Nullable Path standbyApiKey;
+    @Option(names = "--standby-sigv4", paramLabel = "REGION", description = "default: the same as the first")
+    private @Nullable String standbySigv4;
+    @Option(names = "--standby-ca-certificate", paramLabel = "FILE", description = "default: the same as the first")
+    private @Nullable Path standbyCa;
+
+    /** By the variable that was not set. */
+    private final Map<String, String> typed = new HashMap<>();
+
+    /** Whether the command line has any of these options. */
+    public boolean isGiven() {
+        return Stream.of(user, apiKey, sigv4, ca, standbyUser, standbyApiKey, standbySigv4, standbyCa)
+                .anyMatch(Objects::nonNull);
+    }
+
+    /**
+     * @param index see {@link NamedCluster}, also for {@code endpointOnly}
+     * @throws ConfigException with one sentence, if the address or the options are wrong
+     */
+    public NamedCluster primary(String address, @Nullable String index, boolean endpointOnly) {
+        return cluster("primary", address, login("--", user, apiKey, sigv4, PASSWORD), ca, index, endpointOnly);
+    }
+
+    /** As {@link #primary}. */
+    public NamedCluster standby(String address, @Nullable String index, boolean endpointOnly) {
+        var login = standbyUser == null && standbyApiKey == null && standbySigv4 == null
+                ? login("--", user, apiKey, sigv4,
+                        System.getenv(STANDBY_PASSWORD) == null ? PASSWORD : STANDBY_PASSWORD)
+                : login("--standby-", standbyUser, standbyApiKey, standbySigv4, STANDBY_PASSWORD);
+        return cluster("standby", address, login, standbyCa == null ? ca : standbyCa, index, endpointOnly);
+    }
+
+    private static NamedCluster cluster(String id, String address, NamedCluster.Login login, @Nullable Path trusted,
+            @Nullable String index, boolean endpointOnly) {
+        return new NamedCluster(id, address(address), login, Optional.ofNullable(trusted), index, null,
+                endpointOnly || login instanceof NamedCluster.Login.SigV4);
+    }
+
+    private static URI address(String text) {
+        if (text.contains("@")) {
+            throw NamedCluster.refused("The address must not contain a login: use --user or --api-key-file.");
+        }
+        if (!text.matches("https?://[\\w.:\\[\\]-]+(/[\\w./-]*)?")) {
+            throw NamedCluster.refused("The address must look like https://HOST:9200, was '" + text + "'.");
+        }
+        return HttpUrl.parse(text.replaceFirst("/+$", ""))
+                .orElseThrow(() -> NamedCluster.refused("The address " + text + " " + HttpUrl.rule(text) + "."));
+    }
+
+    /** @param prefix of the three options */
+    private NamedCluster.Login login(String prefix, @Nullable String name, @Nullable Path key, @Nullable String region,
+            String passwordVariable) {
+        if (Stream.of(name, key, region).filter(Objects::nonNull).count() > 1) {
+            throw NamedCluster.refused("Use only one of %1$suser, %1$sapi-key-file and %1$ssigv4.".formatted(prefix));
+        }
+        if (region != null) {
+            return new NamedCluster.Login.SigV4(region);
+        }
+        if (key != null) {
+            return new NamedCluster.Login.ApiKey(key.toAbsolutePath());
+        }
+        if (name == null) {
+            return new NamedCluster.Login.None();
+        }
+        if (variable(passwordVariable).isEmpty()) {
+            typed.put(passwordVariable, askForPassword(name, passwordVariable));
+        }
+        return new NamedCluster.Login.Password(name, passwordVariable);
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // Since JDK 25 it is null again without a terminal.
+    private static String askForPassword(String name, String variable) {
+        var console = System.console();
+        char[] password = console == null ? null : console.readPassword("Password of %s: ", name);
+        if (password == null) {
+            throw NamedCluster.refused("Set " + variable + " to the password of " + name + ".");
+        }
+        return new String(password);
+    }
+
+    /** The environment of this process, with the passwords that were typed. */
+    public Optional<String> variable(String name) {
+        return Optional.ofNullable(typed.getOrDefault(name, System.getenv(name)));
+    }
+}

@@ -1,0 +1,216 @@
+package io.evenkeel.cli.writer;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.cli.ConfigOption;
+import io.evenkeel.cli.LoginOptions;
+import io.evenkeel.cli.OutputOption;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.server.config.ConfigException;
+import io.evenkeel.server.process.ShutdownSignal;
+import io.evenkeel.server.watch.NamedCluster;
+import io.evenkeel.server.writer.ClusterPair;
+import io.evenkeel.server.writer.WriterSetup;
+import io.evenkeel.writer.ClusterAccess;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.Progress;
+import io.evenkeel.writer.compare.DirectComparisons;
+import io.evenkeel.writer.definition.DefinitionComparison;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(name = "compare", header = "Check whether the standby would give the same answers", description = """
+        Compares mappings, settings, aliases, templates, pipelines, scripts, users, roles, the counts, and a random \
+        sample of the documents. Applications can write meanwhile. With two URLs, it only reads, and needs neither \
+        Kafka nor a file. The first URL is called primary, and the second standby. For the queued indices of a \
+        service, the gates use the result.""", exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {" 0:no difference was found", " 1:the clusters differ, or too much was left out",
+                " 2:wrong command line or configuration", " 4:a cluster or an index could not be compared"},
+        footer = """
+                evenkeel compare search
+                evenkeel compare search --index products --repair
+                evenkeel compare http://a:9200 http://b:9200 --index 'shop-*' --full""")
+public final class CompareCommand implements Callable<Integer> {
+
+    private static final Duration DEFAULT_MAX_LAG = Duration.ofSeconds(10);
+    /** Time to close the search contexts after Ctrl-C. */
+    private static final Duration STOP_WITHIN = Duration.ofSeconds(5);
+
+    @Spec
+    private CommandSpec spec;
+    @Parameters(paramLabel = "SERVICE | URL URL", arity = "0..2", hideParamSyntax = true,
+            description = "a service, or any two clusters; default: the only service")
+    private List<String> subjects = new ArrayList<>();
+    @Option(names = "--index", paramLabel = "NAME", split = ",",
+            description = "an index, alias, data stream or pattern; default: all, or those that the service lists")
+    private List<String> indices = new ArrayList<>();
+    @Option(names = "--full", description = "compare every document instead of a sample")
+    private boolean isFull;
+    @Option(names = "--max-lag", paramLabel = "TIME",
+            description = "how long to wait for a write in flight; default: 10s, or the maxLag of an external index")
+    private @Nullable Duration maxLag;
+    @Mixin
+    private RepairOptions repair = new RepairOptions();
+    @Mixin
+    private LoginOptions logins = new LoginOptions();
+    @Mixin
+    private ConfigOption config = new ConfigOption();
+    @Mixin
+    private OutputOption output = new OutputOption();
+
+    @Override
+    public Integer call() throws JsonProcessingException {
+        requireFittingOptions();
+        try (var signal = new ShutdownSignal(STOP_WITHIN)) {
+            // From this call on, Ctrl-C waits until the search contexts are closed.
+            var _ = signal.isRaised();
+            var bar = new ProgressBar(spec.commandLine());
+            Progress progress = (task, done, total) -> {
+                if (signal.isRaised()) {
+                    throw new InterruptedException("interrupted");
+                }
+                bar.report(task, done, total);
+            };
+            var report = subjects.size() == 2 ? compareClusters(progress) : compareService(progress);
+            if (output.isJson()) {
+                output.printJson(report);
+            } else {
+                report.print(spec.commandLine().getOut());
+            }
+            return report.verdict().exitCode();
+        } catch (ParameterException | ConfigException wrong) {
+            throw wrong;
+        } catch (ObstacleException | InterruptedException | RuntimeException failed) {
+            // Any other command exits with 1 after an error, but here that means "different".
+            LoggerFactory.getLogger(CompareCommand.class).atDebug().setCause(failed).log("command failed");
+            spec.commandLine()
+                    .getErr()
+                    .println("Could not compare: "
+                            + (failed instanceof ObstacleException ? failed.getMessage() : KafkaFailures.text(failed)));
+            return CompareReport.Verdict.UNKNOWN.exitCode();
+        }
+    }
+
+    private void requireFittingOptions() {
+        boolean hasUrls = subjects.size() == 2;
+        require(hasUrls || subjects.stream().noneMatch(subject -> subject.contains("://")),
+                "name two URLs, or a service");
+        require(hasUrls || !logins.isGiven(),
+                "a service has its logins in the configuration. The options for logins need two URLs");
+        require(!hasUrls || !repair.isWanted(),
+                "--repair needs a service with queued indices. With two URLs, this command only reads");
+        require(repair.isConsistent(), "--from, --delete and --yes need --repair");
+        indices.forEach(
+                name -> require(name.matches("[^-_+/\\\\?\"<>|#:\\s][^/\\\\?\"<>|#:\\s]*") && !name.matches("\\.+"),
+                        "--index must be a name or a pattern, such as shop-*, was '" + name + "'"));
+    }
+
+    private void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new ParameterException(spec.commandLine(), otherwise);
+        }
+    }
+
+    private CompareReport compareClusters(Progress progress) throws ObstacleException, InterruptedException {
+        var primary = logins.primary(subjects.getFirst(), null, true);
+        var standby = logins.standby(subjects.getLast(), null, true);
+        var names = indices.isEmpty() ? List.of("*") : indices;
+        try (var clusters = ClusterPair.of(new ClusterId(primary.id()), new ClusterId(standby.id()),
+                id -> connect(id.value().equals(primary.id()) ? primary : standby))) {
+            var definitions = clusters.compareDefinitions(names);
+            return CompareReport.of(clusters, definitions,
+                    compareDirectly(clusters, definitions, names, _ -> DEFAULT_MAX_LAG, progress));
+        }
+    }
+
+    /** A script must be able to distinguish a cluster that is down from a mistyped option. */
+    private ClusterAccess connect(NamedCluster cluster) {
+        try {
+            return cluster.access(logins::variable);
+        } catch (ConfigException unusable) {
+            throw new IllegalStateException(unusable.getMessage());
+        }
+    }
+
+    private CompareReport compareService(Progress progress) throws ObstacleException, InterruptedException {
+        var read = config.read();
+        var service = select(read.policies().decision().services());
+        var names = select(service);
+        var queued = read.writes()
+                .indices()
+                .stream()
+                .filter(index -> index.service().equals(service.id()) && names.contains(index.name()))
+                .toList();
+        var external =
+                names.stream().filter(name -> queued.stream().noneMatch(index -> index.name().equals(name))).toList();
+        require(!repair.isWanted() || !queued.isEmpty(),
+                "--repair needs a queued index. Another program fills " + String.join(", ", external));
+        repair.requireSourceOf(service, spec.commandLine());
+        // Only the agents may read external indices, but their login need not be on a machine that repairs.
+        try (var clusters = ClusterPair.of(service.primary(), service.standby(),
+                id -> external.isEmpty() ? WriterSetup.manageAccess(read, id) : WriterSetup.readAccess(read, id))) {
+            var definitions = clusters.compareDefinitions(names);
+            var rows = new ArrayList<>(new QueueComparison(read, config, repair, isFull, progress).compare(queued));
+            rows.addAll(compareDirectly(clusters, definitions, external, service::maxLag, progress));
+            return CompareReport.of(clusters, definitions, rows);
+        }
+    }
+
+    private List<CompareReport.Row> compareDirectly(ClusterPair clusters, DefinitionComparison.Result definitions,
+            List<String> names, Function<String, Duration> defaultLag, Progress progress) throws InterruptedException {
+        var matches = definitions.indices().stream().filter(match -> names.contains(match.asked())).toList();
+        var compared = new DirectComparisons(clusters.names(),
+                name -> Objects.requireNonNullElse(maxLag, defaultLag.apply(name)), progress).compare(matches, isFull);
+        var unmatched = definitions.unmatched()
+                .stream()
+                .filter(names::contains)
+                .map(name -> CompareReport.Row.failed(name,
+                        "neither cluster has such an index, or the login may not see it"));
+        return Stream.concat(compared.stream().map(CompareReport.Row::of), unmatched).toList();
+    }
+
+    private Service select(List<Service> services) {
+        var selected = services.stream()
+                .filter(service -> subjects.isEmpty() || subjects.contains(service.id().value()))
+                .toList();
+        require(selected.size() == 1,
+                "name two URLs, or one service of " + config.file() + ". It has: " + (services.isEmpty()
+                        ? "none"
+                        : services.stream().map(service -> service.id().value()).collect(Collectors.joining(", "))));
+        return selected.getFirst();
+    }
+
+    /** A pattern selects entries of the service. An external entry may also be narrowed to one of its indices. */
+    private List<String> select(Service service) {
+        require(service.checksData(),
+                service.id() + " lists no indices. Add them to the service, or name the URLs of its clusters");
+        var selected = new LinkedHashSet<String>();
+        for (String wanted : indices.isEmpty() ? List.of("*") : indices) {
+            var entries = service.indexNames().stream().filter(entry -> ExternalIndex.matches(wanted, entry)).toList();
+            require(!entries.isEmpty()
+                    || service.indexNames().stream().anyMatch(entry -> ExternalIndex.matches(entry, wanted)),
+                    service.id() + " has no index '" + wanted + "'. It has: "
+                            + String.join(", ", service.indexNames()));
+            selected.addAll(entries.isEmpty() ? List.of(wanted) : entries);
+        }
+        return List.copyOf(selected);
+    }
+}

@@ -1,0 +1,151 @@
+package io.evenkeel.cli.writer;
+
+import io.evenkeel.cli.TextTable;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.DefinitionDifference;
+import io.evenkeel.core.text.Counts;
+import io.evenkeel.core.text.Printable;
+import io.evenkeel.server.writer.ClusterPair;
+import io.evenkeel.writer.compare.DirectComparisons;
+import io.evenkeel.writer.compare.IndexResult;
+import io.evenkeel.writer.definition.DefinitionComparison;
+import io.evenkeel.writer.repair.Repair;
+import io.evenkeel.writer.repair.Tally;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@code compare} prints, as text or as JSON.
+ *
+ * @param primary the name of the first cluster; likewise {@code standby}
+ * @param notCompared the definitions that were left out, and why
+ */
+record CompareReport(Verdict verdict, String primary, String standby, List<Row> indices,
+        List<DefinitionDifference> definitions, List<String> notCompared) {
+
+    private static final int SHOWN_DEFINITIONS = 20;
+    private static final int SHOWN_IDS = 20;
+
+    enum Verdict {
+        EQUAL(0), NO_DIFFERENCE_FOUND(0), DIFFERENT(1), UNKNOWN(4);
+
+        private final int exitCode;
+
+        Verdict(int exitCode) {
+            this.exitCode = exitCode;
+        }
+
+        int exitCode() {
+            return exitCode;
+        }
+    }
+
+    /**
+     * @param result after the repair, if there was one; null if there is an error
+     * @param repaired null unless a repair was carried out
+     */
+    record Row(String index, @Nullable IndexResult result, @Nullable String error, List<String> notes,
+            List<Repair.PlanLine> plan, @Nullable Tally repaired) {
+
+        static Row of(DirectComparisons.Row row) {
+            return new Row(row.index(), row.result(), row.error(), List.of(), List.of(), null);
+        }
+
+        static Row failed(String index, @Nullable String error) {
+            return new Row(index, null, error, List.of(), List.of(), null);
+        }
+
+        private List<String> details() {
+            var lines = new ArrayList<String>();
+            Stream.concat(Stream.ofNullable(error),
+                    Stream.ofNullable(result).flatMap(found -> found.examples().stream()))
+                    .forEach(line -> lines.add("- " + line));
+            if (!plan.isEmpty()) {
+                lines.add(repaired == null ? "Plan:" : "Carried out:");
+                plan.forEach(step -> lines.addAll(describe(step)));
+                lines.add(repaired == null ? WritesOptions.NO_CHANGE : WritesOptions.describe(repaired));
+                Stream.ofNullable(repaired)
+                        .flatMap(tally -> tally.failures().stream())
+                        .forEach(line -> lines.add("- " + line));
+            }
+            Stream.ofNullable(result).forEach(found -> lines.addAll(found.limits()));
+            lines.addAll(notes);
+            return lines;
+        }
+
+        private static List<String> describe(Repair.PlanLine step) {
+            return step.ids().isEmpty()
+                    ? List.of("- " + step.text())
+                    : List.of("- " + step.text(),
+                            "  Ids: " + step.ids().stream().limit(SHOWN_IDS).collect(Collectors.joining(", "))
+                                    + (step.ids().size() > SHOWN_IDS ? ", and more with --output json" : ""));
+        }
+    }
+
+    static CompareReport of(ClusterPair clusters, DefinitionComparison.Result definitions, List<Row> rows) {
+
+        return new CompareReport(judge(definitions, rows), clusters.primary().name(), clusters.standby().name(), rows,
+                definitions.differences(), definitions.notCompared());
+    }
+
+    private static Verdict judge(DefinitionComparison.Result definitions, List<Row> rows) {
+        var results = rows.stream().flatMap(row -> Stream.ofNullable(row.result())).toList();
+        if (results.size() < rows.size()
+                || results.stream().anyMatch(result -> result.foundEqual() && !result.isConclusive())) {
+            return Verdict.UNKNOWN;
+        }
+        if (!definitions.differences().isEmpty() || !results.stream().allMatch(IndexResult::foundEqual)) {
+            return Verdict.DIFFERENT;
+        }
+        return results.stream().allMatch(IndexResult::coversAll) ? Verdict.EQUAL : Verdict.NO_DIFFERENCE_FOUND;
+    }
+
+    void print(PrintWriter out) {
+        var table = new TextTable("INDEX", primary.toUpperCase(Locale.ROOT), standby.toUpperCase(Locale.ROOT),
+                "COVERAGE", "DOCUMENTS");
+        for (var row : indices) {
+            var result = row.result();
+            if (result == null) {
+                table.row(row.index(), "-", "-", "-", "could not be compared");
+            } else {
+                table.row(row.index(), Counts.exact(result.primary()), Counts.exact(result.standby()),
+                        result.describeCoverage(), result.summarize());
+            }
+        }
+        table.print(out);
+        if (indices.stream().anyMatch(row -> row.result() != null && row.result().coverage().sampled() != null)) {
+            out.println("A sample can miss a few changed documents. To compare all, add --full.");
+        }
+        for (var row : indices) {
+            if (!row.details().isEmpty()) {
+                out.println();
+                out.println(Printable.line(row.index()) + ":");
+                row.details().forEach(line -> out.println(Printable.line(line)));
+            }
+        }
+        out.println();
+        printDefinitions(out);
+        out.flush();
+    }
+
+    private void printDefinitions(PrintWriter out) {
+        out.println(definitions.isEmpty()
+                ? "The definitions are equal."
+                : Counts.exact(definitions.size(), "definition")
+                        + (definitions.size() == 1 ? " differs:" : " differ:"));
+        definitions.stream()
+                .limit(SHOWN_DEFINITIONS)
+                .map(found -> "- " + found.describe(new ClusterId(primary), new ClusterId(standby))
+                        + (found.breaksSearches() ? ". This breaks searches" : ""))
+                .forEach(line -> out.println(Printable.line(line)));
+        if (definitions.size() > SHOWN_DEFINITIONS) {
+            out.println("- and more with --output json");
+        }
+        notCompared.forEach(what -> out.println(Printable.line("Not compared: " + what)));
+    }
+}

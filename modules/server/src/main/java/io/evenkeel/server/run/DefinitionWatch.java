@@ -1,0 +1,85 @@
+package io.evenkeel.server.run;
+
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.facts.DefinitionReading;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.writer.ClusterPair;
+import io.evenkeel.server.writer.WriterSetup;
+import io.evenkeel.writer.ObstacleException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares the definitions of each service again and again, with the logins of the agents. Each service has its own
+ * thread, so a cluster that hangs delays no other.
+ */
+final class DefinitionWatch implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DefinitionWatch.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(30);
+    /** A cluster with thousands of indices needs seconds for its metadata, so it is asked less often. */
+    private static final int REST_PER_WORK = 19;
+
+    private final EvenkeelConfig config;
+    private final Consumer<DefinitionReading> listener;
+    private final ExecutorService threads =
+            Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("definitions-", 0).daemon().factory());
+
+    /** Starts at once. */
+    DefinitionWatch(EvenkeelConfig config, Consumer<DefinitionReading> listener) {
+        this.config = config;
+        this.listener = listener;
+        config.policies()
+                .decision()
+                .services()
+                .stream()
+                .filter(Service::checksData)
+                .forEach(service -> threads.execute(() -> watch(service)));
+    }
+
+    /** The first comparison waits too, because the start of {@code run} has more urgent work. */
+    private void watch(Service service) {
+        try {
+            Thread.sleep(INTERVAL);
+            while (!threads.isShutdown()) {
+                long began = System.nanoTime();
+                boolean wasCompared = compare(service);
+                var rest = Duration.ofNanos(System.nanoTime() - began).multipliedBy(wasCompared ? REST_PER_WORK : 0);
+                Thread.sleep(Collections.max(List.of(INTERVAL, rest)));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean compare(Service service) {
+        try (var clusters =
+                ClusterPair.of(service.primary(), service.standby(), id -> WriterSetup.readAccess(config, id))) {
+            listener.accept(DefinitionReading.of(service.id(),
+                    clusters.compareDefinitions(service.indexNames()).differences()));
+            return true;
+        } catch (ObstacleException | RuntimeException failed) {
+            LOG.atDebug()
+                    .setCause(failed)
+                    .addKeyValue("service", service.id())
+                    .log("failed to compare the definitions");
+            if (!threads.isShutdown()) {
+                listener.accept(new DefinitionReading(service.id(), List.of(),
+                        Objects.requireNonNullElse(failed.getMessage(), failed.toString())));
+            }
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

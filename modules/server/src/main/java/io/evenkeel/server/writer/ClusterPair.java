@@ -1,0 +1,33 @@
+package io.evenkeel.server.writer;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.writer.ClusterAccess;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.compare.DirectComparison;
+import io.evenkeel.writer.definition.DefinitionComparison;
+import io.evenkeel.writer.elasticsearch.ClusterClient;
+import java.util.List;
+import java.util.function.Function;
+
+/** The clients of the two clusters that a comparison reads. */
+public record ClusterPair(DirectComparison.Names names, ClusterClient primary, ClusterClient standby)
+        implements AutoCloseable {
+
+    public static ClusterPair of(ClusterId primary, ClusterId standby, Function<ClusterId, ClusterAccess> access) {
+        var both = List.of(access.apply(primary), access.apply(standby));
+        return new ClusterPair(new DirectComparison.Names(primary, standby),
+                new ClusterClient(both.getFirst(), primary.value()),
+                new ClusterClient(both.getLast(), standby.value()));
+    }
+
+    /** @param indices names or patterns */
+    public DefinitionComparison.Result compareDefinitions(List<String> indices) throws ObstacleException {
+        return new DefinitionComparison(primary, standby).compare(indices);
+    }
+
+    @Override
+    public void close() {
+        primary.close();
+        standby.close();
+    }
+}

@@ -1,0 +1,55 @@
+package io.evenkeel.writer.verify;
+
+import io.evenkeel.core.facts.QueueReading;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+
+/**
+ * How many documents differ, and what that means for each copy.
+ *
+ * @param wrong the primary first. See {@link QueueReading.Comparison}, also for {@code lacking}
+ */
+record Estimate(long differing, List<Long> wrong, List<Long> lacking) {
+
+    static final Estimate NONE = new Estimate(0, List.of(0L, 0L), List.of(0L, 0L));
+
+    static Estimate of(List<InspectedCopy> copies, List<Finding> findings, ToDoubleFunction<Finding> weight) {
+        ToLongFunction<Predicate<Finding>> count =
+                kind -> Math.round(findings.stream().filter(kind).mapToDouble(weight).sum());
+        return new Estimate(count.applyAsLong(_ -> true),
+                copies.stream().map(copy -> count.applyAsLong(finding -> finding.countsAgainst(copy))).toList(),
+                copies.stream().map(copy -> count.applyAsLong(finding -> finding.isLackingIn(copy))).toList());
+    }
+
+    /** These findings stand for so many differences together. */
+    static Estimate scaled(List<InspectedCopy> copies, List<Finding> findings, long total) {
+        return of(copies, findings, _ -> (double) total / findings.size());
+    }
+
+    /**
+     * The counts differ. The findings of the same direction say whose fault that is. Without any, both are in doubt.
+     *
+     * @param surplus of the primary; negative if the standby has more
+     */
+    static Estimate ofSurplus(List<InspectedCopy> copies, List<Finding> findings, long surplus) {
+        long gap = Math.abs(surplus);
+        var alike = findings.stream()
+                .filter(finding -> finding.difference().surplusLeft() == Long.signum(surplus))
+                .toList();
+        return alike.isEmpty()
+                ? new Estimate(gap, List.of(gap, gap), List.of(Math.max(0, -surplus), Math.max(0, surplus)))
+                : scaled(copies, alike, gap);
+    }
+
+    /** Each estimate may see the same differences as the other one, so they are not added. */
+    Estimate max(Estimate other) {
+        return new Estimate(Math.max(differing, other.differing), max(wrong, other.wrong), max(lacking, other.lacking));
+    }
+
+    private static List<Long> max(List<Long> one, List<Long> other) {
+        return IntStream.range(0, one.size()).mapToObj(side -> Math.max(one.get(side), other.get(side))).toList();
+    }
+}

@@ -1,0 +1,98 @@
+package io.evenkeel.writer.verify;
+
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.text.Counts;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.QueuedIndex;
+import io.evenkeel.writer.checkpoint.Verification;
+import io.evenkeel.writer.compare.Difference;
+import io.evenkeel.writer.compare.IndexPair;
+import io.evenkeel.writer.elasticsearch.DocumentId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a sample of the newest records against both copies. Comparing the copies cannot show what both have lost.
+ *
+ * @param lost the ids whose last write neither copy has, and neither has rejected
+ */
+record RecentWrites(int checked, List<String> lost) {
+
+    static final RecentWrites NONE = new RecentWrites(0, List.of());
+
+    /** @param last the result before; null if there is none */
+    static RecentWrites check(Verifier verifier, @Nullable Verification last)
+            throws ObstacleException, InterruptedException {
+        var index = verifier.topic().index();
+        // Another consumer may leave out records, and so may the pipeline of a log.
+        if (!index.hasOwnGroups()
+                || (index.appends() && verifier.copies().stream().anyMatch(copy -> copy.storage().hasPipeline()))) {
+            return NONE;
+        }
+        var records = verifier.topic().findRecent(_ -> true).records();
+        long keptSince = verifier.comparedSince().map(Instant::toEpochMilli).orElse(Long.MIN_VALUE);
+        var sample = new Reservoir<DocumentId>(IndexPair.SAMPLE_SIZE);
+        records.forEach((id, write) -> {
+            if (!write.deletes() && write.position().precedes(verifier.recheck().offsets())
+                    && write.position().timestamp() > keptSince) {
+                sample.add(DocumentId.of(id));
+            }
+        });
+        var lacking = new ArrayList<>(sample.items());
+        for (var copy : verifier.copies()) {
+            var versions = verifier.reader(copy).getVersions(lacking);
+            lacking.removeIf(id -> versions.containsKey(id) && (index.appends() || QueuedIndex
+                    .offsetOf(versions.get(id)) >= requireNonNull(records.get(id.id())).position().offset()));
+        }
+        var suspects = lacking.stream().map(id -> new Difference(id, null, null, 1)).toList();
+        var lost = verifier.recheck()
+                .confirm(suspects)
+                .stream()
+                .map(found -> found.id().id())
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (!lost.isEmpty()) {
+            lost.removeAll(verifier.findRejections(lost).keySet());
+        }
+        if (last != null && !index.appends()) {
+            lost.addAll(findStillLost(verifier, last));
+        }
+        return new RecentWrites(Math.max(lost.size(), sample.items().size()), List.copyOf(lost));
+    }
+
+    /** Later records push a lost write out of the recent ones, but only a record of its own document ends the loss. */
+    private static Set<String> findStillLost(Verifier verifier, Verification last)
+            throws ObstacleException, InterruptedException {
+        var lost = new HashSet<>(last.known().lost());
+        if (!lost.isEmpty()) {
+            for (var copy : verifier.copies()) {
+                verifier.reader(copy)
+                        .getVersions(lost.stream().map(DocumentId::of).toList())
+                        .keySet()
+                        .forEach(id -> lost.remove(id.id()));
+            }
+            verifier.topic().readFrom(last.offsets(), (id, _) -> lost.remove(id));
+        }
+        return lost;
+    }
+
+    /** For the operator; empty if nothing is lost. */
+    Stream<String> describe(QueuedIndex index) {
+        return lost.stream()
+                .limit(1)
+                .map(id -> "both clusters lack " + Counts.exact(lost.size()) + " of "
+                        + Counts.exact(checked, "recent write") + " in the topic, such as document " + id
+                        + ". If you have deleted them on purpose, publish their deletes."
+                        + " Otherwise, for each cluster: "
+                        + CommandLine.of(new Remedy.Replay(index.standby(), index.name())));
+    }
+}

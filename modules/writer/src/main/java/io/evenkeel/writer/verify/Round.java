@@ -1,0 +1,227 @@
+package io.evenkeel.writer.verify;
+
+import io.evenkeel.core.facts.Coverage;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.QueuedIndex;
+import io.evenkeel.writer.checkpoint.CheckpointLog;
+import io.evenkeel.writer.checkpoint.Verification;
+import io.evenkeel.writer.checkpoint.Verification.Known;
+import io.evenkeel.writer.compare.Difference;
+import io.evenkeel.writer.compare.FullPass;
+import io.evenkeel.writer.compare.IndexPair;
+import io.evenkeel.writer.compare.IndexResult;
+import io.evenkeel.writer.elasticsearch.DocumentId;
+import io.evenkeel.writer.elasticsearch.DocumentReader;
+import io.evenkeel.writer.rejected.RejectedWrites;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One comparison of a queued index. For one use.
+ *
+ * <p>
+ * Unless it is a full pass, it reads few of the documents that have stayed the same. It has three sources, and the
+ * worst counts:
+ * <ul>
+ * <li>The counts show a deleted document.
+ * <li>The changes since the last round show a changed one. It stays known until it is equal again.
+ * <li>A random sample shows the share of wrong documents among all others.
+ * </ul>
+ */
+final class Round {
+
+    /** The ids are a part of each result in Kafka. */
+    private static final int KNOWN_IDS = 50;
+
+    @FunctionalInterface
+    interface Filter {
+        List<Difference> keep(List<Difference> differences) throws ObstacleException, InterruptedException;
+    }
+
+    /** @param inFlight so many writes can explain a difference of the counts */
+    private record Counted(IndexPair.Sizes all, IndexPair.Sizes inScope, long inFlight) {
+
+        /** The possible surplus of the primary that is nearest to the expected one. */
+        long surplusNear(long expected, long doubled) {
+            return Math.clamp(expected, inScope.surplusLeft() - inFlight - Math.max(0, doubled),
+                    inScope.surplusLeft() + inFlight - Math.min(0, doubled));
+        }
+
+        /** A known surplus stays while it is possible, so that each write in flight does not end its alert. */
+        long surplusAfter(Known before) {
+            return surplusNear(before.surplus(), before.doubled()) == before.surplus()
+                    ? before.surplus()
+                    : surplusNear(0, before.doubled());
+        }
+    }
+
+    /**
+     * What the documents have shown. The numbers are as in {@link Known} and {@link IndexResult}.
+     *
+     * @param sampled null if all documents were compared
+     */
+    private record Draft(@Nullable Long sampled, List<Finding> findings, Estimate estimate, long known, long surplus,
+            long doubled, long inFlight) {}
+
+    private final Instant startedAt = Instant.now();
+    private final Verifier verifier;
+    private final QueuedIndex index;
+    private final CheckpointLog log;
+    private final Changes changes;
+    private final @Nullable Verification last;
+    private final Known before;
+    private long fullPasses;
+    private List<Long> offsets = List.of();
+    private List<Long> letterOffsets;
+
+    Round(Verifier verifier) throws ObstacleException {
+        this.verifier = verifier;
+        index = verifier.topic().index();
+        log = verifier.topic().clients().checkpoints();
+        var published = log.verification(index);
+        fullPasses = published.map(Verification::fullPasses).orElse(0L);
+        last = published
+                .filter(found -> verifier.copies()
+                        .stream()
+                        .allMatch(copy -> found.about(copy.copy(), copy.inspection().checkpoint()).isPresent()))
+                .orElse(null);
+        before = last == null
+                ? new Known(List.of(), 0, 0, 0, List.of(), new RejectedWrites(verifier.topic().clients()).origin())
+                : last.known();
+        letterOffsets = before.letterOffsets();
+        changes = new Changes(verifier);
+    }
+
+    IndexResult follow(Duration sampleEvery) throws ObstacleException, InterruptedException {
+        var counted = count();
+        offsets = verifier.recheck().offsets();
+        if (last != null) {
+            changes.readWrites(last);
+            letterOffsets = changes.readRejections(letterOffsets);
+        }
+        changes.ids().addAll(before.ids());
+        var changed = verifier.recheck().confirm(verifier.pair().findSuspects(List.copyOf(changes.ids())));
+        if (last != null && changed.isEmpty() && counted.surplusAfter(before) == 0
+                && canKeepSample(last, sampleEvery)) {
+            var unchanged =
+                    new Draft(last.result().coverage().sampled(), List.of(), Estimate.NONE, 0, 0, before.doubled(), 0);
+            return publish(counted, unchanged, RecentWrites.NONE, last.sampledAt());
+        }
+        return publish(counted, sample(counted, changed), RecentWrites.check(verifier, last), startedAt);
+    }
+
+    private boolean canKeepSample(Verification previous, Duration sampleEvery) {
+        var result = previous.result();
+        return result.differing() == 0 && result.lostInBoth() == 0 && result.isConclusive()
+                && startedAt.isBefore(previous.sampledAt().plus(sampleEvery))
+                && (changes.isComplete() || result.coverage().sampled() != null);
+    }
+
+    private Draft sample(Counted counted, List<Difference> changed) throws ObstacleException, InterruptedException {
+        var sample = verifier.pair().sample();
+        var drawn = verifier.recheck().confirm(sample.suspects());
+        long inFlight = Difference.count(sample.suspects()) - Difference.count(drawn);
+        long documents = counted.inScope().larger();
+        if (sample.size() == null) {
+            return ofAll(counted, verifier.consultRecent(drawn, documents), 1, inFlight);
+        }
+        var weights = drawn.stream().collect(Collectors.toMap(Difference::id, Difference::weight));
+        var findings = verifier.consultRecent(
+                Stream.concat(drawn.stream(), changed.stream().filter(each -> !weights.containsKey(each.id())))
+                        .toList(),
+                documents);
+        // If half of the remembered ids still differ, so does half of what they stand for.
+        long remaining = changed.stream().filter(each -> before.ids().contains(each.id())).count();
+        long known = Math.max(findings.size(), remaining == 0 ? 0 : before.count() * remaining / before.ids().size());
+        long surplus = counted.surplusAfter(before);
+        var copies = verifier.copies();
+        var estimate = Estimate.of(copies, findings, finding -> weights.getOrDefault(finding.difference().id(), 0.0))
+                .max(Estimate.scaled(copies, findings, known))
+                .max(Estimate.ofSurplus(copies, findings, surplus));
+        return new Draft(sample.size(), findings, estimate, known, surplus, before.doubled(), inFlight);
+    }
+
+    Verifier.FullResult compareAll(Filter filter) throws ObstacleException, InterruptedException {
+        offsets = verifier.readApplied();
+        var reservoir = new Reservoir<DocumentId>(FullPass.CHUNK);
+        verifier.recheck().takeExcused();
+        new FullPass(verifier.pair(), verifier.recheck(), verifier.topic().progress())
+                .run(differences -> filter.keep(differences).forEach(found -> reservoir.add(found.id())));
+        var counted = count();
+        var differences = verifier.findAgain(reservoir.items().stream().distinct().toList());
+        var findings = differences.isEmpty() ? List.<Finding>of() : verifier.consultTopic(differences).list();
+        var draft = ofAll(counted, findings, reservoir.weight(), verifier.recheck().takeExcused());
+        var recent = RecentWrites.check(verifier, last);
+        // Another full pass may have ended meanwhile.
+        fullPasses = log.verification(index).map(Verification::fullPasses).orElse(0L) + 1;
+        return new Verifier.FullResult(publish(counted, draft, recent, startedAt), findings, reservoir.weight());
+    }
+
+    /** The ids have decided. What they do not explain of the counts must be doubled lines. */
+    private Draft ofAll(Counted counted, List<Finding> findings, double weight, long inFlight) {
+        var estimate = Estimate.of(verifier.copies(), findings, _ -> weight);
+        long surplus =
+                Math.round(weight * findings.stream().mapToLong(finding -> finding.difference().surplusLeft()).sum());
+        long doubled = index.appends() && weight == 1 ? counted.surplusNear(surplus, 0) - surplus : 0;
+        return new Draft(null, findings, estimate, estimate.differing(), surplus, doubled, inFlight);
+    }
+
+    private Counted count() throws ObstacleException, InterruptedException {
+        var pair = verifier.pair();
+        verifier.recheck().begin();
+        var inScope = pair.count();
+        var all = verifier.comparedSince().isEmpty()
+                ? inScope
+                : new IndexPair.Sizes(pair.left().count(DocumentReader.ALL), pair.right().count(DocumentReader.ALL));
+        return new Counted(all, inScope, verifier.topic().readTopic().lag(verifier.recheck().offsets()));
+    }
+
+    private IndexResult publish(Counted counted, Draft draft, RecentWrites recent, Instant sampledAt)
+            throws ObstacleException, InterruptedException {
+        // Throws if a copy has started over in the meantime.
+        verifier.readApplied();
+        var all = counted.all();
+        var coverage = new Coverage(all.larger(), 0, draft.sampled())
+                .without(Math.max(0, all.larger() - counted.inScope().larger()) + verifier.pair().unread());
+        var result = new IndexResult(all.left(), all.right(), coverage, draft.estimate().differing(), draft.inFlight(),
+                recent.lost().size(), Stream.concat(describe(draft), recent.describe(index)).toList(), List.of());
+        var copies = new HashMap<String, Verification.Copy>();
+        for (var copy : verifier.copies()) {
+            int side = verifier.copies().indexOf(copy);
+            copies.put(copy.cluster().value(), new Verification.Copy(copy.generation(),
+                    draft.estimate().wrong().get(side), draft.estimate().lacking().get(side), changes.seqNos(copy)));
+        }
+        var known = new Known(pick(draft.findings().stream().map(finding -> finding.difference().id())), draft.known(),
+                draft.surplus(), draft.doubled(), pick(recent.lost().stream()), letterOffsets);
+        log.publish(index, new Verification(startedAt, fullPasses, sampledAt, offsets, result, copies, known));
+        return result;
+    }
+
+    private static <T> List<T> pick(Stream<T> ids) {
+        var picked = new Reservoir<T>(KNOWN_IDS);
+        ids.forEach(picked::add);
+        return picked.items();
+    }
+
+    private Stream<String> describe(Draft draft) {
+        return draft.findings().isEmpty() && draft.surplus() != 0
+                ? Stream.of(IndexResult.describeSurplus(draft.surplus(), index.primary(), index.standby()))
+                : draft.findings().stream().limit(IndexResult.EXAMPLES).map(this::describe).sorted();
+    }
+
+    private String describe(Finding finding) {
+        String right = verifier.copies()
+                .stream()
+                .filter(copy -> !finding.countsAgainst(copy))
+                .map(copy -> copy.cluster().value())
+                .findFirst()
+                .orElse("neither");
+        return finding.difference().describe(index.primary(), index.standby())
+                + (finding.truth() == null ? "" : ", and the topic agrees with " + right);
+    }
+}
