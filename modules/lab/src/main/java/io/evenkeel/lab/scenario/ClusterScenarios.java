@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Scenarios in which a cluster fails or seems to fail. */
 final class ClusterScenarios {
@@ -184,6 +185,29 @@ final class ClusterScenarios {
                 () -> stage.noneSinceFault(FailoverTransition.class, _ -> true)
                         && stage.noneSinceFault(ActionOutcome.class, _ -> true) && stage.resolved().equals(before),
                 LabPlan.REPLACE_AFTER.plus(Duration.ofSeconds(5)));
+    }
+
+    /** The standby cannot be compared any more, and is red. But it has all shards of the service. */
+    static void standbyReturns(Stage stage) throws InterruptedException {
+        var lab = stage.lab();
+        stage.act("the standby gets an index that can't be allocated",
+                () -> Indices.createUnassignable(lab.standby().url(), UNASSIGNABLE));
+        stage.fault("kill -9 both clusters",
+                () -> Stream.concat(Stream.of(lab.standby()), lab.primaryNodes().stream())
+                        .parallel()
+                        .forEach(ElasticsearchNode::kill9));
+        awaitFailed(stage, LabPlan.STANDBY);
+        stage.act("the standby is started", lab.standby()::start);
+        stage.await("detected: standby is red", ClusterTransition.class,
+                t -> t.cluster().equals(LabPlan.STANDBY) && t.to() == ClusterState.DEGRADED, ClusterTransition::reason,
+                TAKEN_OVER_WITHIN);
+        awaitFailover(stage);
+        stage.await("the page names both doubts", Alert.class,
+                alert -> alert.lines()
+                        .stream()
+                        .anyMatch(line -> line.contains("since its outage") && line.contains("red index")),
+                Alert::title, ACTED_WITHIN);
+        Indices.delete(lab.standby().url(), UNASSIGNABLE);
     }
 
     static void killQuorum(Stage stage) throws InterruptedException {

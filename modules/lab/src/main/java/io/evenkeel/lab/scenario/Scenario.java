@@ -1,5 +1,6 @@
 package io.evenkeel.lab.scenario;
 
+import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.lab.LabDnsStrategy;
 import io.evenkeel.lab.LabLayout;
 import io.evenkeel.lab.LabSize;
@@ -28,6 +29,7 @@ public enum Scenario {
     ZONE_OUT("zone-out", "kill -9 every node of a zone: one decision for the zone, no replacements, no failover"),
     NO_CAPACITY("no-capacity", "AWS cannot launch a replacement: one page with the reason, no second node is ended"),
     STANDBY_DEAD("standby-dead", "kill -9 the standby, then the primary: a page, no failover"),
+    STANDBY_RETURNS("standby-returns", "both clusters die, and the standby returns with a red index: a failover"),
     BALANCER_DEAD("balancer-dead",
             "the load balancer of the primary dies, its nodes work: traffic moves to the standby"),
     DNS_CHANGED_BACK("dns-changed-back", "a person moves traffic back to the dead primary: a page, no second failover"),
@@ -126,6 +128,7 @@ public enum Scenario {
             case NO_CAPACITY -> StormScenarios.noCapacity(stage);
             case DNS_CHANGED_BACK -> ClusterScenarios.dnsChangedBack(stage);
             case STANDBY_DEAD -> ClusterScenarios.standbyDead(stage);
+            case STANDBY_RETURNS -> ClusterScenarios.standbyReturns(stage);
             case BALANCER_DEAD -> ClusterScenarios.balancerDead(stage);
             case AGENT_DEAD -> NodeScenarios.agentDead(stage);
             case FAILBACK -> new OrderScenarios(stage).failback();

@@ -34,18 +34,19 @@ final class LabFaultIT {
     }
 
     /** A scenario is played with its way back if another one follows. */
-    private static final Map<String, Plan> LABS =
-            Map.ofEntries(entry("failover", new Plan("kill-primary,hold,planned-switch,pipeline-killed")),
-                    entry("nodes", new Plan("red-index,agent-dead,two-nodes-at-once,zone-out,no-capacity")),
-                    entry("clusters", new Plan("kill-data-node,kill-master,kill-quorum,standby-dead,dns-changed-back")),
-                    entry("orders", new Plan("balancer-dead,switch-killed,replace-on-purpose,replace-killed,failback")),
-                    entry("writes", new Plan("freeze-primary,kill-primary-under-load,quorum-restored")),
-                    entry("node-drills", new Plan("node-drills,drill-real-failure,drill-refused")),
-                    entry("traffic-drills", new Plan("traffic-drills,drill-interrupted")),
-                    entry("three-regions", new Plan("link-cut,region-dead,evenkeel-dead,region-drill")),
-                    entry("two-regions", new Plan("link-cut,region-dead", "--regions=2")),
-                    entry("gray", new Plan("gray-primary,health-broken")), entry("kafka-gone", new Plan("kafka-gone")),
-                    onEngine(Engine.ELASTICSEARCH_8), onEngine(Engine.OPENSEARCH_2), onEngine(Engine.OPENSEARCH_3));
+    private static final Map<String, Plan> LABS = Map.ofEntries(
+            entry("failover", new Plan("kill-primary,hold,planned-switch,pipeline-killed")),
+            entry("nodes", new Plan("red-index,agent-dead,two-nodes-at-once,zone-out,no-capacity")),
+            entry("clusters",
+                    new Plan("kill-data-node,kill-master,kill-quorum,standby-dead,standby-returns,dns-changed-back")),
+            entry("orders", new Plan("balancer-dead,switch-killed,replace-on-purpose,replace-killed,failback")),
+            entry("writes", new Plan("freeze-primary,kill-primary-under-load,quorum-restored")),
+            entry("node-drills", new Plan("node-drills,drill-real-failure,drill-refused")),
+            entry("traffic-drills", new Plan("traffic-drills,drill-interrupted")),
+            entry("three-regions", new Plan("link-cut,region-dead,evenkeel-dead,region-drill")),
+            entry("two-regions", new Plan("link-cut,region-dead", "--regions=2")),
+            entry("gray", new Plan("gray-primary,health-broken")), entry("kafka-gone", new Plan("kafka-gone")),
+            onEngine(Engine.ELASTICSEARCH_8), onEngine(Engine.OPENSEARCH_2), onEngine(Engine.OPENSEARCH_3));
 
     private static Map.Entry<String, Plan> onEngine(Engine engine) {
         return entry(engine.toString(), new Plan("kill-primary,kill-data-node", "--engine=" + engine));
