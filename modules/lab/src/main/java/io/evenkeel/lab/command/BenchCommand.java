@@ -4,6 +4,7 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.lab.bench.Bench;
 import io.evenkeel.lab.bench.BenchOptions;
 import io.evenkeel.lab.bench.Report;
+import io.evenkeel.lab.bench.kafka.CompareBench;
 import io.evenkeel.lab.bench.kafka.DetectionBench;
 import io.evenkeel.lab.bench.kafka.TopologyBench;
 import io.evenkeel.lab.bench.kafka.WritesBench;
@@ -25,7 +26,8 @@ import picocli.CommandLine.Spec;
         evenkeel bench writes --check""")
 public final class BenchCommand implements Callable<Integer> {
 
-    private static final List<Bench> BENCHES = List.of(new DetectionBench(), new TopologyBench(), new WritesBench());
+    private static final List<Bench> BENCHES =
+            List.of(new DetectionBench(), new TopologyBench(), new WritesBench(), new CompareBench());
 
     @Spec
     private CommandSpec spec;

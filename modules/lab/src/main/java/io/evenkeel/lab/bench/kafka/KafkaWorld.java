@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
 
 /** A broker, a schema registry and processes for one benchmark. {@link #close} ends and deletes them. */
 final class KafkaWorld implements AutoCloseable {
@@ -47,6 +48,7 @@ final class KafkaWorld implements AutoCloseable {
     private final SampleRecords wire;
     private final KafkaSettings kafka;
     private final BenchOptions options;
+    private @Nullable ElasticsearchDistribution distribution;
 
     private static TopicSpec<Object> topic(String name) {
         return new TopicSpec<>(name, Object.class, Topics.SPREAD, Map.of("message.timestamp.type", "LogAppendTime"));
@@ -91,9 +93,12 @@ final class KafkaWorld implements AutoCloseable {
     }
 
     /** Starts a cluster of one node, and waits until it is green. */
-    URI startElasticsearch() {
-        var spec = ElasticsearchNodeSpec.alone("bench", "bench", "127.0.0.1", FreePorts.find(), FreePorts.find(), "a");
-        var node = new ElasticsearchNode(spec, ElasticsearchDistribution.unpack(folder), processes);
+    URI startElasticsearch(String name) {
+        if (distribution == null) {
+            distribution = ElasticsearchDistribution.unpack(folder);
+        }
+        var spec = ElasticsearchNodeSpec.alone(name, name, "127.0.0.1", FreePorts.find(), FreePorts.find(), "a");
+        var node = new ElasticsearchNode(spec, distribution, processes);
         node.start();
         ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(5), _ -> {});
         return node.url();

@@ -33,9 +33,6 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.DoubleConsumer;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -45,18 +42,15 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how fast {@code evenkeel writer} applies a backlog that is larger than its heap. The reference polls, sends
- * one bulk request of the same size and commits, and checks nothing. In each round, the writer also runs once while it
- * compares another index on the same node.
+ * one bulk request of the same size and commits, and checks nothing.
  */
 public final class WritesBench implements Bench {
 
     private static final double SHARE_OF_REFERENCE = 0.8;
-    private static final double SHARE_WHILE_COMPARING = 0.9;
-    private static final String COMPARED = "compared";
+
     private static final List<String> HEAP = List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError");
     private static final int PARTITIONS = 12;
     private static final int DOCUMENT_BYTES = 1_000;
@@ -72,45 +66,37 @@ public final class WritesBench implements Bench {
         int documents = options.quick() ? 20_000 : 300_000;
         var rates = new EnumMap<Run, List<Double>>(Run.class);
         var resident = new DoubleSummaryStatistics();
-        double verified;
+
         try (var world = KafkaWorld.start(options); var admin = Admin.create(world.kafka().admin("bench"))) {
             options.log("starting Elasticsearch");
-            var cluster = world.startElasticsearch();
-            var compared = new Round(world, admin, cluster, COMPARED, documents).fillIndex();
+            var cluster = world.startElasticsearch("bench");
+            // The node is slow until it has compiled its code.
+            new Round(world, admin, cluster, "warm-up", documents).fill().applyBare();
             var runs = new ArrayList<>(List.of(Run.values()));
             for (int number = 1; number <= options.roundsOr(3, 1); number++) {
                 for (var run : runs) {
                     var round = new Round(world, admin, cluster, "round-" + number + "-" + runs.indexOf(run), documents)
                             .fill();
-                    double rate =
-                            run == Run.BARE ? round.applyBare() : round.applyWithWriter(run == Run.COMPARING, resident);
+                    double rate = run == Run.BARE ? round.applyBare() : round.applyWithWriter(resident);
                     rates.computeIfAbsent(run, _ -> new ArrayList<>()).add(rate);
                     options.log("round %d, %s: %,.0f/s".formatted(number, run, rate));
                 }
                 // The node gets faster while it runs, so they take turns to be first.
                 Collections.rotate(runs, 1);
             }
-            verified = compared.verify();
+
         }
+        double reference = Rounds.median(requireNonNull(rates.get(Run.BARE)));
         return List.of(
-                share("a backlog is applied, beside a bare bulk loop", rates.get(Run.WRITER), rates.get(Run.BARE),
-                        SHARE_OF_REFERENCE),
-                share("the same during a comparison, beside the writer alone", rates.get(Run.COMPARING),
-                        rates.get(Run.WRITER), SHARE_WHILE_COMPARING),
-                Figure.of("a full pass of writes verify, with the content", "documents/s", verified),
+                Figure.beside("a backlog is applied, beside a bare bulk loop", "writes/s",
+                        Rounds.median(requireNonNull(rates.get(Run.WRITER))), reference,
+                        new Goal(Goal.Bound.AT_LEAST, reference * SHARE_OF_REFERENCE)),
                 Figure.of("resident memory of the writer, %s, backlog of %d MB".formatted(HEAP.getFirst(),
                         documents / (1_000_000 / DOCUMENT_BYTES)), "MiB", resident.getMax()));
     }
 
     private enum Run {
-        BARE, WRITER, COMPARING
-    }
-
-    private static Figure share(String what, @Nullable List<Double> rates, @Nullable List<Double> references,
-            double goal) {
-        double reference = Rounds.median(requireNonNull(references));
-        return Figure.beside(what, "writes/s", Rounds.median(requireNonNull(rates)), reference,
-                new Goal(Goal.Bound.AT_LEAST, reference * goal));
+        BARE, WRITER
     }
 
     /** One topic with a backlog, and the index of the same name. */
@@ -137,21 +123,6 @@ public final class WritesBench implements Bench {
             return "{\"price\": " + id + ", \"text\": \"" + "x".repeat(DOCUMENT_BYTES) + "\"}";
         }
 
-        /** With a queued version, as if the topic no longer had the records. This also warms the node up. */
-        Round fillIndex() {
-            createIndex();
-            for (int from = 0; from < documents; from += 2_000) {
-                Indices.call(cluster, "POST", "/" + index + "/_bulk?filter_path=errors",
-                        IntStream.range(from, from + 2_000)
-                                .mapToObj(id -> "{\"index\": {\"_id\": \"id-" + id
-                                        + "\", \"version_type\": \"external\", \"version\": " + (1L << 40) + "}}\n"
-                                        + document(id) + "\n")
-                                .collect(Collectors.joining()));
-            }
-            Indices.call(cluster, "POST", "/" + index + "/_flush", "");
-            return this;
-        }
-
         private void createIndex() {
             Indices.call(cluster, "PUT", "/" + index, """
                     {"settings": {"number_of_replicas": 0},
@@ -159,53 +130,32 @@ public final class WritesBench implements Bench {
         }
 
         /** Another group stands for the standby, so that the writer applies the topic once, like the reference. */
-        double applyWithWriter(boolean compares, DoubleConsumer resident) throws IOException, InterruptedException {
+        double applyWithWriter(DoubleConsumer resident) throws IOException, InterruptedException {
             createIndex();
-            long readBefore = comparedDocuments();
-            var writer = start("{name: %s, filledBy: queue, partitions: %d, groups: {standby: unused}}".formatted(index,
-                    PARTITIONS) + (compares ? ", {name: " + COMPARED + ", filledBy: queue}" : ""), "writer");
+            var writer = startWriter();
             double rate = awaitApplied(topic().name() + ".primary", () -> KafkaWorld.requireAlive(writer));
             resident.accept(residentMebibytes(writer));
             writer.stop(Duration.ofSeconds(15));
-            if (compares && comparedDocuments() == readBefore) {
-                throw new IllegalStateException("the writer has compared nothing; see " + writer.log());
-            }
+
             countAndDelete();
             return rate;
         }
 
-        private long comparedDocuments() {
-            return Json.tree(Indices.call(cluster, "GET", "/" + COMPARED + "/_stats/get", ""))
-                    .at("/_all/total/get/total")
-                    .asLong();
-        }
-
-        /** Documents a second, with the start of the process. */
-        double verify() throws IOException {
-            long began = System.nanoTime();
-            var command = start("{name: " + index + ", filledBy: queue}", "writes", "verify");
-            if (command.onExit().join() != 0) {
-                throw new IllegalStateException("writes verify has failed: " + Files.readString(command.log()));
-            }
-            return documents * 1e9 / (System.nanoTime() - began);
-        }
-
         /** The one node plays both clusters. */
-        private ChildProcess start(String indices, String... command) throws IOException {
+        private ChildProcess startWriter() throws IOException {
             var config = Files.writeString(world.folder().resolve(index + ".yaml"),
                     world.connections(index)
                             + """
                                     vantages: [{name: a, zone: a}]
                                     clusters: [{id: primary, seeds: ["%1$s"]}, {id: standby, seeds: ["http://127.0.0.1:1"]}]
                                     services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
-                                                indices: [%2$s]}]
+                                                indices: [{name: %2$s, filledBy: queue, partitions: %3$d, groups: {standby: unused}}]}]
                                     writer:
                                       clusters: {standby: {urls: ["%1$s"]}}
                                       metrics: {enabled: false}
                                     """
-                                    .formatted(cluster, indices));
-            return world.evenkeel(index, HEAP,
-                    Stream.concat(Stream.of(command), Stream.of("--config", config.toString())).toList());
+                                    .formatted(cluster, index, PARTITIONS));
+            return world.evenkeel(index, HEAP, List.of("writer", "--config", config.toString()));
         }
 
         double applyBare() throws Exception {
