@@ -33,6 +33,8 @@ final class ClusterScenarios {
     private static final Duration ACTED_WITHIN = Duration.ofSeconds(60);
     /** The rest of the dead owner's lease (60 s at most), the start of a JVM, and the group's session timeout. */
     private static final Duration TAKEN_OVER_WITHIN = Duration.ofMinutes(2);
+    /** The grace period of a deployment, and a comparison before and after it. */
+    private static final Duration DEFINITIONS_COMPARED_WITHIN = Duration.ofMinutes(4);
     private static final String UNASSIGNABLE = "evenkeel-unassignable";
 
     private ClusterScenarios() {}
@@ -187,9 +189,13 @@ final class ClusterScenarios {
                 LabPlan.REPLACE_AFTER.plus(Duration.ofSeconds(5)));
     }
 
-    /** The standby cannot be compared any more, and is red. But it has all shards of the service. */
+    /** The standby lacks an alias, cannot be compared any more, and is red. But it has all shards of the service. */
     static void standbyReturns(Stage stage) throws InterruptedException {
         var lab = stage.lab();
+        String alias = "/" + Indices.ORDERS_INDEX + "/_alias/shop";
+        stage.act("only the primary gets an alias", () -> Indices.call(lab.primaryUrl(), "PUT", alias, ""));
+        stage.await("page", Alert.class, alert -> alert.label(Labels.NAME).equals(AlertName.DEFINITIONS_DIFFER.label()),
+                Alert::title, DEFINITIONS_COMPARED_WITHIN);
         stage.act("the standby gets an index that can't be allocated",
                 () -> Indices.createUnassignable(lab.standby().url(), UNASSIGNABLE));
         stage.fault("kill -9 both clusters",
@@ -202,12 +208,12 @@ final class ClusterScenarios {
                 t -> t.cluster().equals(LabPlan.STANDBY) && t.to() == ClusterState.DEGRADED, ClusterTransition::reason,
                 TAKEN_OVER_WITHIN);
         awaitFailover(stage);
-        stage.await("the page names both doubts", Alert.class,
-                alert -> alert.lines()
-                        .stream()
-                        .anyMatch(line -> line.contains("since its outage") && line.contains("red index")),
+        stage.await("the page names each doubt", Alert.class, alert -> alert.lines()
+                .stream()
+                .anyMatch(line -> Stream.of("since its outage", "aliases.shop", "red index").allMatch(line::contains)),
                 Alert::title, ACTED_WITHIN);
         Indices.delete(lab.standby().url(), UNASSIGNABLE);
+        Indices.call(lab.standby().url(), "PUT", alias, "");
     }
 
     static void killQuorum(Stage stage) throws InterruptedException {
