@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code evenkeel compare URL URL}. {@code .ci/full compare} runs it between different engines. */
@@ -129,6 +130,7 @@ final class CompareClustersFaultIT {
 
     /** The counts stay equal, and the few documents without an update have most of the sequence numbers around them. */
     @Test
+    @Tag("long")
     void twoPercentOfOutdatedDocumentsAreFoundEachTimeAlsoAfterMostWereUpdated() {
         fill(20_000);
         for (int round = 0; round < 3; round++) {
@@ -202,6 +204,7 @@ final class CompareClustersFaultIT {
     }
 
     @Test
+    @Tag("long")
     void aFewLargeDocumentsAmongManySmallOnesAreCompared() {
         createBoth("{'dynamic': false}");
         BOTH.forEach(cluster -> write(cluster, "", IntStream.range(0, 4_000), 1));

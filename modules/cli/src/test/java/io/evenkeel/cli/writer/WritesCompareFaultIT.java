@@ -254,6 +254,24 @@ final class WritesCompareFaultIT {
     }
 
     @Test
+    void recentWritesWithOtherVersionsAreNotLost() throws Exception {
+        start(0);
+        writeAndApply("new-", 50, "{}");
+        index.stopWriter();
+
+        for (var cluster : BOTH) {
+            index.deleteDirectly(cluster, Stream.of("new-49"));
+            // The index forgets the delete when its clock ticks.
+            eventually(() -> assertThat(Indices
+                    .send(clusters.url(cluster), "PUT",
+                            "/" + index.name + "/_doc/new-49?version_type=external&version=1", "{}")
+                    .statusCode()).isEqualTo(201));
+        }
+
+        command(0, "compare search");
+    }
+
+    @Test
     void aStandbyThatHasAppliedNothingIsNotEqual() throws Exception {
         start(0);
         index.set(STANDBY, "blocks.write", true);

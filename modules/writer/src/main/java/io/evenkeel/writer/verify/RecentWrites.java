@@ -53,6 +53,9 @@ record RecentWrites(int checked, List<String> lost) {
             var versions = verifier.reader(copy).getVersions(lacking);
             lacking.removeIf(id -> versions.containsKey(id) && (index.appends() || QueuedIndex
                     .offsetOf(versions.get(id)) >= requireNonNull(records.get(id.id())).position().offset()));
+            // A reindex may have given the right content a new version.
+            var stored = verifier.reader(copy).get(lacking.stream().filter(versions::containsKey).toList());
+            lacking.removeIf(id -> copy.hasApplied(requireNonNull(records.get(id.id())), stored.get(id)));
         }
         var suspects = lacking.stream().map(id -> new Difference(id, null, null, 1)).toList();
         var lost = verifier.recheck()
