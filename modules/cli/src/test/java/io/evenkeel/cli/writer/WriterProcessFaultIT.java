@@ -271,7 +271,7 @@ final class WriterProcessFaultIT {
     private void follow(String heading) throws Exception {
         String page = Files.readString(Path.of("../../docs/start/queue.md"));
         String block = page.substring(page.indexOf("## " + heading)).split("```sh\n", 2)[1].split("\n```", 2)[0]
-                .replace("--index products", "--index products-000001")
+                .replace("backups --index products", "backups --index products-000001")
                 .replaceAll("products|backups", index.name);
         String config = WriterConfig.of(index, clusters, registry.url().toString(), 0);
         String withoutQueue = config.replaceFirst("indices: \\[.*?]", "checkData: false");
