@@ -53,4 +53,9 @@ public record ElasticsearchNodeSpec(String name, String clusterName, String host
                 List.of("master", "data", "ingest"), zone, Map.of(), List.of(host + ":" + transportPort), List.of(name),
                 DEFAULT_HEAP_MB, Map.of());
     }
+
+    public ElasticsearchNodeSpec withHeap(int megabytes) {
+        return new ElasticsearchNodeSpec(name, clusterName, host, httpPort, transportPort, roles, zone, attributes,
+                seedHosts, initialMasterNodes, megabytes, extraSettings);
+    }
 }

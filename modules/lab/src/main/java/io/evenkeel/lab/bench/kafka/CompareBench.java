@@ -62,7 +62,9 @@ public final class CompareBench implements Bench {
         var figures = new ArrayList<Figure>();
         try (var world = KafkaWorld.start(options)) {
             options.log("starting two clusters");
-            var clusters = Stream.of("primary", "standby").map(world::startElasticsearch).toList();
+            var clusters = Stream.of("primary", "standby")
+                    .map(name -> world.startElasticsearch(name, KafkaWorld.LARGE_HEAP_MB))
+                    .toList();
             clusters.forEach(cluster -> Indices.call(cluster, "PUT", "/" + INDEX, """
                     {"settings": {"number_of_shards": 2, "number_of_replicas": 0},
                      "mappings": {"dynamic": false, "properties": {"price": {"type": "long"}}}}"""));

@@ -37,6 +37,9 @@ final class KafkaWorld implements AutoCloseable {
     /** The output of {@link PassThrough}. */
     static final TopicSpec<Object> PASSED = topic("bench-passed");
 
+    /** For a node with millions of documents. With the lab's usual heap, its circuit breaker refuses bulk requests. */
+    static final int LARGE_HEAP_MB = 2_048;
+
     /** The JVM options of the launcher: for every server, and for agents. */
     private static final String TRIM = "-XX:TrimNativeHeapInterval=30000";
     private static final List<String> AGENT_JVM =
@@ -93,11 +96,12 @@ final class KafkaWorld implements AutoCloseable {
     }
 
     /** Starts a cluster of one node, and waits until it is green. */
-    URI startElasticsearch(String name) {
+    URI startElasticsearch(String name, int heapMb) {
         if (distribution == null) {
             distribution = ElasticsearchDistribution.unpack(folder);
         }
-        var spec = ElasticsearchNodeSpec.alone(name, name, "127.0.0.1", FreePorts.find(), FreePorts.find(), "a");
+        var spec = ElasticsearchNodeSpec.alone(name, name, "127.0.0.1", FreePorts.find(), FreePorts.find(), "a")
+                .withHeap(heapMb);
         var node = new ElasticsearchNode(spec, distribution, processes);
         node.start();
         ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(5), _ -> {});

@@ -13,6 +13,7 @@ import io.evenkeel.lab.bench.BenchOptions;
 import io.evenkeel.lab.bench.Figure;
 import io.evenkeel.lab.bench.Goal;
 import io.evenkeel.lab.bench.Rounds;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.process.ChildProcess;
 import java.io.ByteArrayOutputStream;
@@ -69,7 +70,7 @@ public final class WritesBench implements Bench {
 
         try (var world = KafkaWorld.start(options); var admin = Admin.create(world.kafka().admin("bench"))) {
             options.log("starting Elasticsearch");
-            var cluster = world.startElasticsearch("bench");
+            var cluster = world.startElasticsearch("bench", ElasticsearchNodeSpec.DEFAULT_HEAP_MB);
             // The node is slow until it has compiled its code.
             new Round(world, admin, cluster, "warm-up", documents).fill().applyBare();
             var runs = new ArrayList<>(List.of(Run.values()));
