@@ -18,28 +18,39 @@ import java.util.stream.IntStream;
  *
  * @param index where the writes must end up, unless they append: then a rollover or a pipeline may choose another
  */
-record BulkRequest(List<Write> writes, String index, boolean appends) {
+public record BulkRequest(List<Write> writes, String index, boolean appends) {
 
     /** Logins, missing indices, load and timeouts. A proxy answers 502 or 504 for a node that is gone. */
     private static final Set<Integer> NEVER_THE_DOCUMENT = Set.of(401, 403, 404, 408, 429, 502, 503, 504);
     private static final Pattern STORED_VERSION = Pattern.compile("(?s).*current version \\[(\\d+)]");
 
-    byte[] body() {
+    public byte[] body() {
         var body = new ByteArrayOutputStream();
         for (var write : writes) {
             byte[] source = write.source();
-            String action = appends ? "create" : "index";
+            String action = appends || write.condition() instanceof Write.Absent ? "create" : "index";
             body.writeBytes(("{\"" + (source == null ? "delete" : action) + "\":{\"_id\":\"").getBytes(UTF_8));
             body.writeBytes(JsonStringEncoder.getInstance().quoteAsUTF8(write.id()));
-            // An equal version must win: a direct write raises the stored one by 1, which is that of the next record.
-            String version = appends ? "" : ",\"version_type\":\"external_gte\",\"version\":" + write.version();
-            body.writeBytes(("\"" + version + "}}\n").getBytes(UTF_8));
+            if (write.routing() != null) {
+                body.writeBytes("\",\"routing\":\"".getBytes(UTF_8));
+                body.writeBytes(JsonStringEncoder.getInstance().quoteAsUTF8(write.routing()));
+            }
+            body.writeBytes(("\"" + (appends ? "" : fields(write.condition())) + "}}\n").getBytes(UTF_8));
             if (source != null) {
                 body.writeBytes(onOneLine(source));
                 body.write('\n');
             }
         }
         return body.toByteArray();
+    }
+
+    private static String fields(Write.Condition condition) {
+        return switch (condition) {
+            // An equal version must win: a direct write raises the stored one by 1, which is that of the next record.
+            case Write.Version(long number) -> ",\"version_type\":\"external_gte\",\"version\":" + number;
+            case Write.Unchanged(long seqNo, long term) -> ",\"if_seq_no\":" + seqNo + ",\"if_primary_term\":" + term;
+            case Write.Absent _ -> "";
+        };
     }
 
     /** Valid JSON has line breaks only between tokens. Writing it again instead could change its numbers. */
@@ -54,7 +65,7 @@ record BulkRequest(List<Write> writes, String index, boolean appends) {
     }
 
     /** One outcome for each write. */
-    List<WriteOutcome> evaluate(Answer answer) {
+    public List<WriteOutcome> evaluate(Answer answer) {
         if (!answer.isSuccess()) {
             return writes.size() == 1 || isNeverTheDocument(answer)
                     ? Collections.nCopies(writes.size(), failure(answer, writes.getFirst()))
@@ -96,6 +107,9 @@ record BulkRequest(List<Write> writes, String index, boolean appends) {
         }
         if (!isConflict) {
             return new WriteOutcome.Applied();
+        }
+        if (!(write.condition() instanceof Write.Version)) {
+            return new WriteOutcome.Deferred(Obstacle.Kind.STALLED.because("a document has changed since it was read"));
         }
         var stored = STORED_VERSION.matcher(item.error());
         return stored.lookingAt() ? new WriteOutcome.Outdated(Long.parseLong(stored.group(1))) : failure(item, write);

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Leaves out of a definition what changes no answer, and what each version fills in by itself. No I/O. */
-final class Canonical {
+public final class Canonical {
 
     /** The settings that change what a search returns or a write stores, with their defaults. */
     private static final Map<String, String> SETTINGS = Map.ofEntries(Map.entry("max_result_window", "10000"),
@@ -33,6 +33,11 @@ final class Canonical {
             "created_date_millis", "modified_date", "modified_date_millis");
 
     private Canonical() {}
+
+    /** @param setting its name below {@code index} */
+    public static boolean changesAnswers(String setting) {
+        return SETTINGS.containsKey(setting);
+    }
 
     /** @param settings those below {@code index} */
     static ObjectNode settings(JsonNode settings) {
@@ -84,7 +89,7 @@ final class Canonical {
     }
 
     /** An index template, a component template or a legacy one. */
-    static ObjectNode template(JsonNode template) {
+    public static ObjectNode template(JsonNode template) {
         var content = template.has("template") ? template.path("template") : template;
         var kept = copy(template).retain("index_patterns", "composed_of", "priority", "order");
         kept.put("data_stream", template.has("data_stream"));
@@ -95,12 +100,12 @@ final class Canonical {
         return kept;
     }
 
-    static ObjectNode pipeline(JsonNode pipeline) {
+    public static ObjectNode pipeline(JsonNode pipeline) {
         return copy(pipeline).remove(NOTES);
     }
 
     /** Whether the engine has installed it. Such templates and pipelines differ between versions. */
-    static boolean isBuiltIn(JsonNode definition) {
+    public static boolean isBuiltIn(JsonNode definition) {
         return definition.at("/_meta/managed").asBoolean() && definition.at("/_meta/package").isMissingNode();
     }
 

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The templates, pipelines and stored scripts of a cluster. */
-record ClusterMetadata(JsonNode metadata) {
+public record ClusterMetadata(JsonNode metadata) {
 
     /** No other API lists the scripts, and this one needs only {@code monitor}. */
     private static final String PATH = "/_cluster/state/metadata?local=true&filter_path=error,metadata.index_template,"
             + "metadata.component_template,metadata.templates,metadata.ingest,metadata.stored_scripts";
 
-    static ClusterMetadata read(ClusterClient cluster) throws ObstacleException {
+    public static ClusterMetadata read(ClusterClient cluster) throws ObstacleException {
         return new ClusterMetadata(cluster.get(PATH).orThrow().path("metadata"));
     }
 
@@ -30,7 +30,7 @@ record ClusterMetadata(JsonNode metadata) {
     }
 
     /** The paths of the templates that an index of this name would get, such as {@code index_template.logs}. */
-    Stream<String> findTemplates(String index) {
+    public Stream<String> findTemplates(String index) {
         return matching("index_template", index)
                 .max(Comparator.comparingLong(found -> found.getValue().path("priority").asLong()))
                 .map(chosen -> Stream.concat(Stream.of("index_template." + chosen.getKey()),
@@ -50,7 +50,7 @@ record ClusterMetadata(JsonNode metadata) {
     }
 
     /** @param path from {@link #findTemplates} */
-    JsonNode template(String path) {
+    public JsonNode template(String path) {
         int dot = path.indexOf('.');
         return templates(path.substring(0, dot)).path(path.substring(dot + 1));
     }
@@ -59,7 +59,12 @@ record ClusterMetadata(JsonNode metadata) {
         return kind.equals("templates") ? metadata.path(kind) : metadata.path(kind).path(kind);
     }
 
-    JsonNode pipeline(String id) {
+    /** The ids of the pipelines that this one calls. */
+    public Stream<String> findCalls(String id) {
+        return pipeline(id).findValues("pipeline").stream().map(call -> call.path("name").asText());
+    }
+
+    public JsonNode pipeline(String id) {
         return metadata.at("/ingest/pipeline")
                 .valueStream()
                 .filter(pipeline -> pipeline.path("id").asText().equals(id))

@@ -184,9 +184,9 @@ public final class DefinitionComparison {
                         Canonical.pipeline(pipelines.getLast()));
             }
         }
-        pipelines.stream()
-                .flatMap(pipeline -> pipeline.findValues("pipeline").stream())
-                .forEach(call -> comparePipeline(differences, call.path("name").asText(), both));
+        both.stream()
+                .flatMap(cluster -> cluster.findCalls(id))
+                .forEach(call -> comparePipeline(differences, call, both));
     }
 
     private static JsonNode presence(JsonNode definition) {

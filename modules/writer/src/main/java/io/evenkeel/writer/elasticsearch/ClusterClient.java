@@ -117,7 +117,7 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** For a request that the caller can split if it fails, or sends in several threads. */
-    Answer postForSmallAnswer(String path, Map<String, ?> body) throws ObstacleException {
+    public Answer postForSmallAnswer(String path, Map<String, ?> body) throws ObstacleException {
         return send("POST", path, Sources.writeRequest(body), MAX_RESPONSE_BYTES / 4);
     }
 

@@ -104,7 +104,8 @@ public final class DocumentReader {
         return new Draw(hits.path("hits").valueStream().map(this::idOf).toList(), hits.at("/total/value").asLong());
     }
 
-    static Map<String, ?> shuffled(Map<String, ?> query) {
+    /** Gives each matching document a random score. */
+    public static Map<String, ?> shuffled(Map<String, ?> query) {
         return Map.of("function_score", Map.of("query", query, "random_score", Map.of(), "boost_mode", "replace"));
     }
 
@@ -156,7 +157,7 @@ public final class DocumentReader {
     }
 
     private Object sourceOption(boolean withContent) {
-        return withContent && storage.hidesVectors() ? Map.of("exclude_vectors", false) : withContent;
+        return withContent ? Storage.wholeSource(storage.hidesVectors()) : false;
     }
 
     /** Those that do not exist are left out, here and below. */

@@ -68,9 +68,17 @@ public final class Sources {
         return JSON.valueToTree(request).toString().getBytes(UTF_8);
     }
 
-    /** For the {@code _source} of a mapping, which an answer keeps as bytes like that of a document. */
-    public static JsonNode asTree(JsonNode source) {
-        return source instanceof BinaryNode bytes ? parseAnswer(bytes.binaryValue()) : source;
+    /** A copy of a definition. An answer keeps each {@code _source} in it as bytes, like that of a document. */
+    public static JsonNode asTree(JsonNode definition) {
+        if (definition.isArray()) {
+            return JSON.createArrayNode().addAll(definition.valueStream().map(Sources::asTree).toList());
+        }
+        if (definition.isObject()) {
+            var copy = JSON.createObjectNode();
+            definition.forEachEntry((name, value) -> copy.set(name, asTree(value)));
+            return copy;
+        }
+        return definition instanceof BinaryNode bytes ? asTree(parseAnswer(bytes.binaryValue())) : definition;
     }
 
     static JsonParser parser(byte[] document) throws IOException {

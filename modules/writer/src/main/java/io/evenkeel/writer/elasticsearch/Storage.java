@@ -30,7 +30,7 @@ public record Storage(boolean hasPipeline, boolean hasFinalPipeline, boolean has
     /** A float has 24 bits, and is scaled twice for the cosine. A sparse vector keeps 9 bits of each weight. */
     private static final Map<String, Double> PRECISIONS =
             Map.of("dense_vector", 5e-7, "knn_vector", 5e-7, "rank_vectors", 5e-7, "sparse_vector", 1 / 256.0);
-    private static final int DEFAULT_MAX_HITS = 10_000;
+    public static final int DEFAULT_MAX_HITS = 10_000;
 
     /** @param index its own name, not that of an alias */
     public record Shard(String index, int number) {}
@@ -50,8 +50,7 @@ public record Storage(boolean hasPipeline, boolean hasFinalPipeline, boolean has
         var all = members.stream().map(Map.Entry::getValue).toList();
         String newest = index.pathOf(members.getFirst().getKey());
         var mapping = index.cluster().get(newest + "/_mapping").orThrow().findPath("mappings");
-        var vectors = new HashMap<String, Double>();
-        findVectors("", mapping, vectors);
+        var vectors = findVectors(mapping);
         var shards = members.stream()
                 .flatMap(member -> IntStream.range(0, member.getValue().path("number_of_shards").asInt())
                         .mapToObj(number -> new Shard(member.getKey(), number)));
@@ -72,6 +71,13 @@ public record Storage(boolean hasPipeline, boolean hasFinalPipeline, boolean has
                 || !settings.at("/mapping/source/mode").asText("stored").equalsIgnoreCase("stored");
     }
 
+    /** As {@link Digester} takes them. */
+    public static Map<String, Double> findVectors(JsonNode mapping) {
+        var vectors = new HashMap<String, Double>();
+        findVectors("", mapping, vectors);
+        return vectors;
+    }
+
     private static void findVectors(String prefix, JsonNode object, Map<String, Double> found) {
         object.path("properties").forEachEntry((name, field) -> {
             Optional.ofNullable(PRECISIONS.get(field.path("type").asText()))
@@ -83,11 +89,16 @@ public record Storage(boolean hasPipeline, boolean hasFinalPipeline, boolean has
     /**
      * Only a cluster that knows the setting accepts the option that overrides it. The default that it reports is wrong.
      */
-    private static boolean canHideVectors(ClusterClient cluster, String path) throws ObstacleException {
+    public static boolean canHideVectors(ClusterClient cluster, String path) throws ObstacleException {
         return !cluster.get(path + "/_settings/index.mapping.exclude_source_vectors?include_defaults=true")
                 .orThrow()
                 .findPath("exclude_source_vectors")
                 .isMissingNode();
+    }
+
+    /** The value of {@code _source} in a search that must return all of it. */
+    public static Object wholeSource(boolean hidesVectors) {
+        return hidesVectors ? Map.of("exclude_vectors", false) : true;
     }
 
     /** Whether the source that it returns may differ from the document that it was sent. */

@@ -224,7 +224,7 @@ public record TargetIndex(ClusterClient cluster, String name, boolean appends) {
     }
 
     /** A partial result would look like lost documents. */
-    JsonNode complete(Answer answer) throws ObstacleException {
+    public JsonNode complete(Answer answer) throws ObstacleException {
         var body = answer.orThrow();
         if (body.path("timed_out").asBoolean() || body.at("/_shards/failed").asInt() > 0
                 || body.at("/_shards/total").asInt() == 0) {

@@ -199,7 +199,7 @@ public final class AliasSwap {
         var stored =
                 pair.right().getVersions(buffer.stream().map(write -> DocumentId.of(write.id())).distinct().toList());
         buffer.removeIf(write -> write.source() != null
-                && stored.getOrDefault(DocumentId.of(write.id()), -1L) == write.version());
+                && write.condition().equals(new Write.Version(stored.getOrDefault(DocumentId.of(write.id()), -1L))));
         for (var sent : new BulkTarget(next, next.name(), false).sendAll(buffer, all -> all)) {
             replayed += sent.outcome() instanceof WriteOutcome.Applied && sent.write().source() != null ? 1 : 0;
             if (sent.outcome() instanceof WriteOutcome.Refused(var reason)) {

@@ -82,6 +82,14 @@ public final class TwoClusters implements AutoCloseable {
                 Engine.valueOf(engine.toUpperCase(Locale.ROOT).replace('-', '_')), List.of("127.0.0.1"));
     }
 
+    /** A third cluster, with the engine of the primary. Returns when it is green. */
+    public ElasticsearchNode startAnother(ElasticsearchNodeSpec spec) {
+        var node = new ElasticsearchNode(spec, distributions.getFirst(), processes);
+        node.start();
+        ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(5), _ -> {});
+        return node;
+    }
+
     public Engine engine(ClusterId cluster) {
         return distributions.get(BOTH.indexOf(cluster)).engine();
     }
