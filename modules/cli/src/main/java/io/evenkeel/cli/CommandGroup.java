@@ -19,6 +19,7 @@ import io.evenkeel.cli.orders.TargetCommand;
 import io.evenkeel.cli.platform.ConfigCommand;
 import io.evenkeel.cli.platform.DoctorCommand;
 import io.evenkeel.cli.platform.KafkaCommand;
+import io.evenkeel.cli.replication.ReplicateCommand;
 import io.evenkeel.cli.run.RunCommand;
 import io.evenkeel.cli.serve.ServeCommand;
 import io.evenkeel.cli.status.StatusCommand;
@@ -37,7 +38,7 @@ enum CommandGroup {
     LOOK("Look", "status", "alerts", "why", "can-failover", "what-if", "compare", "orders"),
     DECIDE("Decide", "switch", "replace", "approve", "resume", "arm", "disarm", "target", "restore", "writes"),
     STOP("Stop", "hold", "release"),
-    RUN("Run", "run", "agent", "node-health", "writer", "serve", "config", "doctor", "kafka"),
+    RUN("Run", "run", "agent", "node-health", "writer", "replicate", "serve", "config", "doctor", "kafka"),
     TRY("Try out", "watch", "drill", "replay");
 
     private final String title;
@@ -85,6 +86,7 @@ enum CommandGroup {
             case "agent" -> AgentCommand.class;
             case "node-health" -> NodeHealthCommand.class;
             case "writer" -> WriterCommand.class;
+            case "replicate" -> ReplicateCommand.class;
             case "restore" -> RestoreCommand.class;
             case "writes" -> WritesCommand.class;
             case "serve" -> ServeCommand.class;

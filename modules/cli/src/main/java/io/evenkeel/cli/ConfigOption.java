@@ -6,6 +6,7 @@ import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.config.EvenkeelConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -33,6 +34,11 @@ public final class ConfigOption {
         var config = ConfigFile.read(file());
         config.drills().useSimulatedAws();
         return config;
+    }
+
+    /** For a command that works without a file. Empty if none is named, and none is in the usual places. */
+    public Optional<EvenkeelConfig> readIfPresent() {
+        return file == null && Files.notExists(file()) ? Optional.empty() : Optional.of(read());
     }
 
     /** The vantage that {@code --vantage} names. */

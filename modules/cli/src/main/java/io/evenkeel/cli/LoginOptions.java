@@ -3,6 +3,7 @@ package io.evenkeel.cli;
 import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.watch.NamedCluster;
+import io.evenkeel.writer.ClusterAccess;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -114,6 +115,18 @@ public final class LoginOptions {
             throw NamedCluster.refused("Set " + variable + " to the password of " + name + ".");
         }
         return new String(password);
+    }
+
+    /**
+     * @throws IllegalStateException if it does not answer. A script must be able to distinguish that from a mistyped
+     *     option
+     */
+    public ClusterAccess connect(NamedCluster cluster) {
+        try {
+            return cluster.access(this::variable);
+        } catch (ConfigException unusable) {
+            throw new IllegalStateException(unusable.getMessage());
+        }
     }
 
     /** The environment of this process, with the passwords that were typed. */

@@ -1,13 +1,12 @@
-package io.evenkeel.cli.writer;
+package io.evenkeel.cli;
 
-import io.evenkeel.cli.TerminalWriter;
 import io.evenkeel.writer.Progress;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** Shows the progress of long work: in place on a terminal, otherwise as a line for each tenth. */
-final class ProgressBar implements Progress {
+public final class ProgressBar implements Progress {
 
     private static final int WIDTH = 20;
 
@@ -15,7 +14,7 @@ final class ProgressBar implements Progress {
     private final boolean isTerminal;
     private @Nullable String shown;
 
-    ProgressBar(CommandLine command) {
+    public ProgressBar(CommandLine command) {
         out = command.getErr();
         isTerminal = command.getColorScheme().ansi().enabled();
     }

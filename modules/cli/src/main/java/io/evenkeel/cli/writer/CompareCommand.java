@@ -2,18 +2,18 @@ package io.evenkeel.cli.writer;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.ConfigOption;
+import io.evenkeel.cli.IndexNames;
 import io.evenkeel.cli.LoginOptions;
 import io.evenkeel.cli.OutputOption;
+import io.evenkeel.cli.ProgressBar;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.ExternalIndex;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.process.ShutdownSignal;
-import io.evenkeel.server.watch.NamedCluster;
 import io.evenkeel.server.writer.ClusterPair;
 import io.evenkeel.server.writer.WriterSetup;
-import io.evenkeel.writer.ClusterAccess;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.Progress;
 import io.evenkeel.writer.compare.DirectComparisons;
@@ -118,9 +118,7 @@ public final class CompareCommand implements Callable<Integer> {
         require(!hasUrls || !repair.isWanted(),
                 "--repair needs a service with queued indices. With two URLs, this command only reads");
         require(repair.isConsistent(), "--from, --delete and --yes need --repair");
-        indices.forEach(
-                name -> require(name.matches("[^-_+/\\\\?\"<>|#:\\s][^/\\\\?\"<>|#:\\s]*") && !name.matches("\\.+"),
-                        "--index must be a name or a pattern, such as shop-*, was '" + name + "'"));
+        IndexNames.require(spec.commandLine(), "--index", indices);
     }
 
     private void require(boolean condition, String otherwise) {
@@ -134,19 +132,10 @@ public final class CompareCommand implements Callable<Integer> {
         var standby = logins.standby(subjects.getLast(), null, true);
         var names = indices.isEmpty() ? List.of("*") : indices;
         try (var clusters = ClusterPair.of(new ClusterId(primary.id()), new ClusterId(standby.id()),
-                id -> connect(id.value().equals(primary.id()) ? primary : standby))) {
+                id -> logins.connect(id.value().equals(primary.id()) ? primary : standby))) {
             var definitions = clusters.compareDefinitions(names);
             return CompareReport.of(clusters, definitions,
                     compareDirectly(clusters, definitions, names, _ -> DEFAULT_MAX_LAG, progress));
-        }
-    }
-
-    /** A script must be able to distinguish a cluster that is down from a mistyped option. */
-    private ClusterAccess connect(NamedCluster cluster) {
-        try {
-            return cluster.access(logins::variable);
-        } catch (ConfigException unusable) {
-            throw new IllegalStateException(unusable.getMessage());
         }
     }
 

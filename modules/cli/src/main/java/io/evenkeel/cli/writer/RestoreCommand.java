@@ -2,6 +2,7 @@ package io.evenkeel.cli.writer;
 
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
+import io.evenkeel.cli.ProgressBar;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.writer.WriterSetup;

@@ -3,6 +3,7 @@ package io.evenkeel.cli.writer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
+import io.evenkeel.cli.ProgressBar;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.core.text.Printable;

@@ -28,7 +28,7 @@ public enum Engine {
         return version;
     }
 
-    boolean isOpenSearch() {
+    public boolean isOpenSearch() {
         return product.equals("opensearch");
     }
 

@@ -1,0 +1,132 @@
+package io.evenkeel.cli.replication;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.cli.ConfigOption;
+import io.evenkeel.cli.IndexNames;
+import io.evenkeel.cli.LoginOptions;
+import io.evenkeel.cli.OutputOption;
+import io.evenkeel.replication.Replicator;
+import io.evenkeel.replication.rules.Selection;
+import io.evenkeel.server.process.ShutdownSignal;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.elasticsearch.ClusterClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(name = "replicate", header = "Keep a copy of indices current in another cluster", description = """
+        Fills the target, and then copies each write and delete until Ctrl-C. New indices, mappings, settings, \
+        aliases, templates and pipelines follow. It needs no Kafka and no file, and never changes the source. The \
+        target stores the positions, so a new start continues where the last one ended. The options --standby-* are \
+        for the target.""", exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {" 0:the target has caught up, or the plan has no problem",
+                " 1:an index, a document or a definition was not copied", " 2:wrong command line or configuration",
+                " 4:a cluster or an index does not answer, or refuses the login"},
+        footer = """
+                evenkeel replicate http://a:9200 http://b:9200 --index 'shop-*'
+                evenkeel replicate http://a:9200 http://b:9200 --index products --dry-run
+                evenkeel replicate http://a:9200 http://b:9200 --index products --once""")
+public final class ReplicateCommand implements Callable<Integer> {
+
+    private static final int MAX_PARALLEL = 16;
+    private static final Duration SHOWN_EVERY = Duration.ofMillis(200);
+
+    /** Time to end the running batches after Ctrl-C. */
+    private static final Duration STOP_WITHIN = Duration.ofSeconds(6);
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(index = "0", paramLabel = "SOURCE_URL", description = "the cluster that applications write to")
+    private String source = "";
+
+    @Parameters(index = "1", paramLabel = "TARGET_URL", description = "the cluster that gets the copies")
+    private String target = "";
+
+    @Option(names = "--index", paramLabel = "NAME", split = ",", required = true,
+            description = "an index, an alias or a pattern; '*' for all")
+    private List<String> indices = new ArrayList<>();
+
+    @Option(names = "--once", description = "end when the target has each write from before the start")
+    private boolean isOnce;
+
+    @Option(names = "--dry-run", description = "print the plan, and change nothing")
+    private boolean isDryRun;
+
+    @Option(names = "--refill", paramLabel = "NAME", split = ",",
+            description = "fill this index again if it is stopped. The target keeps what it has as a hidden index")
+    private List<String> refill = new ArrayList<>();
+
+    @Option(names = "--parallel", paramLabel = "N", defaultValue = "4",
+            description = "how many shards to copy at a time, 1 to " + MAX_PARALLEL + "; default: ${DEFAULT-VALUE}")
+    private int parallel;
+
+    @Mixin
+    private LoginOptions logins = new LoginOptions();
+
+    @Mixin
+    private ConfigOption config = new ConfigOption();
+
+    @Mixin
+    private OutputOption output = new OutputOption();
+
+    @Override
+    public Integer call() throws JsonProcessingException, InterruptedException {
+        var settings = settings();
+        var from = logins.primary(source, null, true);
+        var to = logins.standby(target, null, true);
+        var display = new ReplicationDisplay(spec.commandLine(), output, indices, isOnce);
+        try (var signal = new ShutdownSignal(STOP_WITHIN);
+                var sourceClient = new ClusterClient(logins.connect(from), "the source");
+                var targetClient = new ClusterClient(logins.connect(to), "the target");
+                var replicator =
+                        new Replicator(sourceClient, targetClient, settings, InstantSource.system(), display::event)) {
+            return isDryRun ? display.printPlan(replicator.plan()) : run(replicator, display, signal);
+        } catch (ObstacleException | IllegalStateException failed) {
+            spec.commandLine().getErr().println("Could not replicate: " + failed.getMessage());
+            return ReplicationDisplay.UNREACHABLE;
+        }
+    }
+
+    private Replicator.Settings settings() {
+        IndexNames.require(spec.commandLine(), "--index", indices);
+        IndexNames.require(spec.commandLine(), "--refill", refill);
+        if (parallel < 1 || parallel > MAX_PARALLEL) {
+            throw new ParameterException(spec.commandLine(),
+                    "--parallel must be 1 to " + MAX_PARALLEL + ", was " + parallel);
+        }
+        var queued = config.readIfPresent()
+                .stream()
+                .flatMap(read -> read.writes().indices().stream())
+                .map(index -> index.name());
+        return new Replicator.Settings(new Selection(indices, queued.collect(Collectors.toSet())), refill, parallel);
+    }
+
+    private int run(Replicator replicator, ReplicationDisplay display, ShutdownSignal signal)
+            throws ObstacleException, InterruptedException, JsonProcessingException {
+        replicator.start();
+        while (!signal.await(SHOWN_EVERY)) {
+            var status = replicator.status();
+            display.update(status, Instant.now());
+            if (isOnce && status.isSettled()) {
+                if (status.failure() == null) {
+                    replicator.refreshCopies();
+                }
+                return display.printResult(status, Instant.now());
+            }
+        }
+        display.event("Stopped. The same command continues from here.");
+        return 0;
+    }
+}

@@ -1,0 +1,246 @@
+package io.evenkeel.cli.replication;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.cli.OutputOption;
+import io.evenkeel.cli.ProgressBar;
+import io.evenkeel.cli.TerminalWriter;
+import io.evenkeel.cli.TextTable;
+import io.evenkeel.core.text.Counts;
+import io.evenkeel.core.text.Printable;
+import io.evenkeel.core.time.Durations;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.replication.IndexStatus;
+import io.evenkeel.replication.IndexStatus.State;
+import io.evenkeel.replication.Plan;
+import io.evenkeel.replication.ReplicationStatus;
+import io.evenkeel.writer.Deadline;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+
+/** What {@code replicate} prints: results on standard output, and progress on standard error. Thread-safe. */
+final class ReplicationDisplay {
+
+    static final int INCOMPLETE = 1;
+    static final int UNREACHABLE = 4;
+
+    /** Without a terminal. */
+    private static final Duration LAG_EVERY = Duration.ofSeconds(10);
+    private static final String CLEAR_LINE = "\r\033[K";
+
+    private final CommandLine command;
+    private final OutputOption output;
+    private final List<String> patterns;
+    private final boolean isOnce;
+    private final boolean isTerminal;
+    private final ProgressBar bar;
+    private Set<String> reported = Set.of();
+    private Deadline nextLag = Deadline.after(Duration.ZERO);
+    private boolean wasFilling;
+
+    ReplicationDisplay(CommandLine command, OutputOption output, List<String> patterns, boolean isOnce) {
+        this.command = command;
+        this.output = output;
+        this.patterns = patterns;
+        this.isOnce = isOnce;
+        isTerminal = command.getColorScheme().ansi().enabled();
+        bar = new ProgressBar(command);
+    }
+
+    synchronized void event(String text) {
+        clearLine();
+        command.getErr().println(Printable.line(text));
+    }
+
+    private void clearLine() {
+        TerminalWriter.control(command.getErr(), isTerminal ? CLEAR_LINE : "");
+    }
+
+    synchronized void update(ReplicationStatus status, Instant now) throws JsonProcessingException {
+        // With --once, the result has the other findings.
+        var findings = isOnce ? waiting(status).toList() : findings(status);
+        findings.stream().filter(finding -> !reported.contains(finding)).forEach(this::event);
+        reported = Set.copyOf(findings);
+        var filling = status.indices().stream().filter(index -> index.state() == State.FILLING).toList();
+        if (!filling.isEmpty() && status.failure() == null) {
+            showProgress(status, filling);
+        } else if (wasFilling && status.failure() == null
+                && status.indices().stream().allMatch(index -> index.reason() == null)) {
+            bar.report("caught up", 1, 1);
+        } else if (!isOnce && !output.isJson() && (isTerminal || nextLag.hasPassed())) {
+            clearLine();
+            command.getErr().print(summary(status, now) + (isTerminal ? "" : "\n"));
+            command.getErr().flush();
+            nextLag = Deadline.after(LAG_EVERY);
+        }
+        wasFilling = !filling.isEmpty();
+        if (!isOnce && output.isJson() && nextLag.hasPassed()) {
+            output.printDocument(new String(Json.bytes(status), UTF_8));
+            nextLag = Deadline.after(LAG_EVERY);
+        }
+    }
+
+    private void showProgress(ReplicationStatus status, List<IndexStatus> filling) {
+        var all = status.indices().stream().map(IndexStatus::progress).toList();
+        // An index that is not created yet has no numbers, so the bar never reaches its end here.
+        long writes = all.stream().mapToLong(IndexStatus.Progress::writes).sum() + filling.size();
+        bar.report("copying " + (filling.size() == 1 ? filling.getFirst().index() : "the indices"),
+                all.stream().mapToLong(progress -> Math.min(progress.copiedWrites(), progress.writes())).sum(), writes);
+    }
+
+    /** Such as {@code lag 0.4 s, 52,000 documents in 3 indices, 1 stopped}. */
+    private static String summary(ReplicationStatus status, Instant now) {
+        var copied = status.indices()
+                .stream()
+                .filter(index -> index.state() == State.FOLLOWING || index.state() == State.WAITING)
+                .toList();
+        var oldest = copied.stream()
+                .flatMap(index -> Stream.ofNullable(index.progress().completeAsOf()))
+                .min(Comparator.naturalOrder());
+        var text = new StringJoiner(", ").add("lag " + oldest.map(time -> lag(time, now)).orElse("unknown"))
+                .add(Counts.exact(copied.stream().mapToLong(index -> index.progress().documents()).sum(), "document")
+                        + " in " + copied.size() + (copied.size() == 1 ? " index" : " indices"));
+        long rejected = copied.stream().mapToLong(index -> index.progress().rejected()).sum();
+        if (rejected > 0) {
+            text.add(Counts.exact(rejected) + " rejected");
+        }
+        status.indices()
+                .stream()
+                .filter(index -> index.reason() != null)
+                .collect(Collectors.groupingBy(IndexStatus::state, TreeMap::new, Collectors.counting()))
+                .forEach((state, count) -> text.add(count + " " + word(state)));
+        return text.toString();
+    }
+
+    private static String lag(Instant completeAsOf, Instant now) {
+        var lag = Duration.between(completeAsOf, now);
+        return lag.toMinutes() > 0
+                ? Durations.text(Duration.ofSeconds(lag.toSeconds()))
+                : String.format(Locale.ROOT, "%.1f s", lag.toMillis() / 1e3);
+    }
+
+    private static Stream<String> waiting(ReplicationStatus status) {
+        return Stream.concat(Stream.ofNullable(status.failure()).map(failure -> "Waiting: " + failure),
+                status.indices()
+                        .stream()
+                        .filter(index -> index.state() == State.WAITING)
+                        .map(ReplicationDisplay::describe));
+    }
+
+    private List<String> findings(ReplicationStatus status) {
+        var lines = new ArrayList<>(waiting(status).toList());
+        for (var index : status.indices()) {
+            if (index.state() == State.STOPPED || index.state() == State.REFUSED) {
+                lines.add(describe(index));
+            }
+            index.progress()
+                    .examples()
+                    .forEach(example -> lines.add(index.index() + ": the target rejects " + example));
+        }
+        if (status.indices().isEmpty() && status.failure() == null) {
+            lines.add(noMatch());
+        }
+        lines.addAll(status.problems());
+        lines.addAll(status.warnings());
+        return lines;
+    }
+
+    private String noMatch() {
+        return "The source has no index that matches " + String.join(", ", patterns);
+    }
+
+    private static String describe(IndexStatus index) {
+        return describe(index.index(), index.state(), requireNonNull(index.reason()));
+    }
+
+    private static String describe(String index, State state, String reason) {
+        return index + " is " + word(state) + ": " + reason
+                + (state == State.STOPPED
+                        ? ". To fill it again and keep what the target has, add --refill " + index
+                        : "");
+    }
+
+    /** Returns the exit code. */
+    synchronized int printResult(ReplicationStatus status, Instant now) throws JsonProcessingException {
+        clearLine();
+        var table = new TextTable("INDEX", "STATE", "DOCUMENTS", "REJECTED", "LAG");
+        for (var index : status.indices()) {
+            var progress = index.progress();
+            var complete = progress.completeAsOf();
+            table.row(index.index(), index.state() == State.FOLLOWING ? "caught up" : word(index.state()),
+                    progress.writes() == 0 && complete == null ? "-" : Counts.exact(progress.documents()),
+                    Counts.exact(progress.rejected()),
+                    complete == null || index.reason() != null ? "-" : lag(complete, now));
+        }
+        var kept = status.retired().stream().map(name -> "The target keeps the old copy " + name);
+        print(status, status.indices().isEmpty() ? null : table, Stream.concat(findings(status).stream(), kept));
+        if (waiting(status).findAny().isPresent()) {
+            return UNREACHABLE;
+        }
+        boolean isComplete =
+                status.indices().stream().allMatch(index -> index.reason() == null && index.progress().rejected() == 0);
+        return isComplete && status.problems().isEmpty() && !(status.indices().isEmpty() && status.retired().isEmpty())
+                ? 0
+                : INCOMPLETE;
+    }
+
+    /** Returns the exit code. */
+    int printPlan(Plan plan) throws JsonProcessingException {
+        var table = new TextTable("INDEX", "DOCUMENTS", "PLAN");
+        var problems = new ArrayList<String>();
+        for (var entry : plan.indices()) {
+            table.row(entry.index(), Counts.exact(entry.documents()), switch (entry.action()) {
+                case CREATE -> "create and fill";
+                case CONTINUE -> "continue";
+                case REFILL -> "keep what the target has as a hidden index, and fill again";
+                case RETIRE -> "keep the copy as a hidden index: the source has deleted its original";
+                case WAIT -> note(problems, entry, State.WAITING);
+                case REFUSE -> note(problems, entry, State.REFUSED);
+                case STOP -> note(problems, entry, State.STOPPED);
+            });
+        }
+        problems.addAll(plan.indices().isEmpty() ? List.of(noMatch()) : plan.problems());
+        print(plan, plan.indices().isEmpty() ? null : table,
+                Stream.of(plan.definitions().stream().map(path -> "It would copy " + path), problems.stream(),
+                        Stream.of("Nothing was changed.")).flatMap(lines -> lines));
+        if (plan.indices().stream().anyMatch(entry -> entry.action() == Plan.Action.WAIT)) {
+            return UNREACHABLE;
+        }
+        return problems.isEmpty() ? 0 : INCOMPLETE;
+    }
+
+    private static String note(List<String> problems, Plan.Entry entry, State state) {
+        problems.add(describe(entry.index(), state, requireNonNull(entry.reason())));
+        return word(state);
+    }
+
+    private void print(Object json, @Nullable TextTable table, Stream<String> lines) throws JsonProcessingException {
+        if (output.isJson()) {
+            output.printJson(json);
+            return;
+        }
+        var out = command.getOut();
+        if (table != null) {
+            table.print(out);
+        }
+        lines.forEach(line -> out.println(Printable.line(line)));
+        out.flush();
+    }
+
+    private static String word(State state) {
+        return state.name().toLowerCase(Locale.ROOT);
+    }
+}

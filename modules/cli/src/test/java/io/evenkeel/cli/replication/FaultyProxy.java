@@ -1,0 +1,60 @@
+package io.evenkeel.cli.replication;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpServer;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+
+/** Stands before a cluster, for faults at an exact moment. It logs in as the lab's superuser. */
+final class FaultyProxy implements AutoCloseable {
+
+    @FunctionalInterface
+    interface Fault {
+
+        /** Runs before the request is forwarded. Returns the status to answer instead, or 0. */
+        int apply(String path, Runnable forward) throws InterruptedException;
+    }
+
+    static final Fault NONE = (_, _) -> 0;
+
+    volatile URI cluster;
+    volatile Fault fault = NONE;
+
+    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+
+    FaultyProxy(URI first) throws IOException {
+        cluster = first;
+        server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                String path = exchange.getRequestURI().toString();
+                String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+                Supplier<HttpResponse<String>> forward =
+                        () -> Indices.send(cluster, exchange.getRequestMethod(), path, body);
+                int status = fault.apply(path, forward::get);
+                var answer = status == 0 ? forward.get() : null;
+                exchange.sendResponseHeaders(answer == null ? status : answer.statusCode(), 0);
+                exchange.getResponseBody().write((answer == null ? "{}" : answer.body()).getBytes(UTF_8));
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        server.start();
+    }
+
+    URI url() {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

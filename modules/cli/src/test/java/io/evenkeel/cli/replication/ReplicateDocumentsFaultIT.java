@@ -1,0 +1,240 @@
+package io.evenkeel.cli.replication;
+
+import static io.evenkeel.writer.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.writer.testing.TwoClusters.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.evenkeel.events.json.Json;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.writer.testing.TwoClusters;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** {@code evenkeel replicate} and each kind of write. {@code .ci/full replicate-engines} runs it on other engines. */
+final class ReplicateDocumentsFaultIT {
+
+    @AutoClose
+    private static TwoClusters clusters;
+
+    @AutoClose
+    private final Shop shop = new Shop(clusters);
+
+    @BeforeAll
+    static void startClusters() throws IOException {
+        clusters = Shop.startClusters();
+    }
+
+    @Test
+    void eachKindOfWriteArrivesAndTheSourceIsNotChanged() {
+        shop.create("@", 3, """
+                'mappings': {'properties': {'parts': {'type': 'nested'}, 'big': {'type': 'keyword'}}}""");
+        shop.write("@", IntStream.range(0, 6_000), 1);
+        assertThat(shop.run(0, "replicate", "--dry-run")).contains("create and fill", "Nothing was changed");
+        assertThat(shop.get(STANDBY, "/@*")).isEmpty();
+        assertThat(shop.once(0)).contains("@: created in the target", "caught up", "6,000");
+
+        shop.bulk(PRIMARY, "@",
+                Stream.of("{'update': {'_id': '1'}}\n{'doc': {'colour': 'red'}}",
+                        "{'update': {'_id': 'new'}}\n{'doc': {'price': 3}, 'doc_as_upsert': true}",
+                        "{'index': {}}\n{'price': 4}",
+                        "{'index': {'_id': 'a/b \\'ü\\'', 'routing': 'r \\'1\\''}}\n{'parts': [{'n': 1}, {'n': 2}]}",
+                        "{'index': {'_id': 'gone', 'routing': 'r2'}}\n{'parts': [{'n': 1}]}",
+                        "{'delete': {'_id': '2'}}", "{'delete': {'_id': '3'}}", "{'index': {'_id': '3'}}\n{'price': 5}",
+                        "{'index': {'_id': '4'}}\n{'big': 12345678901234567890.10}"));
+        shop.once(0);
+        shop.bulk(PRIMARY, "@", Stream.of("{'delete': {'_id': 'gone', 'routing': 'r2'}}"));
+        shop.delete("@", IntStream.of(17, 3_000, 5_999));
+        var before = shop.get(PRIMARY, "/@");
+        shop.once(0);
+
+        shop.assertEqual("@");
+        assertThat(Indices.call(shop.url(STANDBY), "GET", "/" + shop.name + "/_source/4", ""))
+                .contains("12345678901234567890.10");
+        assertThat(shop.run(0, "compare", "--full")).contains("The definitions are equal");
+        assertThat(shop.get(PRIMARY, "/@")).isEqualTo(before);
+        assertThat(shop.get(PRIMARY, "/@/_stats/search").at("/_all/total/search/open_contexts").asInt()).isZero();
+    }
+
+    @Test
+    @Tag("long")
+    void aDocumentThatIsCreatedAgainWithVersionOneReplacesItsCopy() {
+        shop.fillAndReplicate(10);
+        shop.call(PRIMARY, "PUT", "/@/_settings", "{'index.gc_deletes': '0s'}");
+        await().pollInterval(Duration.ofMillis(300)).until(() -> {
+            if (shop.get(PRIMARY, "/@/_doc/5").path("found").asBoolean()) {
+                shop.delete("@", IntStream.of(5));
+                return false;
+            }
+            return shop.call(PRIMARY, "PUT", "/@/_doc/5", "{'price': 2}").path("_version").asInt() == 1;
+        });
+
+        shop.once(0);
+
+        shop.assertEqual("@");
+    }
+
+    @Test
+    @Tag("long")
+    void manyDeletesArriveAlsoWithASmallResultWindowAndNoRefreshes() {
+        shop.call(PRIMARY, "PUT", "/@", "{'settings': {'max_result_window': 200, 'refresh_interval': -1}}");
+        shop.write("@", IntStream.range(0, 5_000), 1);
+        shop.once(0);
+        shop.delete("@", IntStream.range(0, 5_000).filter(id -> id % 3 == 0));
+
+        shop.once(0);
+
+        assertThat(shop.get(STANDBY, "/@/_count").path("count").asInt()).isEqualTo(3_333);
+    }
+
+    @Test
+    @Tag("long")
+    void vectorsArriveWithinRounding() {
+        assumeFalse(clusters.engine(PRIMARY).isOpenSearch() || clusters.engine(STANDBY).isOpenSearch());
+        shop.fillAndReplicate(1);
+        shop.call(PRIMARY, "PUT", "/@/_mapping",
+                "{'properties': {'v': {'type': 'dense_vector', 'dims': 3, 'similarity': 'cosine'}}}");
+        shop.bulk(PRIMARY, "@", IntStream.range(1, 200)
+                .mapToObj(id -> "{'index': {'_id': '%d'}}\n{'v': [0.123456789, %1$d.7, -3e-3]}".formatted(id)));
+
+        shop.once(0);
+
+        shop.run(0, "compare", "--full");
+        assertThat(
+                shop.call(STANDBY, "POST", "/@/_count", "{'query': {'exists': {'field': 'v'}}}").path("count").asInt())
+                .isEqualTo(199);
+    }
+
+    @Test
+    @Tag("long")
+    void scriptsByQueryCallsAndJoinsArriveAndAPipelineRunsOnce() {
+        assumeTrue(TwoClusters.hasAllModules());
+        shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@-inner",
+                "{'processors': [{'append': {'field': 'passes', 'value': 1}}]}");
+        shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@", "{'processors': [{'pipeline': {'name': '@-inner'}}]}");
+        shop.call(PRIMARY, "PUT", "/@", """
+                {'settings': {'number_of_shards': 2, 'default_pipeline': '@'},
+                 'mappings': {'properties': {'family': {'type': 'join', 'relations': {'brand': 'item'}}}}}""");
+        shop.write("@", IntStream.range(0, 100), 1);
+        shop.call(PRIMARY, "PUT", "/@/_doc/b", "{'family': 'brand'}");
+        shop.call(PRIMARY, "PUT", "/@/_doc/i?routing=b", "{'family': {'name': 'item', 'parent': 'b'}}");
+        assertThat(shop.once(0)).contains("pipelines.@-inner: copied", "pipelines.@: copied");
+        shop.call(PRIMARY, "POST", "/@/_update/1?refresh=true", "{'script': 'ctx._source.price += 10'}");
+        shop.call(PRIMARY, "POST", "/@/_update_by_query?refresh=true",
+                "{'query': {'term': {'price': 1}}, 'script': 'ctx._source.sale = true'}");
+        shop.call(PRIMARY, "POST", "/@/_delete_by_query", "{'query': {'ids': {'values': ['7', '8']}}}");
+        shop.call(PRIMARY, "PUT", "/_scripts/@", "{'script': {'lang': 'painless', 'source': '1'}}");
+
+        assertThat(shop.once(0)).contains("scripts.@ is", "missing in target");
+
+        shop.assertEqual("@");
+        assertThat(shop.call(STANDBY, "POST", "/@/_count",
+                "{'query': {'has_child': {'type': 'item', 'query': {'match_all': {}}}}}").path("count").asInt())
+                .isOne();
+        shop.call(PRIMARY, "DELETE", "/_scripts/@", "");
+    }
+
+    @Test
+    @Tag("long")
+    void aRejectedDocumentIsReportedAndRetriedAndHidesNoDelete() {
+        shop.fillAndReplicate(2_000);
+        // The source may keep any value in a field that it does not index.
+        shop.call(PRIMARY, "PUT", "/@/_mapping", "{'dynamic': false}");
+        shop.call(STANDBY, "PUT", "/@/_mapping", "{'properties': {'size': {'type': 'long'}}}");
+        shop.bulk(PRIMARY, "@",
+                Stream.of("new", "5", "6").map(id -> "{'index': {'_id': '" + id + "'}}\n{'size': 'top secret'}"));
+        shop.write("@", IntStream.of(2_000), 1);
+        shop.delete("@", IntStream.of(7, 8, 9));
+
+        assertThat(shop.once(1)).contains("the target rejects document new", "size").doesNotContain("secret");
+
+        assertThat(Shop.differences(shop.documents(PRIMARY, "@"), shop.documents(STANDBY, "@"))).hasSize(3);
+        shop.delete("@", IntStream.of(5));
+        shop.bulk(PRIMARY, "@", Stream.of("new", "6").map(id -> "{'index': {'_id': '" + id + "'}}\n{'size': 1}"));
+        shop.once(0);
+        shop.assertEqual("@");
+    }
+
+    @Test
+    @Tag("long")
+    void aDocumentThatWasRejectedArrivesWhenTheTargetAcceptsIt() throws IOException {
+        shop.fillAndReplicate(10);
+        shop.write("@", IntStream.of(3), 2);
+        try (var proxy = new FaultyProxy(shop.target)) {
+            shop.target = proxy.url();
+            proxy.fault = (path, _) -> path.contains("/_bulk") ? 413 : 0;
+            assertThat(shop.once(1)).contains("the target rejects document 3");
+            proxy.fault = FaultyProxy.NONE;
+
+            shop.once(0);
+        }
+
+        shop.assertEqual("@");
+    }
+
+    @Test
+    @Tag("long")
+    void aBlockAndABusyTargetRejectNothing() throws IOException {
+        shop.fillAndReplicate(10);
+        shop.write("@", IntStream.range(0, 500), 2);
+        shop.call(STANDBY, "PUT", "/@/_settings", "{'index.blocks.write': true}");
+        var blocked = Json.tree(shop.once(4, "--output", "json")).at("/indices/0");
+        assertThat(blocked.path("reason").asText()).contains("cluster_block_exception");
+        assertThat(blocked.at("/progress/rejected").asInt()).isZero();
+        shop.call(STANDBY, "PUT", "/@/_settings", "{'index.blocks.write': null}");
+
+        try (var proxy = new FaultyProxy(shop.target)) {
+            var bulks = new AtomicInteger();
+            shop.target = proxy.url();
+            proxy.fault = (path, _) -> path.contains("/_bulk") && bulks.incrementAndGet() <= 4 ? 429 : 0;
+            shop.once(0);
+        }
+
+        shop.assertEqual("@");
+    }
+
+    @Test
+    @Tag("long")
+    void largeDocumentsAmongSmallOnesArrive() {
+        shop.create("@", 1, "'mappings': {'enabled': false}");
+        shop.write("@", IntStream.range(0, 3_000), 1);
+        for (int id = 0; id < 4; id++) {
+            shop.call(PRIMARY, "PUT", "/@/_doc/large-" + id, "{'text':\n'" + "x".repeat(2_500_000) + "'}");
+        }
+
+        shop.once(0);
+
+        assertThat(shop.get(STANDBY, "/@/_count").path("count").asInt()).isEqualTo(3_004);
+    }
+
+    @Test
+    @Tag("long")
+    void anIdleIndexCostsNoSearchAndNoRefresh() throws IOException {
+        shop.fillAndReplicate(10);
+        try (var source = new FaultyProxy(shop.source); var target = new FaultyProxy(shop.target)) {
+            var paths = new ConcurrentLinkedQueue<String>();
+            shop.source = source.url();
+            shop.target = target.url();
+            source.fault = (path, _) -> paths.add(path) ? 0 : 500;
+            target.fault = source.fault;
+
+            var process = shop.start();
+            shop.awaitLog("10 documents in 1 index");
+            await().atMost(Shop.LIMIT).until(() -> paths.stream().filter(path -> path.contains("_stats")).count() > 20);
+            process.stop(Shop.LIMIT);
+
+            assertThat(paths).noneMatch(path -> path.matches(".*/_(search|refresh|pit|bulk).*"));
+            assertThat(shop.log()).contains("The same command continues from here");
+        }
+    }
+}

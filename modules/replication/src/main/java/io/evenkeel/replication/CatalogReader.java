@@ -1,0 +1,69 @@
+package io.evenkeel.replication;
+
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.rules.Catalog;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.Registry;
+import io.evenkeel.replication.rules.RetiredCopy;
+import io.evenkeel.replication.rules.Selection;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads what both clusters have at the start of a poll. For one thread. */
+final class CatalogReader {
+
+    private final Clusters clusters;
+    private final Selection selection;
+    private Set<String> names;
+    private Registry last = Registry.EMPTY;
+
+    CatalogReader(Clusters clusters, Selection selection) {
+        this.clusters = clusters;
+        this.selection = selection;
+        names = selection.covering(Stream.empty());
+    }
+
+    IndexRules read() throws ObstacleException {
+        while (true) {
+            var source = clusters.source().readCatalog(names);
+            var target = clusters.target().readCatalog(names);
+            if (source.clusterUuid().equals(target.clusterUuid())) {
+                throw Obstacle.Kind.UNSAFE.exception("both URLs lead to the same cluster, " + source.clusterUuid());
+            }
+            var registry = clusters.store().readRegistry();
+            var needed = selection.covering(findNeeded(source, registry));
+            boolean isTooOld = lacksNewCopy(target, registry);
+            last = registry;
+            if (needed.equals(names) && !isTooOld) {
+                return new IndexRules(selection, source, target, registry);
+            }
+            names = needed;
+        }
+    }
+
+    /** A copy that was created after the catalog was read would look deleted. */
+    private boolean lacksNewCopy(Catalog target, Registry registry) {
+        return registry.links()
+                .entrySet()
+                .stream()
+                .filter(link -> link.getValue().targetUuid() != null
+                        && !link.getValue().equals(last.links().get(link.getKey())))
+                .anyMatch(link -> selection.patterns().contains(link.getValue().selectedBy())
+                        && target.find(link.getKey(), link.getValue().targetUuid()) == null);
+    }
+
+    /** The indices that only an alias selects, the other indices of their aliases, and the retired copies. */
+    private Stream<String> findNeeded(Catalog source, Registry registry) {
+        var selected = selection.findNames(source, registry)
+                .stream()
+                .flatMap(name -> Optional.ofNullable(source.indices().get(name))
+                        .map(IndexMetadata::names)
+                        .orElseGet(() -> Stream.of(name)));
+        return Stream.concat(selected,
+                registry.retired().stream().flatMap(copy -> Stream.of(copy.name(), RetiredCopy.PREFIX + "*")));
+    }
+}

@@ -1,0 +1,108 @@
+package io.evenkeel.replication;
+
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.definition.Creation;
+import io.evenkeel.replication.definition.TemplateCopy;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.Selection;
+import io.evenkeel.replication.rules.ShardStats;
+import io.evenkeel.replication.rules.Step;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a replication would do first.
+ *
+ * @param definitions the templates and pipelines that it would copy
+ * @param problems those that it could not copy
+ */
+public record Plan(List<Entry> indices, List<String> definitions, List<String> problems) {
+
+    public enum Action {
+        CREATE, CONTINUE, REFILL, RETIRE, WAIT, REFUSE, STOP
+    }
+
+    /** @param documents in the source, with nested ones */
+    public record Entry(String index, Action action, long documents, @Nullable String reason) {}
+
+    /** It changes nothing. Only a real run finds foreign writes. */
+    static Plan read(Clusters clusters, IndexRules rules, Predicate<String> mayRefill) throws ObstacleException {
+        var entries = new TreeMap<String, Entry>();
+        var copied = new ArrayList<String>();
+        var stats = clusters.source()
+                .readStats(rules.source()
+                        .indices()
+                        .values()
+                        .stream()
+                        .filter(index -> index.isOpen() && rules.selection().findPattern(index).isPresent()
+                                && rules.selection().findRefusal(index).isEmpty())
+                        .toList());
+        for (String name : rules.selection().findNames(rules.source(), rules.registry())) {
+            var source = rules.source().indices().get(name);
+            long documents = source == null
+                    ? 0
+                    : stats.getOrDefault(source.uuid(), List.of()).stream().mapToLong(ShardStats::documents).sum();
+            Action action;
+            String reason = null;
+            try {
+                action = check(clusters, rules, rules.next(name, _ -> true));
+            } catch (ObstacleException failed) {
+                reason = failed.getMessage();
+                action = switch (failed.obstacle().kind()) {
+                    case UNAVAILABLE, STALLED, REFUSED -> Action.WAIT;
+                    case UNSAFE -> Action.REFUSE;
+                    case NEEDS_RESTORE -> source != null && mayRefill.test(name) ? Action.REFILL : Action.STOP;
+                };
+            }
+            entries.put(Selection.label(name), new Entry(Selection.label(name), action, documents, reason));
+            if (List.of(Action.CREATE, Action.CONTINUE, Action.REFILL).contains(action)) {
+                copied.add(name);
+            }
+        }
+        var templates = new TemplateCopy(clusters).copy(copied,
+                copied.isEmpty() ? List.of() : rules.selection().patterns(), true);
+        return new Plan(List.copyOf(entries.values()), templates.copied(), templates.problems());
+    }
+
+    private static Action check(Clusters clusters, IndexRules rules, Step step) throws ObstacleException {
+        return switch (step) {
+            case Step.Refuse(String reason) -> throw Obstacle.Kind.UNSAFE.exception(reason);
+            case Step.Stop(String reason) -> throw Obstacle.Kind.NEEDS_RESTORE.exception(reason);
+            case Step.Wait(String reason) -> throw Obstacle.Kind.REFUSED.exception(reason);
+            case Step.AwaitSuccessor _,
+                    Step.Retire _,
+                    Step.FinishRetiring _ -> Action.RETIRE;
+            case Step.Create create -> {
+                var _ = new Creation(clusters, _ -> {}).check(create, rules);
+                yield Action.CREATE;
+            }
+            case Step.Follow(var source, var copy) -> {
+                requireHistories(clusters, source, copy);
+                yield Action.CONTINUE;
+            }
+        };
+    }
+
+    private static void requireHistories(Clusters clusters, IndexMetadata source, IndexMetadata copy)
+            throws ObstacleException {
+        for (int shard = 0; shard < copy.shards(); shard++) {
+            var stored = clusters.store().readPosition(copy.uuid(), shard, null);
+            if (stored != null) {
+                var loss = stored.value()
+                        .findLoss(clusters.source().readStats(source).get(shard),
+                                clusters.target().readStats(copy).get(shard));
+                var stop = Optional.ofNullable(stored.value().stopped()).or(() -> loss);
+                if (stop.isPresent()) {
+                    throw Obstacle.Kind.NEEDS_RESTORE.exception(stop.get());
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package io.evenkeel.replication;
+
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.Limits;
+import io.evenkeel.replication.cluster.StateStore;
+import io.evenkeel.replication.rules.AliasRules;
+import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.RetiredCopy;
+import io.evenkeel.replication.rules.Selection;
+import io.evenkeel.replication.rules.ShardStats;
+import io.evenkeel.replication.rules.Step;
+import io.evenkeel.writer.Deadline;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.elasticsearch.ClusterClient;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps copies of some indices current. One thread polls the state and the statistics of both clusters, and starts work
+ * in the background for the indices that have changed. Decision 0097 has the design.
+ */
+public final class Replicator implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
+    private static final Duration POLL = Duration.ofMillis(400);
+    private static final Duration LONGEST_POLL = Duration.ofSeconds(2);
+    /** With many indices, the polls take a quarter of the time. */
+    private static final int POLL_SHARE = 4;
+    private static final Duration STOP_WITHIN = Duration.ofSeconds(4);
+
+    /**
+     * @param refill patterns of the indices to fill again if they are stopped
+     * @param parallel see {@link Limits}
+     */
+    public record Settings(Selection selection, List<String> refill, int parallel) {}
+
+    private final Clusters clusters;
+    private final Settings settings;
+    private final Consumer<String> events;
+    private final CatalogReader catalogs;
+    private final Upkeep upkeep;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Map<String, IndexWorker> workers = new TreeMap<>();
+    private volatile ReplicationStatus status =
+            new ReplicationStatus(List.of(), List.of(), List.of(), List.of(), null, false);
+    private boolean isFirstPoll = true;
+    private boolean hasSettled;
+
+    /** @param events gets a sentence for each change of the target other than a document, from any thread */
+    public Replicator(ClusterClient source, ClusterClient target, Settings settings, InstantSource clock,
+            Consumer<String> events) {
+        this.settings = settings;
+        this.events = events;
+        clusters = new Clusters(new Cluster(source), new Cluster(target), new StateStore(target),
+                new Limits(settings.parallel()), clock);
+        catalogs = new CatalogReader(clusters, settings.selection());
+        upkeep = new Upkeep(clusters, events);
+    }
+
+    /** Only without {@link #start}. */
+    public Plan plan() throws ObstacleException {
+        var rules = catalogs.read();
+        return Plan.read(clusters, rules, name -> mayRefill(name, rules));
+    }
+
+    /** @throws ObstacleException if the first poll fails. After it, the replication retries by itself */
+    public void start() throws ObstacleException {
+        poll();
+        threads.execute(this::pollUntilClosed);
+    }
+
+    public ReplicationStatus status() {
+        return status;
+    }
+
+    private void pollUntilClosed() {
+        var givesUp = Deadline.after(IndexWorker.PATIENCE);
+        var next = Deadline.after(POLL);
+        while (waitFor(next)) {
+            long began = System.nanoTime();
+            try {
+                poll();
+                givesUp = Deadline.after(IndexWorker.PATIENCE);
+            } catch (ObstacleException failed) {
+                status = status.failing(failed.obstacle().text(), givesUp.hasPassed());
+            } catch (RejectedExecutionException _) {
+                return;
+            } catch (RuntimeException bug) {
+                LOG.atError().setCause(bug).log("replication failed");
+                status = status.failing("an unexpected error is in the log: " + bug, givesUp.hasPassed());
+            }
+            next = new Deadline(began
+                    + Math.clamp(POLL_SHARE * (System.nanoTime() - began), POLL.toNanos(), LONGEST_POLL.toNanos()));
+        }
+    }
+
+    private boolean waitFor(Deadline next) {
+        try {
+            Thread.sleep(next.left());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return !threads.isShutdown();
+    }
+
+    private void poll() throws ObstacleException {
+        var now = clusters.clock().instant();
+        workers.values().forEach(IndexWorker::beforePoll);
+        var rules = catalogs.read();
+        var names = settings.selection().findNames(rules.source(), rules.registry());
+        workers.keySet().retainAll(names);
+        names.forEach(name -> workers.computeIfAbsent(name,
+                _ -> new IndexWorker(name, clusters, threads, events, isFirstPoll && mayRefill(name, rules), now)));
+        isFirstPoll = false;
+        var early = each((name, _) -> rules.next(name, _ -> false));
+        var followed = early.values()
+                .stream()
+                .flatMap(step -> step instanceof Step.Follow follow ? Stream.of(follow) : Stream.empty())
+                .toList();
+        var inSource = clusters.source().readStats(followed.stream().map(Step.Follow::source).toList());
+        var inTarget = clusters.target().readStats(followed.stream().map(Step.Follow::target).toList());
+        workers.forEach((name, worker) -> worker.observe(requireNonNull(early.get(name)), inSource, now));
+        var ready = each((name, worker) -> worker.isReady(worker.status(requireNonNull(early.get(name)))));
+        act(rules, name -> ready.getOrDefault(name, false), inSource, inTarget);
+    }
+
+    private void act(IndexRules rules, Predicate<String> isReady, Map<String, List<ShardStats>> inSource,
+            Map<String, List<ShardStats>> inTarget) throws ObstacleException {
+        var steps = new TreeMap<String, Step>();
+        var statuses = new TreeMap<String, IndexStatus>();
+
+        boolean isSettled = true;
+        for (var each : workers.entrySet()) {
+            var worker = each.getValue();
+            var step = rules.next(each.getKey(), isReady);
+            var own = worker.status(step);
+            isSettled &= worker.isSettled(step, own) && worker.isReady(own) == isReady.test(each.getKey());
+            statuses.put(own.index(), own);
+            steps.put(each.getKey(),
+                    own.state() == IndexStatus.State.STOPPED ? new Step.Stop(requireNonNull(own.reason())) : step);
+            worker.work(step, own, rules, inSource, inTarget);
+        }
+        var aliases = new AliasRules(rules.source(), rules.target(), steps, isReady);
+        isSettled &= upkeep.run(rules, aliases, isSettled && !hasSettled);
+        hasSettled |= isSettled;
+        status = new ReplicationStatus(List.copyOf(statuses.values()),
+                rules.registry()
+                        .retired()
+                        .stream()
+                        .filter(settings.selection()::covers)
+                        .map(RetiredCopy::keptAs)
+                        .filter(rules.target().indices()::containsKey)
+                        .toList(),
+                upkeep.problems(), upkeep.warnings(), null, isSettled);
+    }
+
+    private <T> Map<String, T> each(BiFunction<String, IndexWorker, T> value) {
+        return workers.entrySet()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> value.apply(each.getKey(), each.getValue())));
+    }
+
+    private boolean mayRefill(String name, IndexRules rules) {
+        var source = rules.source().indices().get(name);
+        return (source == null ? Stream.of(name) : source.names())
+                .anyMatch(each -> settings.refill().stream().anyMatch(pattern -> ExternalIndex.matches(pattern, each)));
+    }
+
+    /** Makes what has been copied searchable. */
+    public void refreshCopies() throws ObstacleException {
+        for (var index : status.indices()) {
+            if (index.state() == IndexStatus.State.FOLLOWING) {
+                clusters.target().index(index.index()).refresh();
+            }
+        }
+    }
+
+    /** Lets running batches end, for a few seconds. The positions are stored in any case. */
+    @Override
+    public void close() {
+        clusters.limits().stop();
+        threads.shutdown();
+        try {
+            var _ = threads.awaitTermination(STOP_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

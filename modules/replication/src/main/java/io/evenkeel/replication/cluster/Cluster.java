@@ -1,0 +1,266 @@
+package io.evenkeel.replication.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.replication.rules.Catalog;
+import io.evenkeel.replication.rules.Definition;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.ShardStats;
+import io.evenkeel.writer.Deadline;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.elasticsearch.ClusterClient;
+import io.evenkeel.writer.elasticsearch.Sources;
+import io.evenkeel.writer.elasticsearch.TargetIndex;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The source or the target. Thread-safe. */
+public final class Cluster {
+
+    private static final String STATE = "/_cluster/state/version,blocks";
+    private static final String STATE_FIELDS = "filter_path=error,cluster_uuid,state_uuid,version,blocks.global";
+    private static final String CATALOG = Stream
+            .of("state", "aliases", "primary_terms", "routing_num_shards", "mapping_version", "settings_version",
+                    "settings.index.uuid", "settings.index.creation_date", "settings.index.number_of_shards",
+                    "settings.index.hidden")
+            .collect(Collectors.joining(",metadata.indices.*.", "metadata.indices.*.", ""));
+    private static final String STATS =
+            "/_stats/docs?level=shards&ignore_unavailable=true&filter_path=error,indices.*.uuid,"
+                    + "indices.*.shards.*.routing,indices.*.shards.*.seq_no,indices.*.shards.*.docs.count,indices.*.shards.*.commit.user_data.history_uuid";
+
+    /**
+     * A master removes a node that lags for 90 s. A version that stays lower for longer has come from an older disk.
+     */
+    private static final Duration LONGEST_LAG = Duration.ofMinutes(2);
+
+    /** The first line of a request may have 4 KiB. */
+    private static final int LONGEST_PATH = 3_000;
+
+    private final ClusterClient client;
+    private volatile @Nullable Cached cached;
+
+    private final AtomicReference<@Nullable Newest> newest = new AtomicReference<>();
+
+    /** The highest version of the cluster state that a node has shown. */
+    private record Newest(String clusterUuid, long version, Deadline expires) {
+
+        boolean outdates(Newest other) {
+            return clusterUuid.equals(other.clusterUuid) && version > other.version && !expires.hasPassed();
+        }
+    }
+
+    private record Cached(Set<String> names, Catalog catalog) {}
+
+    public Cluster(ClusterClient client) {
+        this.client = client;
+    }
+
+    public ClusterClient client() {
+        return client;
+    }
+
+    /** If nothing has changed, it costs one small request. */
+    public Catalog readCatalog(Set<String> names) throws ObstacleException {
+        var last = cached;
+        var catalog = last != null && last.names().equals(names) && isCurrent(last.catalog())
+                ? last.catalog()
+                : fetchCatalog(names);
+        cached = new Cached(names, catalog);
+        return catalog;
+    }
+
+    /** The same, with at least this index if it exists. */
+    public Catalog readCatalog(String index) throws ObstacleException {
+        var last = cached;
+        return last != null && last.catalog().indices().containsKey(index) && isCurrent(last.catalog())
+                ? last.catalog()
+                : fetchCatalog(Set.of(index));
+    }
+
+    /** The index as it is now. */
+    public IndexMetadata reread(IndexMetadata index) throws ObstacleException {
+        var found = readCatalog(index.name()).find(index.name(), index.uuid());
+        if (found == null || !found.isOpen()) {
+            throw Obstacle.Kind.UNAVAILABLE.exception("it has just been deleted or closed in " + client.name());
+        }
+        return found;
+    }
+
+    private boolean isCurrent(Catalog catalog) throws ObstacleException {
+        return readState(STATE + "?" + STATE_FIELDS).path("state_uuid").asText().equals(catalog.stateUuid());
+    }
+
+    private Catalog fetchCatalog(Set<String> names) throws ObstacleException {
+        var paths = paths(names);
+        var state = readMetadata(paths.size() == 1 ? paths.getFirst() : "/*", CATALOG);
+        var indices = new TreeMap<String, IndexMetadata>();
+        state.at("/metadata/indices").forEachEntry((name, index) -> indices.put(name, metadata(name, index)));
+        return new Catalog(state.path("cluster_uuid").asText(), state.path("state_uuid").asText(), indices);
+    }
+
+    private JsonNode readMetadata(String indices, String fields) throws ObstacleException {
+        return readState(STATE + ",metadata" + indices + "?expand_wildcards=all&ignore_unavailable=true&" + STATE_FIELDS
+                + "," + fields);
+    }
+
+    /**
+     * Since Elasticsearch 9.2, each node answers from its own state. One that lags would make a new index look deleted.
+     */
+    private JsonNode readState(String path) throws ObstacleException {
+        var known = newest.get();
+        var state = requireFormed(client.get(path).orThrow());
+        var seen = new Newest(state.path("cluster_uuid").asText(), state.path("version").asLong(),
+                Deadline.after(LONGEST_LAG));
+        if (known != null && known.outdates(seen)) {
+            throw Obstacle.Kind.UNAVAILABLE.exception("a node of " + client.name() + " has an outdated cluster state");
+        }
+        newest.updateAndGet(last -> last != null && last.outdates(seen) ? last : seen);
+        return state;
+    }
+
+    /** Until it has recovered its state, a cluster shows no indices. A block that a person has set is not retryable. */
+    private JsonNode requireFormed(JsonNode state) throws ObstacleException {
+        if (state.path("cluster_uuid").asText("_na_").equals("_na_")
+                || state.at("/blocks/global").valueStream().anyMatch(block -> block.path("retryable").asBoolean())) {
+            throw Obstacle.Kind.UNAVAILABLE
+                    .exception(client.name() + " has not formed a cluster, or does not show its state");
+        }
+        return state;
+    }
+
+    private static IndexMetadata metadata(String name, JsonNode index) {
+        var settings = index.at("/settings/index");
+        int shards = settings.path("number_of_shards").asInt();
+        return new IndexMetadata(name, settings.path("uuid").asText(),
+                Instant.ofEpochMilli(settings.path("creation_date").asLong()), shards,
+                index.path("routing_num_shards").asInt(), index.path("state").asText().equals("open"),
+                settings.path("hidden").asBoolean(),
+                IntStream.range(0, shards).mapToObj(shard -> index.at("/primary_terms/" + shard).asLong()).toList(),
+                index.path("mapping_version").asLong() + index.path("settings_version").asLong(),
+                index.path("aliases").valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
+    }
+
+    /** At least as new as each catalog that was read before. */
+    public Definition readDefinition(IndexMetadata index) throws ObstacleException {
+        var described = readMetadata(path(index.name()), "metadata.indices.*.settings,metadata.indices.*.mappings")
+                .at("/metadata/indices")
+                .path(index.name());
+        if (!described.at("/settings/index/uuid").asText().equals(index.uuid())) {
+            throw Obstacle.Kind.UNAVAILABLE.exception("it has just been deleted in " + client.name());
+        }
+        return Definition.of(described);
+    }
+
+    /**
+     * By the UUID of the index, and the number of the shard. It leaves out indices in which a primary is not active.
+     */
+    public Map<String, List<ShardStats>> readStats(Collection<IndexMetadata> indices) throws ObstacleException {
+        var shards = indices.stream().collect(Collectors.toMap(IndexMetadata::uuid, IndexMetadata::shards));
+        var found = new HashMap<String, List<ShardStats>>();
+        for (String path : paths(indices.stream().map(IndexMetadata::name).toList())) {
+            for (var index : client.get(path + STATS).orThrow().path("indices")) {
+                String uuid = index.path("uuid").asText();
+                int expected = shards.getOrDefault(uuid, 0);
+                var primaries = IntStream.range(0, expected)
+                        .mapToObj(shard -> findPrimary(index.at("/shards/" + shard)))
+                        .flatMap(Optional::stream)
+                        .toList();
+                if (primaries.size() == expected) {
+                    found.put(uuid, primaries);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** By the number of the shard. */
+    public List<ShardStats> readStats(IndexMetadata index) throws ObstacleException {
+        var stats = readStats(List.of(index)).get(index.uuid());
+        if (stats == null) {
+            throw Obstacle.Kind.UNAVAILABLE.exception("one of its shards has no active primary in " + client.name()
+                    + ", or the login lacks the privilege monitor");
+        }
+        return stats;
+    }
+
+    private static Optional<ShardStats> findPrimary(JsonNode copies) {
+        return copies.valueStream()
+                .filter(copy -> copy.at("/routing/primary").asBoolean()
+                        && !copy.at("/routing/state").asText().equals("INITIALIZING"))
+                .filter(copy -> copy.has("seq_no") && copy.has("commit"))
+                .findFirst()
+                .map(copy -> new ShardStats(copy.at("/routing/node").asText(),
+                        copy.at("/commit/user_data/history_uuid").asText(), copy.at("/seq_no/max_seq_no").asLong(),
+                        copy.at("/seq_no/global_checkpoint").asLong(), copy.at("/docs/count").asLong()));
+    }
+
+    /** The definitions of the aliases, by index and alias. */
+    public Map<String, JsonNode> readAliases(Collection<String> indices) throws ObstacleException {
+        var found = new HashMap<String, JsonNode>();
+        for (String path : paths(indices)) {
+            client.get(path + "/_alias?ignore_unavailable=true")
+                    .orThrow()
+                    .forEachEntry((index, described) -> found.put(index, Sources.asTree(described.path("aliases"))));
+        }
+        return found;
+    }
+
+    /** The ids of the default pipelines of these indices. */
+    public Set<String> readDefaultPipelines(Collection<String> indices) throws ObstacleException {
+        var found = new TreeSet<String>();
+        for (String path : paths(indices)) {
+            found.addAll(client.get(path + "/_settings/index.default_pipeline?ignore_unavailable=true")
+                    .orThrow()
+                    .findValuesAsText("default_pipeline"));
+        }
+        return found;
+    }
+
+    /** The share of its fullest disk that is in use. */
+    public double readDiskUsed() throws ObstacleException {
+        return client.get("/_cat/allocation?format=json&h=disk.percent")
+                .orThrow()
+                .valueStream()
+                .mapToDouble(node -> node.path("disk.percent").asDouble() / 100)
+                .max()
+                .orElse(0);
+    }
+
+    public TargetIndex index(String name) {
+        return new TargetIndex(client, name, false);
+    }
+
+    /** With the rights of the login, and after a refresh. */
+    public long count(String index) throws ObstacleException {
+        index(index).refresh();
+        return index(index).search(Map.of("size", 0, "track_total_hits", true)).at("/hits/total/value").asLong();
+    }
+
+    public static String path(String name) {
+        return "/" + TargetIndex.encode(name);
+    }
+
+    /** As few as fit into a request each. */
+    private static List<String> paths(Collection<String> names) {
+        var paths = new ArrayList<String>();
+        for (String name : names) {
+            boolean fits = !paths.isEmpty() && paths.getLast().length() + path(name).length() < LONGEST_PATH;
+            paths.add(fits ? paths.removeLast() + "," + TargetIndex.encode(name) : path(name));
+        }
+        return paths;
+    }
+}

@@ -1,0 +1,56 @@
+package io.evenkeel.replication.cluster;
+
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import java.util.concurrent.Semaphore;
+
+/** How much of the clusters' time all indices may take together, and whether they must stop. Thread-safe. */
+public final class Limits {
+
+    @FunctionalInterface
+    public interface Work {
+
+        void run() throws ObstacleException, InterruptedException;
+    }
+
+    /** Fair, so that a long fill takes turns with the indices that only follow. */
+    private final Semaphore batches;
+    /** Of their own, so that a long search never delays new documents. */
+    private final Semaphore searches;
+    private volatile boolean isStopping;
+
+    /** @param parallel how many shards copy a batch at a time. Half as many search for deletes */
+    public Limits(int parallel) {
+        batches = new Semaphore(parallel, true);
+        searches = new Semaphore(Math.ceilDiv(parallel, 2), true);
+    }
+
+    public void runBatch(Work work) throws ObstacleException, InterruptedException {
+        run(batches, work);
+    }
+
+    public void runSearch(Work work) throws ObstacleException, InterruptedException {
+        run(searches, work);
+    }
+
+    private void run(Semaphore permits, Work work) throws ObstacleException, InterruptedException {
+        permits.acquire();
+        try {
+            requireRunning();
+            work.run();
+        } finally {
+            permits.release();
+        }
+    }
+
+    /** Running work ends after its current batch, and closes its search contexts. */
+    public void stop() {
+        isStopping = true;
+    }
+
+    void requireRunning() throws ObstacleException {
+        if (isStopping) {
+            throw Obstacle.Kind.UNAVAILABLE.exception("the process is stopping");
+        }
+    }
+}

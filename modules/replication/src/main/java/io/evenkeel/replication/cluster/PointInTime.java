@@ -1,0 +1,116 @@
+package io.evenkeel.replication.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.replication.rules.Hit;
+import io.evenkeel.replication.rules.Listing;
+import io.evenkeel.replication.rules.SeqNoRange;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.elasticsearch.Answer;
+import io.evenkeel.writer.elasticsearch.DocumentReader;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Gatherers;
+
+/** One shard as of its last refresh. It holds a search context until it is closed. For one thread. */
+public final class PointInTime implements Searchable, Listing, AutoCloseable {
+
+    private static final String KEEP_ALIVE = "5m";
+    private static final String OPENSEARCH = "/_search/point_in_time";
+    private static final int IDS_AT_ONCE = 5_000;
+
+    private final Primary shard;
+    private final int maxHits;
+    private final Limits limits;
+    private final boolean isOpenSearch;
+    private final String id;
+
+    /** @param maxHits of one search */
+    public PointInTime(Primary shard, int maxHits, Limits limits) throws ObstacleException {
+        this.shard = shard;
+        this.maxHits = maxHits;
+        this.limits = limits;
+        // A managed domain may hide which engine it is.
+        var answer = open("/_pit");
+        isOpenSearch = answer.status() == 400 || answer.status() == 405;
+        id = isOpenSearch ? open(OPENSEARCH).orThrow().path("pit_id").asText() : answer.orThrow().path("id").asText();
+    }
+
+    private Answer open(String api) throws ObstacleException {
+        return shard.cluster()
+                .client()
+                .send("POST", Cluster.path(shard.index().name()) + api + "?keep_alive=" + KEEP_ALIVE + "&"
+                        + shard.preference(), "");
+    }
+
+    @Override
+    public JsonNode search(Map<String, ?> request, boolean mayBeLarge) throws ObstacleException {
+        limits.requireRunning();
+        var withId = new HashMap<String, Object>(request);
+        withId.put("pit", Map.of("id", id, "keep_alive", KEEP_ALIVE));
+        return shard.search("/_search?" + OPTIONS, withId, mayBeLarge);
+    }
+
+    @Override
+    public List<Long> count(List<SeqNoRange> ranges) throws ObstacleException {
+        var edges = ranges.stream().map(range -> Map.of("from", range.after() + 1, "to", range.upTo() + 1)).toList();
+        var counts = new HashMap<Long, Long>();
+        // The answer is sorted by the edges, and an empty range starts where the next one does.
+        search(Map.of("size", 0, "track_total_hits", false, "query", Searchable.anyOf(ranges), "aggs",
+                Map.of("ranges", Map.of("range", Map.of("field", "_seq_no", "ranges", edges)))), false)
+                .at("/aggregations/ranges/buckets")
+                .forEach(bucket -> counts.merge(bucket.path("from").asLong() - 1, bucket.path("doc_count").asLong(),
+                        Long::sum));
+        if (!ranges.stream().allMatch(range -> counts.containsKey(range.after()))) {
+            throw Obstacle.Kind.UNAVAILABLE
+                    .exception(shard.cluster().client().name() + " has not counted its documents");
+        }
+        return ranges.stream()
+                .map(range -> range.after() == range.upTo() ? 0 : counts.getOrDefault(range.after(), 0L))
+                .toList();
+    }
+
+    @Override
+    public List<Hit> sample(List<SeqNoRange> ranges, int size) throws ObstacleException {
+        return find(DocumentReader.shuffled(Searchable.anyOf(ranges)), Math.min(size, maxHits), Map.of(), false);
+    }
+
+    @Override
+    public Map<String, Long> lookUp(List<String> ids) throws ObstacleException {
+        var found = new HashMap<String, Long>();
+        for (var part : ids.stream().gather(Gatherers.windowFixed(Math.min(IDS_AT_ONCE, maxHits))).toList()) {
+            find(Searchable.query(part), part.size(), Map.of("sort", "_doc"), false)
+                    .forEach(hit -> found.put(hit.id(), hit.seqNo()));
+        }
+        return found;
+    }
+
+    @Override
+    public void list(List<SeqNoRange> ranges, Visitor visitor) throws ObstacleException, InterruptedException {
+        list(ranges, Pager.forIds(), false, visitor);
+    }
+
+    /** @param source the value of {@code _source} in the search */
+    public void list(List<SeqNoRange> ranges, Pager pager, Object source, Visitor visitor)
+            throws ObstacleException, InterruptedException {
+        if (ranges.isEmpty()) {
+            return;
+        }
+        var filter = Searchable.anyOf(ranges);
+        var last = find(filter, 1, Map.of("sort", Map.of("_seq_no", "desc")), false);
+        for (long after = ranges.getFirst().after(); !last.isEmpty() && after < last.getFirst().seqNo();) {
+            var page = pager.next(this, filter, new SeqNoRange(after, last.getFirst().seqNo()), maxHits, source);
+            visitor.visit(page.hits());
+            after = page.end();
+        }
+    }
+
+    @Override
+    public void close() throws ObstacleException {
+        var _ = shard.cluster()
+                .client()
+                .send("DELETE", isOpenSearch ? OPENSEARCH : "/_pit",
+                        "{\"%s\": \"%s\"}".formatted(isOpenSearch ? "pit_id" : "id", id));
+    }
+}

@@ -1,0 +1,102 @@
+package io.evenkeel.replication.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.replication.rules.Hit;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.ShardStats;
+import io.evenkeel.writer.Deadline;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.elasticsearch.DocumentId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The primary of a shard, as it was at one moment. Reads go to its node. */
+public record Primary(Cluster cluster, IndexMetadata index, int number, ShardStats stats) implements Searchable {
+
+    /** An asynchronous translog moves the checkpoint every 5 s, and a master removes a dead replica within 30 s. */
+    private static final Duration DURABLE_WITHIN = Duration.ofSeconds(40);
+    private static final Duration POLL = Duration.ofMillis(20);
+
+    /** As it is now. */
+    public static Primary read(Cluster cluster, IndexMetadata index, int number) throws ObstacleException {
+        var current = cluster.reread(index);
+        return new Primary(cluster, current, number, cluster.readStats(current).get(number));
+    }
+
+    public long term() {
+        return index.primaryTerms().get(number);
+    }
+
+    /**
+     * Returns when no promotion can undo what has been read since this moment. A write above the checkpoint can hide an
+     * older version of its document, which comes back if that write is rolled back.
+     *
+     * @return the primary with the statistics from the start of this call
+     * @throws ObstacleException if the primary has changed, so that the reads must be repeated
+     */
+    public Primary awaitDurable() throws ObstacleException, InterruptedException {
+        var first = cluster.readStats(index).get(number);
+        var last = first;
+        var deadline = Deadline.after(DURABLE_WITHIN);
+        for (int polls = 1; last.checkpoint() < first.maxSeqNo(); polls++) {
+            if (deadline.hasPassed()) {
+                throw Obstacle.Kind.UNAVAILABLE.exception(
+                        "the replicas of shard " + number + " do not catch up in " + cluster.client().name());
+            }
+            Thread.sleep(POLL.multipliedBy(polls));
+            last = cluster.readStats(index).get(number);
+        }
+        var now = new Primary(cluster, cluster.reread(index), number, first);
+        if (now.term() != term() || !last.node().equals(stats.node()) || !last.history().equals(stats.history())) {
+            throw replaced();
+        }
+        return now;
+    }
+
+    public ObstacleException replaced() {
+        return Obstacle.Kind.UNAVAILABLE
+                .exception("shard " + number + " has a new primary in " + cluster.client().name());
+    }
+
+    @Override
+    public JsonNode search(Map<String, ?> request, boolean mayBeLarge) throws ObstacleException {
+        return search(Cluster.path(index.name()) + "/_search?" + OPTIONS + "&" + preference(), request, mayBeLarge);
+    }
+
+    JsonNode search(String path, Map<String, ?> request, boolean mayBeLarge) throws ObstacleException {
+        var client = cluster.client();
+        return cluster.index(index.name())
+                .complete(mayBeLarge ? client.post(path, request) : client.postForSmallAnswer(path, request));
+    }
+
+    String preference() {
+        return "preference=_shards:" + number + "%7C_only_nodes:" + stats.node();
+    }
+
+    /** In real time, and without their content. It leaves out those that do not exist. */
+    public Map<String, Hit> get(List<DocumentId> ids) throws ObstacleException {
+        if (ids.isEmpty()) {
+            return Map.of();
+        }
+        var wanted = ids.stream()
+                .map(id -> id.routing() == null
+                        ? Map.of("_id", id.id())
+                        : Map.of("_id", id.id(), "routing", id.routing()));
+        var documents = cluster.client()
+                .post(Cluster.path(index.name()) + "/_mget?_source=false&preference=_only_nodes:" + stats.node(),
+                        Map.of("docs", wanted.toList()))
+                .orThrow()
+                .path("docs");
+        if (documents.size() != ids.size() || !documents.valueStream().allMatch(document -> document.has("found"))) {
+            throw Obstacle.Kind.UNAVAILABLE.exception("shard " + number + " cannot be read in "
+                    + cluster.client().name() + ": " + documents.findPath("error").path("type").asText("no answer"));
+        }
+        return documents.valueStream()
+                .filter(document -> document.path("found").asBoolean())
+                .map(Searchable::hit)
+                .collect(Collectors.toMap(Hit::id, hit -> hit, (first, _) -> first));
+    }
+}

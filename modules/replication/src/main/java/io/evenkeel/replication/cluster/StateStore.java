@@ -1,0 +1,130 @@
+package io.evenkeel.replication.cluster;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.Registry;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.bulk.Write;
+import io.evenkeel.writer.elasticsearch.ClusterClient;
+import java.io.IOException;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The hidden index of the target that has the registry and the positions. Thread-safe. */
+public final class StateStore {
+
+    private static final String PATH = Cluster.path(Registry.INDEX);
+    private static final String REGISTRY = "registry";
+    private static final String DEFINITION = """
+            {"settings": {"index.hidden": true, "number_of_shards": 1, "auto_expand_replicas": "0-1",
+                          "index.translog.durability": "request"},
+             "mappings": {"enabled": false}}""";
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .addModule(new JavaTimeModule())
+            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+            .build();
+
+    /** A value, and the version that a write must still find. */
+    public record Stored<T>(T value, Write.Unchanged version) {}
+
+    private final ClusterClient cluster;
+    private volatile @Nullable Stored<Registry> registry;
+
+    public StateStore(ClusterClient cluster) {
+        this.cluster = cluster;
+    }
+
+    public Registry readRegistry() throws ObstacleException {
+        var found = read(REGISTRY, Registry.class, registry);
+        registry = found;
+        return found == null ? Registry.EMPTY : found.value();
+    }
+
+    /** Returns the new registry. The change runs again if another process has written meanwhile. */
+    public synchronized Registry update(UnaryOperator<Registry> change) throws ObstacleException {
+        while (true) {
+            var found = read(REGISTRY, Registry.class, registry);
+            var current = found == null ? Registry.EMPTY : found.value();
+            var next = change.apply(current);
+            if (next.equals(current)) {
+                return next;
+            }
+            if (found == null) {
+                createIndex();
+            }
+            var written = write(REGISTRY, next, found);
+            if (written != null) {
+                registry = written;
+                return next;
+            }
+        }
+    }
+
+    private void createIndex() throws ObstacleException {
+        var answer = cluster.send("PUT", PATH, DEFINITION);
+        if (!answer.errorType().equals("resource_already_exists_exception")) {
+            answer.orThrow();
+        }
+    }
+
+    /** Null if there is none. Returns {@code known} itself if it is still current. */
+    public @Nullable Stored<Position> readPosition(String copyUuid, int shard, @Nullable Stored<Position> known)
+            throws ObstacleException {
+        return read(copyUuid + "-" + shard, Position.class, known);
+    }
+
+    /** Null if the stored one is no longer {@code expected}. */
+    public @Nullable Stored<Position> writePosition(String copyUuid, int shard, Position position,
+            @Nullable Stored<Position> expected) throws ObstacleException {
+        return write(copyUuid + "-" + shard, position, expected);
+    }
+
+    public void deletePositions(IndexMetadata copy) throws ObstacleException {
+        for (int shard = 0; shard < copy.shards(); shard++) {
+            var _ = cluster.send("DELETE", PATH + "/_doc/" + copy.uuid() + "-" + shard, "");
+        }
+    }
+
+    private <T> @Nullable Stored<T> read(String id, Class<T> type, @Nullable Stored<T> known) throws ObstacleException {
+        var answer = cluster.get(PATH + "/_doc/" + id + "?_source=" + (known == null));
+        if (answer.status() == 404
+                && (answer.body().has("found") || answer.errorType().equals("index_not_found_exception"))) {
+            return null;
+        }
+        var version = version(answer.orThrow());
+        if (known != null) {
+            return known.version().equals(version) ? known : read(id, type, null);
+        }
+        try {
+            return new Stored<>(JSON.readValue(answer.body().path("_source").binaryValue(), type), version);
+        } catch (IOException | IllegalArgumentException unreadable) {
+            throw new ObstacleException(Obstacle.Kind.REFUSED.because("failed to read document " + id + " of "
+                    + Registry.INDEX + " in " + cluster.name() + ". Use the version of Evenkeel that has written it"),
+                    unreadable);
+        }
+    }
+
+    private <T> @Nullable Stored<T> write(String id, T value, @Nullable Stored<T> expected) throws ObstacleException {
+        String condition = expected == null
+                ? "op_type=create"
+                : "if_seq_no=" + expected.version().seqNo() + "&if_primary_term=" + expected.version().primaryTerm();
+        try {
+            var answer = cluster.send("PUT", PATH + "/_doc/" + id + "?pipeline=_none&timeout=10s&" + condition,
+                    JSON.writeValueAsBytes(value));
+            return answer.status() == 409 ? null : new Stored<>(value, version(answer.orThrow()));
+        } catch (JsonProcessingException impossible) {
+            throw new IllegalStateException("failed to write " + value.getClass(), impossible);
+        }
+    }
+
+    private static Write.Unchanged version(JsonNode document) {
+        return new Write.Unchanged(document.path("_seq_no").asLong(), document.path("_primary_term").asLong());
+    }
+}

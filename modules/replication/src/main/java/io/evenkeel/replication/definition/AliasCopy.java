@@ -1,0 +1,101 @@
+package io.evenkeel.replication.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.rules.AliasRules;
+import io.evenkeel.replication.rules.Registry;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Carries out what {@link AliasRules} decide. Each alias changes in one atomic request.
+ *
+ * @param events gets a sentence for each change of the target
+ */
+public record AliasCopy(Clusters clusters, Consumer<String> events) {
+
+    /** @param isDone whether nothing was left to do, or to try again soon */
+    public record Result(boolean isDone, List<String> problems) {}
+
+    public Result apply(List<AliasRules.Decision> decisions, Registry registry) throws ObstacleException {
+        var indices = new TreeSet<String>();
+        decisions.forEach(
+                decision -> indices.addAll(decision instanceof AliasRules.Point point ? point.indices() : Set.of()));
+        var inSource = clusters.source().readAliases(indices);
+        var inTarget = clusters.target().readAliases(indices);
+        var problems = new ArrayList<String>();
+        boolean isDone = true;
+        for (var decision : decisions) {
+            switch (decision) {
+                case AliasRules.Wait _ -> {
+                }
+                case AliasRules.Conflict(String alias, String index) ->
+                    problems.add("alias " + alias + " is not copied, because in the target that name stands for "
+                            + index + ", which is no copy. Remove it there");
+                case AliasRules.Point point -> {
+                    try {
+                        rememberSoleAlias(point, registry);
+                        isDone &= !point(point, inSource, inTarget);
+                    } catch (ObstacleException failed) {
+                        isDone &= failed.obstacle().kind() == Obstacle.Kind.REFUSED;
+                        problems.add("alias " + point.alias() + " is not copied: " + failed.getMessage());
+                    }
+                }
+            }
+        }
+        return new Result(isDone, problems);
+    }
+
+    private void rememberSoleAlias(AliasRules.Point point, Registry registry) throws ObstacleException {
+        for (String index : point.indices().size() == 1 ? point.indices() : Set.<String>of()) {
+            var link = registry.links().get(index);
+            if (link != null && !link.soleAliases().contains(point.alias())) {
+                clusters.store().update(current -> current.replaceLink(index, link, link.withSoleAlias(point.alias())));
+            }
+        }
+    }
+
+    /** Returns false if the target already has it. */
+    private boolean point(AliasRules.Point point, Map<String, JsonNode> inSource, Map<String, JsonNode> inTarget)
+            throws ObstacleException {
+        var actions = JsonNodeFactory.instance.arrayNode();
+        point.removed()
+                .forEach(index -> actions.addObject()
+                        .putObject("remove")
+                        .put("index", index)
+                        .put("alias", point.alias()));
+        for (String index : point.indices()) {
+            if (!(inSource.getOrDefault(index, actions.nullNode()).path(point.alias()) instanceof ObjectNode wanted)) {
+                if (clusters.source()
+                        .readCatalog(index)
+                        .aliases()
+                        .getOrDefault(point.alias(), Set.of())
+                        .contains(index)) {
+                    throw Obstacle.Kind.REFUSED.exception(
+                            "the login of the source may not read it. Give it view_index_metadata on that name");
+                }
+                // It has moved again since the catalog was read.
+                return true;
+            }
+            if (!wanted.equals(inTarget.getOrDefault(index, actions.nullNode()).path(point.alias()))) {
+                clusters.target().index(index).refresh();
+                actions.addObject().set("add", wanted.deepCopy().put("index", index).put("alias", point.alias()));
+            }
+        }
+        if (actions.isEmpty()) {
+            return false;
+        }
+        clusters.target().client().post("/_aliases", Map.of("actions", actions)).orThrow();
+        events.accept("alias " + point.alias()
+                + (point.indices().isEmpty() ? ": removed" : ": stands for " + String.join(", ", point.indices())));
+        return true;
+    }
+}

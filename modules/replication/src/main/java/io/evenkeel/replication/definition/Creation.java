@@ -1,0 +1,173 @@
+package io.evenkeel.replication.definition;
+
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.StateStore;
+import io.evenkeel.replication.rules.Catalog;
+import io.evenkeel.replication.rules.Definition;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.Link;
+import io.evenkeel.replication.rules.Step;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the copy of an index. Each step can be repeated after a crash, or by a second process.
+ *
+ * @param events gets a sentence for each change of the target
+ */
+public record Creation(Clusters clusters, Consumer<String> events) {
+
+    /** Each has an even chance, at most, of hiding another function for routing. */
+    private static final int ROUTINGS_CHECKED = 12;
+
+    /**
+     * Changes nothing.
+     *
+     * @param rules those that have chosen the step
+     * @throws ObstacleException if the copy must not be created
+     */
+    public Definition check(Step.Create step, IndexRules rules) throws ObstacleException {
+        String name = step.source().name();
+        var definition = IndexDefinition.readCopyable(clusters.source(), step.source());
+        var occupant = step.occupant();
+        if (!rules.registry().links().containsKey(name)) {
+            if (isCopyOf(rules.target(), name)) {
+                throw Obstacle.Kind.NEEDS_RESTORE
+                        .exception("the source is itself a copy of the target. Check the order of the two URLs");
+            }
+            if (occupant != null && (!occupant.isOpen() || clusters.target().count(name) > 0)) {
+                throw otherData();
+            }
+        }
+        return definition;
+    }
+
+    private boolean isCopyOf(Catalog target, String name) throws ObstacleException {
+        try {
+            var link = new StateStore(clusters.source().client()).readRegistry().links().get(name);
+            return link != null && link.sourceCluster().equals(target.clusterUuid());
+        } catch (ObstacleException failed) {
+            // The login of the source need not read that index. Swapped URLs then still meet other data.
+            if (failed.obstacle().kind() == Obstacle.Kind.REFUSED) {
+                return false;
+            }
+            throw failed;
+        }
+    }
+
+    private static ObstacleException otherData() {
+        return Obstacle.Kind.NEEDS_RESTORE
+                .exception("the target has other data under this name. Check the order of the two URLs");
+    }
+
+    public void create(Step.Create step, IndexRules rules) throws ObstacleException {
+        var definition = check(step, rules);
+        String name = step.source().name();
+        // The link comes first, so that no process mistakes the new index for that of another program.
+        var link = rules.registry().links().containsKey(name)
+                ? rules.registry().links().get(name)
+                : link(name, step.source(), step.occupant(), rules);
+        if (link == null) {
+            return;
+        }
+        var copy = createIndex(step.source(), definition);
+        if (clusters.target().readStats(copy).stream().anyMatch(shard -> shard.maxSeqNo() >= 0)) {
+            if (link.equals(clusters.store().readRegistry().links().get(name))) {
+                throw otherData();
+            }
+            return;
+        }
+        if (!hasSameRouting(step.source())) {
+            new Retirement(clusters, _ -> {}).retire(copy, link, null);
+            throw Obstacle.Kind.UNSAFE.exception(
+                    "the two versions put the same id into different shards. Use the same version on both sides, and reindex it. Or restore snapshots");
+        }
+        // A template of the target may have added aliases.
+        for (String alias : copy.aliases()) {
+            clusters.target()
+                    .client()
+                    .send("DELETE", Cluster.path(name) + "/_alias" + Cluster.path(alias), "")
+                    .orThrow();
+        }
+        clusters.store().update(registry -> registry.replaceLink(name, link, link.withCopy(copy.uuid())));
+        events.accept(name + ": created in the target");
+    }
+
+    /**
+     * On the order of a person: keeps what the target has under this name, and lets the next step create a new copy.
+     */
+    public void refill(String name, IndexRules rules) throws ObstacleException {
+        var source = rules.source().indices().get(name);
+        if (source != null) {
+            var _ = IndexDefinition.readCopyable(clusters.source(), source);
+        }
+        var _ = link(name, source, rules.target().indices().get(name), rules);
+    }
+
+    /** Null if the source has no such index, or another process was faster. */
+    private @Nullable Link link(String name, @Nullable IndexMetadata source, @Nullable IndexMetadata occupant,
+            IndexRules rules) throws ObstacleException {
+        var old = rules.registry().links().get(name);
+        if (occupant != null) {
+            new Retirement(clusters, events).retire(occupant, old, null);
+        }
+        var link = source == null
+                ? null
+                : Link.to(rules.selection().findPattern(source).orElseGet(() -> requireNonNull(old).selectedBy()),
+                        rules.source().clusterUuid(), source);
+        var stored = clusters.store().update(registry -> registry.replaceLink(name, old, link)).links().get(name);
+        return Objects.equals(link, stored) ? link : null;
+    }
+
+    private IndexMetadata createIndex(IndexMetadata source, Definition definition) throws ObstacleException {
+        var settings = definition.copiedSettings()
+                .put("index.number_of_routing_shards", source.routingShards())
+                .put("index.translog.durability", "request");
+        var answer = clusters.target()
+                .client()
+                .send("PUT", Cluster.path(source.name()) + "?timeout=20s", "{\"settings\": %s, \"mappings\": %s}"
+                        .formatted(settings, definition.mapping().isObject() ? definition.mapping() : "{}"));
+        if (!answer.errorType().equals("resource_already_exists_exception")) {
+            // The name may still be an alias, which is about to move.
+            if (answer.status() == 400 && !answer.errorType().equals("invalid_index_name_exception")) {
+                throw Obstacle.Kind.UNSAFE.exception("the target cannot create it: " + answer.error()
+                        + ". Give the target the version, the plugins and the files of the source");
+            }
+            answer.orThrow();
+        }
+        var copy = clusters.target().readCatalog(source.name()).indices().get(source.name());
+        if (copy == null) {
+            throw Obstacle.Kind.UNAVAILABLE.exception("the target has not created it yet");
+        }
+        if (copy.shards() != source.shards()) {
+            throw otherData();
+        }
+        return copy;
+    }
+
+    /** Otherwise the search for deletes would look for a document in the wrong shard. */
+    private boolean hasSameRouting(IndexMetadata source) throws ObstacleException {
+        for (int routing = 0; source.shards() > 1 && routing < ROUTINGS_CHECKED; routing++) {
+            if (!findShards(clusters.source(), source, routing)
+                    .equals(findShards(clusters.target(), source, routing))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static Set<String> findShards(Cluster cluster, IndexMetadata index, int routing) throws ObstacleException {
+        return Set.copyOf(cluster.client()
+                .get(Cluster.path(index.name()) + "/_search_shards?filter_path=error,shards.shard&routing=" + routing)
+                .orThrow()
+                .findValuesAsText("shard"));
+    }
+}

@@ -1,0 +1,84 @@
+package io.evenkeel.replication.definition;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.rules.Definition;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.elasticsearch.Digester;
+import io.evenkeel.writer.elasticsearch.Storage;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the settings and the mapping of one copy current. Thread-safe. */
+public final class IndexDefinition {
+
+    private record Followed(long sourceVersion, long targetVersion, Format format) {}
+
+    private final Clusters clusters;
+    private volatile @Nullable Followed followed;
+
+    public IndexDefinition(Clusters clusters) {
+        this.clusters = clusters;
+    }
+
+    public boolean isCurrent(IndexMetadata source, IndexMetadata copy) {
+        var last = followed;
+        return last != null && source.version() <= last.sourceVersion() && copy.version() <= last.targetVersion();
+    }
+
+    /** Call it between reading documents and writing them, so that the target never guesses the type of a field. */
+    public synchronized Format follow(IndexMetadata source, IndexMetadata copy) throws ObstacleException {
+        if (!isCurrent(source, copy)) {
+            var wanted = readCopyable(clusters.source(), source);
+            var actual = clusters.target().readDefinition(copy);
+            var settings = wanted.changesFor(actual);
+            if (!settings.isEmpty()) {
+                change(copy, "settings", settings);
+                actual = clusters.target().readDefinition(copy);
+            }
+            var inherited = actual.findRefusal();
+            if (inherited.isPresent()) {
+                throw Obstacle.Kind.NEEDS_RESTORE
+                        .exception("a template or a person in the target has changed the copy: "
+                                + inherited.get().split("\\. ", 2)[0] + ". Undo that");
+            }
+            var mapping = wanted.mappingFor(actual);
+            if (mapping.isPresent()) {
+                change(copy, "mapping", mapping.get());
+            }
+            followed = new Followed(source.version(), copy.version(),
+                    new Format(wholeSource(clusters.source(), source), wholeSource(clusters.target(), copy),
+                            wanted.maxHits(), new Digester(Storage.findVectors(wanted.mapping())),
+                            wanted.refreshesItself()));
+        }
+        return requireNonNull(followed).format();
+    }
+
+    /** @throws ObstacleException also if its documents cannot be copied exactly */
+    static Definition readCopyable(Cluster cluster, IndexMetadata index) throws ObstacleException {
+        var definition = cluster.readDefinition(index);
+        var refusal = definition.findRefusal();
+        if (refusal.isPresent()) {
+            throw Obstacle.Kind.UNSAFE.exception(refusal.get());
+        }
+        return definition;
+    }
+
+    private void change(IndexMetadata copy, String part, JsonNode body) throws ObstacleException {
+        var answer = clusters.target().client().send("PUT", Cluster.path(copy.name()) + "/_" + part, body.toString());
+        if (answer.status() == 400) {
+            throw Obstacle.Kind.NEEDS_RESTORE
+                    .exception("the target cannot change the " + part + " of the copy in place: " + answer.error()
+                            + ". Change the copy as you have changed the source, and replication continues");
+        }
+        answer.orThrow();
+    }
+
+    private static Object wholeSource(Cluster cluster, IndexMetadata index) throws ObstacleException {
+        return Storage.wholeSource(Storage.canHideVectors(cluster.client(), Cluster.path(index.name())));
+    }
+}

@@ -1,0 +1,148 @@
+package io.evenkeel.replication.definition;
+
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.rules.Expiry;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.Link;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.RetiredCopy;
+import io.evenkeel.replication.rules.ShardStats;
+import io.evenkeel.replication.rules.Step;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Frees a name in the target without losing a document: it blocks writes, clones the index, and deletes the original.
+ * Each step can be repeated after a crash, or by a second process.
+ *
+ * @param events gets a sentence for each change of the target
+ */
+public record Retirement(Clusters clusters, Consumer<String> events) {
+
+    /** After the source has deleted an index, or has created it again. */
+    public void afterDeletion(String name, Step.Retire step) throws ObstacleException {
+        var link = step.link();
+        var answer = clusters.source().client().get(Cluster.path(name) + "/_settings/index.uuid");
+        boolean isGone = answer.errorType().equals("index_not_found_exception")
+                || (!answer.orThrow().isEmpty() && !answer.body().findValuesAsText("uuid").contains(link.sourceUuid()));
+        var catalog = clusters.source().readCatalog(name);
+        if (!isGone || !catalog.clusterUuid().equals(link.sourceCluster())
+                || catalog.find(name, link.sourceUuid()) != null) {
+            throw Obstacle.Kind.UNAVAILABLE.exception("the source does not confirm that it has deleted the index");
+        }
+        var copy = step.target();
+        if (copy != null) {
+            var stopped = readPositions(copy).stream().map(Position::stopped).filter(Objects::nonNull).findFirst();
+            if (stopped.isPresent()) {
+                throw Obstacle.Kind.NEEDS_RESTORE.exception(stopped.get());
+            }
+            retire(copy, link, link);
+        }
+        clusters.store().update(registry -> registry.replaceLink(name, link, null));
+    }
+
+    /**
+     * @param expected the link of its name. If another process has changed that, this call does nothing
+     * @param deleted see {@link RetiredCopy}
+     */
+    void retire(IndexMetadata index, @Nullable Link expected, @Nullable Link deleted) throws ObstacleException {
+        var wanted = new RetiredCopy(index.name(), index.uuid(), clusters.clock().instant(), deleted, false);
+        var stored = clusters.store().update(registry -> registry.retire(wanted, expected)).findRetired(index.uuid());
+        if (stored.isPresent()) {
+            finish(stored.get());
+        }
+    }
+
+    public void finish(RetiredCopy copy) throws ObstacleException {
+        var target = clusters.target();
+        var index = target.readCatalog(copy.name()).find(copy.name(), copy.uuid());
+        if (index == null) {
+            return;
+        }
+        String path = Cluster.path(copy.name());
+        if (!index.isOpen()) {
+            throw Obstacle.Kind.REFUSED
+                    .exception("it is closed in the target. Open it, so that it can be cloned, or delete it");
+        }
+        if (!target.client().send("PUT", path + "/_block/write", "").orThrow().path("acknowledged").asBoolean()) {
+            throw Obstacle.Kind.UNAVAILABLE.exception("the target has not blocked the writes of the old copy yet");
+        }
+        if (copy.deleted() != null && hasOnlyOwnWrites(index)) {
+            clusters.store().update(registry -> registry.allowExpiry(copy));
+        }
+        boolean isEmpty = target.count(copy.name()) == 0;
+        if (!isEmpty) {
+            cloneIndex(target.reread(index), copy.keptAs());
+        }
+        // A deletion has no condition, so the check comes right before it.
+        target.client().send("DELETE", Cluster.path(target.reread(index).name()), "").orThrow();
+        clusters.store().deletePositions(index);
+        events.accept(copy.name() + (isEmpty
+                ? ": removed the empty index of the target"
+                : ": the target keeps the old copy as " + copy.keptAs()));
+    }
+
+    private List<Position> readPositions(IndexMetadata copy) throws ObstacleException {
+        var positions = new ArrayList<Position>();
+        for (int shard = 0; shard < copy.shards(); shard++) {
+            Optional.ofNullable(clusters.store().readPosition(copy.uuid(), shard, null))
+                    .ifPresent(stored -> positions.add(stored.value()));
+        }
+        return positions;
+    }
+
+    private boolean hasOnlyOwnWrites(IndexMetadata copy) throws ObstacleException {
+        var own = readPositions(copy).stream().map(position -> position.target().ownUpTo()).toList();
+        return own.equals(clusters.target().readStats(copy).stream().map(ShardStats::maxSeqNo).toList());
+    }
+
+    /** Returns only if the clone has each document. */
+    private void cloneIndex(IndexMetadata index, String name) throws ObstacleException {
+        var target = clusters.target();
+        var answer = target.client()
+                .send("POST", Cluster.path(index.name()) + "/_clone" + Cluster.path(name) + "?timeout=20s",
+                        "{\"settings\": {\"index.hidden\": true, \"index.blocks.write\": true}}");
+        if (!answer.errorType().equals("resource_already_exists_exception")) {
+            answer.orThrow();
+        }
+        if (target.count(name) != target.count(index.name())) {
+            throw Obstacle.Kind.UNAVAILABLE.exception("the clone " + name + " is not complete yet");
+        }
+    }
+
+    /**
+     * Deletes the copies that have expired, and forgets those that a person has deleted.
+     *
+     * @param isCaughtUp by the name of an index
+     */
+    public void expire(IndexRules rules, Predicate<String> isCaughtUp) throws ObstacleException {
+        var target = clusters.target();
+        for (var copy : rules.registry().retired()) {
+            if (rules.target().find(copy.name(), copy.uuid()) != null) {
+                continue;
+            }
+            if (!rules.target().indices().containsKey(copy.keptAs())) {
+                clusters.store().update(registry -> registry.forget(copy));
+                continue;
+            }
+            var successor = Expiry.findSuccessors(copy, rules.target(), rules.registry())
+                    .stream()
+                    .filter(isCaughtUp)
+                    .findFirst();
+            if (successor.isPresent() && Expiry.isDue(copy, clusters.clock().instant(), target.readDiskUsed())
+                    && Expiry.isComplete(target.count(successor.get()), target.count(copy.keptAs()))) {
+                target.client().send("DELETE", Cluster.path(copy.keptAs()), "").orThrow();
+                events.accept(copy.keptAs() + ": expired and deleted, because " + successor.get() + " has replaced it");
+            }
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package io.evenkeel.replication.rules;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.evenkeel.writer.definition.Canonical;
+import io.evenkeel.writer.elasticsearch.Sources;
+import io.evenkeel.writer.elasticsearch.Storage;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * The settings and the mapping of an index or a template.
+ *
+ * @param settings by their names below {@code index}, such as {@code sort.field}
+ */
+public record Definition(SortedMap<String, JsonNode> settings, JsonNode mapping) {
+
+    /** Not blocks, allocation, replicas or tuning: they belong to a cluster. Nor what the engine sets by itself. */
+    private static final Pattern COPIED =
+            Pattern.compile("number_of_shards|routing_partition_size|hidden|mode|codec|refresh_interval"
+                    + "|(search\\.)?default_pipeline|final_pipeline|knn(\\.algo_param\\..+)?|max_[a-z_]+"
+                    + "|(analysis|analyze|similarity|sort|mapping|highlight|query|query_string|percolator)\\..+");
+    private static final Pattern LIFECYCLE = Pattern.compile(
+            "lifecycle\\.name|(plugins|opendistro)\\.index_state_management\\.(policy_id|rollover_alias|auto_manage)");
+    private static final String USE_THE_QUEUE = ". Write it through the queue, or restore snapshots";
+
+    /** @param described has {@code settings} and {@code mappings}, as in the cluster state */
+    public static Definition of(JsonNode described) {
+        var tree = Sources.asTree(described);
+        var settings = new TreeMap<String, JsonNode>();
+        flatten("", tree.path("settings"), settings);
+        var mappings = tree.path("mappings");
+        return new Definition(settings, mappings.has("_doc") ? mappings.path("_doc") : mappings);
+    }
+
+    private static void flatten(String name, JsonNode value, Map<String, JsonNode> found) {
+        if (value.isObject()) {
+            value.forEachEntry((key, child) -> flatten(name + "." + key, child, found));
+        } else if (name.startsWith(".index.")) {
+            found.put(name.substring(".index.".length()), value);
+        }
+    }
+
+    /** Why its documents cannot be copied exactly, and what to use instead. */
+    public Optional<String> findRefusal() {
+        var source = mapping.path("_source");
+        String reason = null;
+        if (settings.entrySet()
+                .stream()
+                .anyMatch(setting -> LIFECYCLE.matcher(setting.getKey()).matches()
+                        && !setting.getValue().asText().matches("|false"))) {
+            reason = "it has a lifecycle policy. Write logs through the queue, with mode: append";
+        } else if (is("disable_sequence_numbers", "true")) {
+            reason = "it has no sequence numbers" + USE_THE_QUEUE;
+        } else if (!source.path("enabled").asBoolean(true) || is("mapping.source.mode", "disabled")) {
+            reason = "it stores no _source" + USE_THE_QUEUE;
+        } else if (!source.path("includes").isEmpty() || !source.path("excludes").isEmpty()) {
+            reason = "its _source is filtered, so a copy would lack fields" + USE_THE_QUEUE;
+        } else if (source.path("mode").asText().equals("synthetic") || is("mapping.source.mode", "synthetic")
+                || is("mode", "logsdb|time_series") || is("derived_source.enabled", "true")) {
+            reason = "it rebuilds _source from its fields, so a copy would differ" + USE_THE_QUEUE;
+        } else if (is("final_pipeline", "(?!_none$).+")) {
+            reason = "it has a final pipeline, which would run again in the target. Make that its default_pipeline";
+        } else if (mapping.findValuesAsText("type").stream().anyMatch(type -> type.matches("semantic(_text)?"))) {
+            reason = "it has a semantic field, which the target would compute again" + USE_THE_QUEUE;
+        }
+        return Optional.ofNullable(reason);
+    }
+
+    private boolean is(String setting, String pattern) {
+        var value = settings.get(setting);
+        return value != null && value.asText().toLowerCase(Locale.ROOT).matches(pattern);
+    }
+
+    /** Of one search. */
+    public int maxHits() {
+        return Optional.ofNullable(settings.get("max_result_window"))
+                .map(JsonNode::asInt)
+                .orElse(Storage.DEFAULT_MAX_HITS);
+    }
+
+    /** Whether its writes become searchable without a request. */
+    public boolean refreshesItself() {
+        return !is("refresh_interval", "-1.*");
+    }
+
+    /** By their full names. */
+    public ObjectNode copiedSettings() {
+        var copied = JsonNodeFactory.instance.objectNode();
+        settings.forEach((name, value) -> {
+            if (COPIED.matcher(name).matches()) {
+                copied.set("index." + name, value);
+            }
+        });
+        return copied;
+    }
+
+    /** The settings that a copy must change to follow this index. Null resets one. */
+    public ObjectNode changesFor(Definition copy) {
+        var changes = copiedSettings();
+        copy.settings().forEach((name, value) -> {
+            if (value.equals(settings.get(name))) {
+                changes.remove("index." + name);
+            } else if (!settings.containsKey(name)
+                    && (Canonical.changesAnswers(name) || name.equals("refresh_interval"))) {
+                changes.putNull("index." + name);
+            }
+        });
+        // Otherwise a crash of the target could lose writes that a position already counts.
+        if (copy.is("translog.durability", "async")) {
+            changes.put("index.translog.durability", "request");
+        }
+        return changes;
+    }
+
+    /** The body of the request that gives a copy this mapping. Empty if it has it. */
+    public Optional<JsonNode> mappingFor(Definition copy) {
+        if (!(mapping.deepCopy() instanceof ObjectNode update) || mapping.equals(copy.mapping())) {
+            return Optional.empty();
+        }
+        // An update keeps what it does not name.
+        copy.mapping()
+                .path("runtime")
+                .forEachEntry((field, _) -> update.withObjectProperty("runtime").putIfAbsent(field, update.nullNode()));
+        if (copy.mapping().has("dynamic_templates")) {
+            update.putIfAbsent("dynamic_templates", update.arrayNode());
+        }
+        return Optional.of(update);
+    }
+}

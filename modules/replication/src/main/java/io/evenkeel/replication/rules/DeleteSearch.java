@@ -1,0 +1,148 @@
+package io.evenkeel.replication.rules;
+
+import io.evenkeel.writer.ObstacleException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the documents that the source has deleted, which no search shows. Both shards have the same documents in the
+ * same order, and the target has the deleted ones too. So it counts both between common documents, and descends where
+ * the target has more. The order only saves time: if that does not explain the difference, it reads all ids. For one
+ * use.
+ */
+public final class DeleteSearch {
+
+    /** A request costs more than a document, so each one serves so many sections. */
+    private static final int SECTIONS_AT_ONCE = 100;
+    private static final int PIVOTS_PER_SECTION = 6;
+    private static final int FEWEST_PIVOTS = 64;
+
+    /** Reading so many ids costs about as much as further levels of counting. */
+    private static final int IDS_PER_DELETE = 30;
+
+    private final Listing source;
+    private final Listing target;
+    private final Listing.Visitor deleted;
+    /** The sequence numbers of the documents that would make the counts differ without a delete. */
+    private final NavigableSet<Long> ignoredInSource = new TreeSet<>();
+    private final NavigableSet<Long> ignoredInTarget = new TreeSet<>();
+
+    /** Both shards between the same two documents. */
+    private record Section(SeqNoRange inSource, SeqNoRange inTarget, long documents, long surplus) {
+
+        boolean isWorthSplitting() {
+            return documents > IDS_PER_DELETE * surplus;
+        }
+    }
+
+    /**
+     * @param source opened after {@code target}, so that it knows each document that has been copied again meanwhile
+     * @param deleted gets the documents as the target has them, some perhaps twice
+     */
+    public DeleteSearch(Listing source, Listing target, Listing.Visitor deleted) {
+        this.source = source;
+        this.target = target;
+        this.deleted = deleted;
+    }
+
+    /**
+     * Returns false if the target lacks documents.
+     *
+     * @param position read before both listings were opened
+     */
+    public boolean run(Position position) throws ObstacleException, InterruptedException {
+        var rejected = List.copyOf(position.rejected().keySet());
+        ignoredInSource.addAll(source.lookUp(rejected).values());
+        ignoredInTarget.addAll(target.lookUp(rejected).values());
+        source.list(List.of(SeqNoRange.above(position.source().copiedUpTo())),
+                newer -> ignoredInTarget.addAll(target.lookUp(ids(newer)).values()));
+        var whole = measure(List.of(SeqNoRange.upTo(position.source().copiedUpTo())),
+                List.of(SeqNoRange.upTo(position.target().ownUpTo()))).getFirst();
+        return descend(List.of(whole)) == whole.surplus() || scan(List.of(whole)) == whole.surplus();
+    }
+
+    /** Returns how many it has found. */
+    private long descend(List<Section> sections) throws ObstacleException, InterruptedException {
+        long found = 0;
+        for (var part : sections.stream()
+                .filter(section -> section.surplus() > 0)
+                .gather(Gatherers.windowFixed(SECTIONS_AT_ONCE))
+                .toList()) {
+            var large = part.stream().filter(Section::isWorthSplitting).toList();
+            var smaller = large.isEmpty() ? large : split(large);
+            found += smaller.size() == large.size()
+                    ? scan(part)
+                    : scan(part.stream().filter(section -> !section.isWorthSplitting()).toList()) + descend(smaller);
+        }
+        return found;
+    }
+
+    private List<Section> split(List<Section> sections) throws ObstacleException, InterruptedException {
+        var pivots = target
+                .sample(sections.stream().map(Section::inTarget).toList(),
+                        Math.max(FEWEST_PIVOTS, PIVOTS_PER_SECTION * sections.size()))
+                .stream()
+                .sorted(Comparator.comparingLong(Hit::seqNo))
+                .toList();
+        var originals = source.lookUp(ids(pivots));
+        var inSource = new ArrayList<SeqNoRange>();
+        var inTarget = new ArrayList<SeqNoRange>();
+        for (var section : sections) {
+            inSource.add(section.inSource());
+            inTarget.add(section.inTarget());
+            for (var pivot : pivots) {
+                long original = originals.getOrDefault(pivot.id(), -1L);
+                if (inSource.getLast().contains(original) && inTarget.getLast().contains(pivot.seqNo())
+                        && pivot.seqNo() < section.inTarget().upTo()) {
+                    splitLast(inSource, original);
+                    splitLast(inTarget, pivot.seqNo());
+                }
+            }
+        }
+        return measure(inSource, inTarget);
+    }
+
+    private static void splitLast(List<SeqNoRange> ranges, long seqNo) {
+        var last = ranges.removeLast();
+        ranges.add(new SeqNoRange(last.after(), seqNo));
+        ranges.add(new SeqNoRange(seqNo, last.upTo()));
+    }
+
+    private List<Section> measure(List<SeqNoRange> inSource, List<SeqNoRange> inTarget)
+            throws ObstacleException, InterruptedException {
+        var expected = source.count(inSource);
+        var actual = target.count(inTarget);
+        return IntStream.range(0, inSource.size()).mapToObj(i -> {
+            long documents = actual.get(i) - countIn(ignoredInTarget, inTarget.get(i));
+            return new Section(inSource.get(i), inTarget.get(i), documents,
+                    documents - expected.get(i) + countIn(ignoredInSource, inSource.get(i)));
+        }).toList();
+    }
+
+    private static int countIn(NavigableSet<Long> seqNos, SeqNoRange range) {
+        return seqNos.subSet(range.after(), false, range.upTo(), true).size();
+    }
+
+    private long scan(List<Section> sections) throws ObstacleException, InterruptedException {
+        var found = new AtomicLong();
+        target.list(sections.stream().map(Section::inTarget).toList(), page -> {
+            var existing = source.lookUp(ids(page));
+            var gone = page.stream()
+                    .filter(hit -> !existing.containsKey(hit.id()) && !ignoredInTarget.contains(hit.seqNo()))
+                    .toList();
+            found.addAndGet(gone.size());
+            deleted.visit(gone);
+        });
+        return found.get();
+    }
+
+    private static List<String> ids(List<Hit> hits) {
+        return hits.stream().map(Hit::id).toList();
+    }
+}

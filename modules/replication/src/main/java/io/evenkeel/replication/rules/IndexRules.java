@@ -1,0 +1,97 @@
+package io.evenkeel.replication.rules;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the next step for each index. In doubt, the target keeps what it has.
+ *
+ * @param registry read after the catalog of the target. So it has the link of each copy in that catalog
+ */
+public record IndexRules(Selection selection, Catalog source, Catalog target, Registry registry) {
+
+    private static final Step RESTORED =
+            new Step.Stop("the source was restored from a snapshot, so the target may have newer documents");
+
+    /**
+     * @param name one of {@link Selection#findNames}
+     * @param isReady whether the copy of an index may get its aliases
+     */
+    public Step next(String name, Predicate<String> isReady) {
+        var original = source.indices().get(name);
+        var copy = target.indices().get(name);
+        var link = registry.links().get(name);
+        var refusal = Optional.ofNullable(original).flatMap(selection::findRefusal);
+        if (refusal.isPresent()) {
+            return new Step.Refuse(refusal.get());
+        }
+        var retiring = Optional.ofNullable(copy).flatMap(found -> registry.findRetired(found.uuid()));
+        if (retiring.isPresent()) {
+            return new Step.FinishRetiring(retiring.get());
+        }
+        if (link == null) {
+            return start(requireNonNull(original), copy);
+        }
+        if (!link.sourceCluster().equals(source.clusterUuid())) {
+            return new Step.Stop("the source is another cluster than the one that has filled the target");
+        }
+        if (copy != null && link.targetUuid() != null && !copy.uuid().equals(link.targetUuid())) {
+            return new Step.Stop("another program has replaced the copy in the target");
+        }
+        if (original == null || !original.uuid().equals(link.sourceUuid())) {
+            return afterDeletion(name, link, original, copy, isReady);
+        }
+        return link.targetUuid() == null ? create(original, copy) : follow(original, copy);
+    }
+
+    private Step start(IndexMetadata original, @Nullable IndexMetadata occupant) {
+        boolean isRestored = registry.retired()
+                .stream()
+                .anyMatch(old -> old.name().equals(original.name()) && old.deleted() != null
+                        && isRestored(original, old.deleted()));
+        return isRestored ? RESTORED : create(original, occupant);
+    }
+
+    private static Step create(IndexMetadata original, @Nullable IndexMetadata occupant) {
+        return original.isOpen() ? new Step.Create(original, occupant) : new Step.Wait("it is closed in the source");
+    }
+
+    private static Step follow(IndexMetadata original, @Nullable IndexMetadata copy) {
+        if (copy == null) {
+            return new Step.Stop("another program has deleted the copy in the target");
+        }
+        return original.isOpen() && copy.isOpen()
+                ? new Step.Follow(original, copy)
+                : new Step.Wait("it is closed in the " + (original.isOpen() ? "target" : "source"));
+    }
+
+    private Step afterDeletion(String name, Link link, @Nullable IndexMetadata recreated, @Nullable IndexMetadata copy,
+            Predicate<String> isReady) {
+        if (recreated != null && isRestored(recreated, link)) {
+            return RESTORED;
+        }
+        if (recreated == null && copy != null) {
+            var aliases = source.aliases();
+            // Its aliases leave it first. Its own name can become an alias only afterwards.
+            boolean isNeeded = copy.names()
+                    .anyMatch(used -> aliases.getOrDefault(used, Set.of())
+                            .stream()
+                            .filter(successor -> selection.findPattern(requireNonNull(source.indices().get(successor)))
+                                    .isPresent())
+                            .anyMatch(successor -> !isReady.test(successor) || !used.equals(name)));
+            if (isNeeded) {
+                return new Step.AwaitSuccessor();
+            }
+        }
+        return new Step.Retire(link, target.find(name, link.targetUuid()));
+    }
+
+    /** A restore after a deletion gives the index a new UUID, as a rebuild does. But it keeps the time of creation. */
+    private static boolean isRestored(IndexMetadata index, Link deleted) {
+        return !index.uuid().equals(deleted.sourceUuid()) && !index.createdAt().isAfter(deleted.sourceCreatedAt());
+    }
+}

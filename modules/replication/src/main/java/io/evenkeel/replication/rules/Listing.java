@@ -1,0 +1,28 @@
+package io.evenkeel.replication.rules;
+
+import io.evenkeel.writer.ObstacleException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The ids and sequence numbers of one shard, at one point in time. Ranges are in ascending order, and do not overlap.
+ */
+public interface Listing {
+
+    @FunctionalInterface
+    interface Visitor {
+
+        void visit(List<Hit> page) throws ObstacleException, InterruptedException;
+    }
+
+    /** The number of documents in each range. */
+    List<Long> count(List<SeqNoRange> ranges) throws ObstacleException, InterruptedException;
+
+    /** Up to so many random documents. */
+    List<Hit> sample(List<SeqNoRange> ranges, int size) throws ObstacleException, InterruptedException;
+
+    /** The sequence numbers of those that exist. */
+    Map<String, Long> lookUp(List<String> ids) throws ObstacleException, InterruptedException;
+
+    void list(List<SeqNoRange> ranges, Visitor visitor) throws ObstacleException, InterruptedException;
+}

@@ -1,0 +1,135 @@
+package io.evenkeel.replication.rules;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far one shard is copied. The target stores it, and each change is a conditional write.
+ *
+ * @param rejected the documents that the target has refused, by id
+ * @param stopped why a person must decide; null while it may be copied
+ */
+public record Position(Source source, Target target, Map<String, Rejected> rejected, @Nullable String stopped) {
+
+    /** Of one shard. So many mean that the index is at fault, and not its documents. */
+    public static final int MAX_REJECTED = 10_000;
+
+    public static final String SOURCE_LOSS =
+            "the source was restored or has lost writes, so the target may have newer documents";
+
+    private static final int REASONS_KEPT = 10;
+
+    /**
+     * @param term the primary term under which the history was last checked
+     * @param copiedUpTo the target has each document whose sequence number in the source is at most this
+     * @param deletedUpTo the same for deletes. While it is lower, a search for deletes is due
+     */
+    public record Source(String history, long term, long copiedUpTo, long deletedUpTo) {}
+
+    /**
+     * @param ownUpTo each write up to this sequence number in the target is proved to be ours
+     * @param documents that the shard had then
+     */
+    public record Target(String history, long ownUpTo, long documents, Claims claims) {}
+
+    /** @param reason null except for the first few */
+    public record Rejected(@Nullable String routing, @Nullable String reason) {}
+
+    public static Position start(ShardStats source, long term, ShardStats target) {
+        return new Position(new Source(source.history(), term, -1, -1),
+                new Target(target.history(), -1, 0, Claims.NONE), Map.of(), null);
+    }
+
+    /** Why the shards no longer have what this position counts on. Read their statistics after the position. */
+    public Optional<String> findLoss(ShardStats inSource, ShardStats inTarget) {
+        if (!inSource.history().equals(source.history()) || inSource.maxSeqNo() < source.copiedUpTo()) {
+            return Optional.of(SOURCE_LOSS);
+        }
+        return !inTarget.history().equals(target.history()) || inTarget.maxSeqNo() < target.ownUpTo()
+                ? Optional.of("the target was restored or has lost writes")
+                : Optional.empty();
+    }
+
+    /** Whether the shards have only changed by new writes in the source. */
+    public boolean explains(ShardStats inSource, long term, ShardStats inTarget) {
+        return stopped == null && findLoss(inSource, inTarget).isEmpty() && term == source.term()
+                && inTarget.maxSeqNo() == target.ownUpTo();
+    }
+
+    /** @param documents how many the source has had in the new range. A number without a document may be a delete */
+    public Position copied(long upTo, int documents, long term) {
+        boolean hasNoDeletes = !mayLackDeletes() && upTo - source.copiedUpTo() == documents;
+        return with(new Source(source.history(), term, upTo, hasNoDeletes ? upTo : source.deletedUpTo()));
+    }
+
+    public boolean mayLackDeletes() {
+        return source.deletedUpTo() < source.copiedUpTo();
+    }
+
+    /** @param began the position at the start of the search. An audit since then makes another search necessary */
+    public Position searchedForDeletes(Position began) {
+        return source.deletedUpTo() == began.source().deletedUpTo()
+                ? withDeletedUpTo(began.source().copiedUpTo())
+                : this;
+    }
+
+    /** A late write may have created a document that the source has deleted. */
+    public Position needingSearchForDeletes() {
+        return withDeletedUpTo(source.deletedUpTo() - 1);
+    }
+
+    private Position withDeletedUpTo(long seqNo) {
+        return with(new Source(source.history(), source.term(), source.copiedUpTo(), seqNo));
+    }
+
+    /**
+     * After a bulk request without a gap: the target has given the next sequence numbers to our writes.
+     *
+     * @param applied the claims of those writes
+     * @param before the claims without those of this request
+     * @param failed the claims of its other writes. A failure does not prove that a write was not applied
+     */
+    public Position applied(List<Claim> applied, Claims before, List<Claim> failed, Instant now) {
+        var ids = applied.stream().map(Claim::id).collect(Collectors.toSet());
+        long growth = applied.stream()
+                .mapToLong(claim -> (claim.replaces() == null ? 1 : 0) - (claim.digest() == null ? 1 : 0))
+                .sum();
+        return with(new Target(target.history(), target.ownUpTo() + applied.size(), target.documents() + growth,
+                before.without(claim -> ids.contains(claim.id())).withoutExpired(now).plus(failed, now)));
+    }
+
+    public Position claiming(List<Claim> claims, Instant now) {
+        return with(
+                new Target(target.history(), target.ownUpTo(), target.documents(), target.claims().plus(claims, now)));
+    }
+
+    /** @param sent the ids of a batch, of which the target has refused some */
+    public Position withRejected(Collection<String> sent, Map<String, Rejected> refused) {
+        var all = new LinkedHashMap<>(rejected);
+        sent.forEach(all::remove);
+        long reasons = all.values().stream().filter(each -> each.reason() != null).count();
+        for (var each : refused.entrySet()) {
+            all.put(each.getKey(),
+                    reasons++ < REASONS_KEPT ? each.getValue() : new Rejected(each.getValue().routing(), null));
+        }
+        return new Position(source, target, all, stopped);
+    }
+
+    public Position stop(String reason) {
+        return new Position(source, target, rejected, reason);
+    }
+
+    private Position with(Source next) {
+        return new Position(next, target, rejected, stopped);
+    }
+
+    public Position with(Target next) {
+        return new Position(source, next, rejected, stopped);
+    }
+}

@@ -1,0 +1,29 @@
+package io.evenkeel.replication.rules;
+
+import org.jspecify.annotations.Nullable;
+
+/** What to do next for one name. {@link IndexRules} chooses it. */
+public sealed interface Step {
+
+    /** The index cannot be copied exactly. */
+    record Refuse(String reason) implements Step {}
+
+    /** Copying could destroy data. A person must decide. */
+    record Stop(String reason) implements Step {}
+
+    record Wait(String reason) implements Step {}
+
+    /** @param occupant an index that the target already has under this name. It must be empty */
+    record Create(IndexMetadata source, @Nullable IndexMetadata occupant) implements Step {}
+
+    record Follow(IndexMetadata source, IndexMetadata target) implements Step {}
+
+    /** The source has deleted the index, but searches in the target still need its copy. */
+    record AwaitSuccessor() implements Step {}
+
+    /** The source has deleted the index. The target keeps its copy, if it has one. */
+    record Retire(Link link, @Nullable IndexMetadata target) implements Step {}
+
+    /** A process has begun to retire this index. */
+    record FinishRetiring(RetiredCopy copy) implements Step {}
+}

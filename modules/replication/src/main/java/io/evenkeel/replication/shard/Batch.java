@@ -1,0 +1,81 @@
+package io.evenkeel.replication.shard;
+
+import io.evenkeel.replication.rules.Claim;
+import io.evenkeel.replication.rules.Hit;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.bulk.Write;
+import io.evenkeel.writer.bulk.WriteOutcome;
+import io.evenkeel.writer.elasticsearch.Digester;
+import io.evenkeel.writer.elasticsearch.DocumentId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Turns documents and deletes into conditional writes. No I/O.
+ *
+ * @param documents as the source has them. One without content is too large to read
+ */
+record Batch(Position position, List<Hit> documents, List<DocumentId> deletes) {
+
+    /** The others are most likely new. If one is not, its write fails, and its claim brings it here. */
+    List<DocumentId> toLookUp(boolean expectsRepeats) {
+        var claimed = position.target().claims().stream().map(Claim::id).collect(Collectors.toSet());
+        return Stream.concat(documents.stream()
+                .filter(hit -> expectsRepeats || hit.version() != 1 || claimed.contains(hit.id()))
+                .map(Hit::documentId), deletes.stream()).toList();
+    }
+
+    /**
+     * In the order of the source.
+     *
+     * @param existing those of {@link #toLookUp} that the target has
+     */
+    List<Write> writes(Map<String, Hit> existing) throws ObstacleException {
+        if (existing.values().stream().anyMatch(hit -> hit.seqNo() > position.target().ownUpTo())) {
+            throw Obstacle.Kind.UNAVAILABLE.exception("the target has new writes, which must be checked first");
+        }
+        Function<String, Write.Condition> condition = id -> Optional
+                .ofNullable(existing.get(id)).<Write
+                        .Condition>map(hit -> new Write.Unchanged(hit.seqNo(), hit.primaryTerm()))
+                .orElseGet(Write.Absent::new);
+        return Stream.concat(
+                documents.stream()
+                        .filter(hit -> hit.source() != null)
+                        .map(hit -> new Write(hit.id(), hit.routing(), hit.source(), condition.apply(hit.id()))),
+                deletes.stream()
+                        .filter(id -> existing.containsKey(id.id()))
+                        .map(id -> new Write(id.id(), id.routing(), null, condition.apply(id.id()))))
+                .toList();
+    }
+
+    static Claim claim(Write write, Digester digester) {
+        byte[] source = write.source();
+        return new Claim(write.id(), write.condition() instanceof Write.Unchanged stored ? stored.seqNo() : null,
+                source == null ? null : digester.digest(source).digest());
+    }
+
+    List<String> ids() {
+        return Stream.concat(documents.stream().map(Hit::id), deletes.stream().map(DocumentId::id)).toList();
+    }
+
+    Map<String, Position.Rejected> rejected(List<Write> writes, List<WriteOutcome> outcomes) {
+        var rejected = new LinkedHashMap<String, Position.Rejected>();
+        documents.stream()
+                .filter(hit -> hit.source() == null)
+                .forEach(hit -> rejected.put(hit.id(), new Position.Rejected(hit.routing(),
+                        "it is larger than 32 MiB, which replication cannot read")));
+        for (int i = 0; i < writes.size(); i++) {
+            if (outcomes.get(i) instanceof WriteOutcome.Refused(String reason)) {
+                rejected.put(writes.get(i).id(), new Position.Rejected(writes.get(i).routing(), reason));
+            }
+        }
+        return rejected;
+    }
+}

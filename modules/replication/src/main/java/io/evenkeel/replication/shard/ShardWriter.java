@@ -1,0 +1,216 @@
+package io.evenkeel.replication.shard;
+
+import static java.util.Objects.requireNonNull;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.text.Counts;
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.Pager;
+import io.evenkeel.replication.cluster.PointInTime;
+import io.evenkeel.replication.cluster.Primary;
+import io.evenkeel.replication.cluster.StateStore;
+import io.evenkeel.replication.definition.Format;
+import io.evenkeel.replication.rules.Audit;
+import io.evenkeel.replication.rules.Claim;
+import io.evenkeel.replication.rules.Hit;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.SeqNoRange;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.bulk.BulkRequest;
+import io.evenkeel.writer.bulk.Write;
+import io.evenkeel.writer.bulk.WriteOutcome;
+import io.evenkeel.writer.elasticsearch.DocumentId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes to one shard of the target, and keeps its position. It replaces or deletes only documents that are proved to
+ * be ours: it reads their sequence numbers, claims the writes in the position, and sends them with those numbers as
+ * conditions. So a process that wakes up late cannot overwrite a newer write. Thread-safe.
+ */
+final class ShardWriter {
+
+    private static final String BULK = "/_bulk?pipeline=_none&timeout=10s&filter_path=error,items.*._index,items.*._id,"
+            + "items.*.status,items.*.result,items.*.error,items.*._seq_no";
+
+    private final Clusters clusters;
+    private final String copyUuid;
+    private final int number;
+    private volatile StateStore.@Nullable Stored<Position> stored;
+    private volatile boolean mayBeOutdated;
+    /** After a request that the target has applied in part, it has documents that look new. */
+    private boolean expectsRepeats;
+
+    ShardWriter(Clusters clusters, String copyUuid, int number) {
+        this.clusters = clusters;
+        this.copyUuid = copyUuid;
+        this.number = number;
+    }
+
+    /** Empty before the first {@link #load}. */
+    Optional<Position> find() {
+        return Optional.ofNullable(stored).map(StateStore.Stored::value);
+    }
+
+    /** Whether a write of the position has failed, so that only {@link #load} can say what is stored. */
+    boolean mayBeOutdated() {
+        return mayBeOutdated;
+    }
+
+    Position position() {
+        return find().orElseThrow();
+    }
+
+    /**
+     * @throws ObstacleException also if another process has moved the position since the last call, so that only one
+     *     works
+     */
+    synchronized void load(Position start) throws ObstacleException {
+        var known = stored;
+        var found = clusters.store().readPosition(copyUuid, number, known);
+        if (found == null) {
+            stored = null;
+            store(start);
+            return;
+        }
+        stored = found;
+        mayBeOutdated = false;
+        if (known != null && !known.version().equals(found.version())) {
+            throw new ObstacleException(ShardCopy.TAKEN);
+        }
+    }
+
+    void requireNotStopped() throws ObstacleException {
+        String reason = position().stopped();
+        if (reason != null) {
+            throw Obstacle.Kind.NEEDS_RESTORE.exception(reason);
+        }
+    }
+
+    synchronized void update(UnaryOperator<Position> change) throws ObstacleException {
+        store(change.apply(position()));
+    }
+
+    private void store(Position next) throws ObstacleException {
+        mayBeOutdated = true;
+        var written = clusters.store().writePosition(copyUuid, number, next, stored);
+        if (written == null) {
+            throw new ObstacleException(ShardCopy.TAKEN);
+        }
+        stored = written;
+        mayBeOutdated = false;
+    }
+
+    /** The write is conditional, so a conclusion from an outdated position stops nothing. */
+    synchronized ObstacleException stop(String reason) throws ObstacleException {
+        store(position().stop(reason));
+        return Obstacle.Kind.NEEDS_RESTORE.exception(reason);
+    }
+
+    /**
+     * @param documents as the source has them. One without content is too large, and counts as rejected
+     * @param deletes the documents that the source has not
+     * @param advance changes the position once each write is applied or rejected
+     */
+    synchronized void write(Primary target, Format format, List<Hit> documents, List<DocumentId> deletes,
+            UnaryOperator<Position> advance) throws ObstacleException, InterruptedException {
+        requireNotStopped();
+        var batch = new Batch(position(), documents, deletes);
+        var existing = target.get(batch.toLookUp(expectsRepeats));
+        var writes = batch.writes(existing);
+        var sent = writes.isEmpty() ? new Sent(position(), List.of()) : send(target, format, writes);
+        var deferred = sent.outcomes()
+                .stream()
+                .flatMap(outcome -> outcome instanceof WriteOutcome.Deferred(var obstacle)
+                        ? Stream.of(obstacle)
+                        : Stream.empty())
+                .findFirst();
+        expectsRepeats = deferred.isPresent()
+                || (expectsRepeats && documents.stream().allMatch(hit -> existing.containsKey(hit.id())));
+        if (deferred.isPresent()) {
+            store(sent.position());
+            throw new ObstacleException(deferred.get());
+        }
+        var rejected = batch.rejected(writes, sent.outcomes());
+        var next = sent.position().withRejected(batch.ids(), rejected);
+        if (next.rejected().size() > Position.MAX_REJECTED) {
+            store(sent.position());
+            throw Obstacle.Kind.NEEDS_RESTORE.exception("the target rejects more than "
+                    + Counts.exact(Position.MAX_REJECTED) + " documents of one shard: "
+                    + rejected.values().iterator().next().reason() + ". Remove that cause, and replication continues");
+        }
+        store(advance.apply(next));
+    }
+
+    /** @param position knows which of the writes the target has. It is not stored yet */
+    private record Sent(Position position, List<WriteOutcome> outcomes) {}
+
+    private Sent send(Primary target, Format format, List<Write> writes)
+            throws ObstacleException, InterruptedException {
+        var now = clusters.clock().instant();
+        var before = position().target();
+        var claims = writes.stream().map(write -> Batch.claim(write, format.digester())).toList();
+        var request = new BulkRequest(writes, target.index().name(), false);
+        byte[] body = request.body();
+        store(position().claiming(claims, now));
+        // A bulk request would create a missing index.
+        var answer = clusters.target()
+                .client()
+                .postOnce(Cluster.path(clusters.target().reread(target.index()).name()) + BULK, body);
+        var outcomes = request.evaluate(answer);
+        var byResult = IntStream.range(0, writes.size())
+                .boxed()
+                .collect(Collectors.partitioningBy(i -> outcomes.get(i).isTaken(),
+                        Collectors.mapping(claims::get, Collectors.toList())));
+        var applied = requireNonNull(byResult.get(true));
+        long last =
+                answer.body().findValues("_seq_no").stream().mapToLong(JsonNode::asLong).max().orElse(before.ownUpTo());
+        return new Sent(last == before.ownUpTo() + applied.size()
+                ? position().applied(applied, before.claims(), requireNonNull(byResult.get(false)), now)
+                : audit(target.index(), format, applied), outcomes);
+    }
+
+    /** Explains the sequence numbers that the target has used since the position was stored, or stops. */
+    synchronized void audit(IndexMetadata copy, Format format) throws ObstacleException, InterruptedException {
+        store(audit(copy, format, List.of()));
+    }
+
+    /** @param applied the writes that the target has just acknowledged */
+    private Position audit(IndexMetadata copy, Format format, List<Claim> applied)
+            throws ObstacleException, InterruptedException {
+        var before = position().target();
+        var target = Primary.read(clusters.target(), copy, number).awaitDurable();
+        long end = target.stats().maxSeqNo();
+        var audit = new Audit(before);
+        clusters.target().index(copy.name()).refresh();
+        try (var view = new PointInTime(target, format.maxHits(), clusters.limits())) {
+            view.list(List.of(SeqNoRange.above(before.ownUpTo())), Pager.forDocuments(), format.inTarget(), page -> {
+                for (var hit : page) {
+                    if (hit.source() == null
+                            || !audit.accept(hit.id(), format.digester().digest(hit.source()).digest())) {
+                        throw stop("another program has written document " + hit.id() + " in the target");
+                    }
+                }
+            });
+            var proved = audit.conclude(view.count(List.of(SeqNoRange.upTo(before.ownUpTo()))).getFirst(),
+                    view.lookUp(audit.replacedIds()), end);
+            boolean isQuiet = target.awaitDurable().stats().maxSeqNo() == end;
+            if (proved.isEmpty()
+                    || applied.stream().anyMatch(claim -> claim.digest() != null && !audit.hasSeen(claim.id()))) {
+                throw stop("another program has deleted documents in the target");
+            }
+            if (!isQuiet) {
+                throw Obstacle.Kind.UNAVAILABLE.exception("the target is still applying earlier writes");
+            }
+            return position().with(proved.get()).needingSearchForDeletes();
+        }
+    }
+}

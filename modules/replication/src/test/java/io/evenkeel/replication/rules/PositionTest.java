@@ -1,0 +1,96 @@
+package io.evenkeel.replication.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class PositionTest {
+
+    private static final Instant NOW = Instant.parse("2026-12-01T00:00:00Z");
+    private static final Claim CREATE = new Claim("new", null, 11L);
+    private static final Claim UPDATE = new Claim("old", 3L, 22L);
+    private static final Claim DELETE = new Claim("gone", 4L, null);
+
+    /** Ten documents are copied. */
+    private final Position position = new Position(new Position.Source("a", 1, 9, 9),
+            new Position.Target("b", 9, 10, Claims.NONE), Map.of(), null);
+    private final Position claimed = position.claiming(List.of(CREATE, UPDATE, DELETE), NOW);
+
+    private static ShardStats stats(String history, long maxSeqNo) {
+        return new ShardStats("node", history, maxSeqNo, maxSeqNo, 0);
+    }
+
+    @Test
+    void anotherHistoryOrALowerSequenceNumberIsALoss() {
+        assertThat(position.findLoss(stats("a", 20), stats("b", 9))).isEmpty();
+        assertThat(position.findLoss(stats("x", 20), stats("b", 9))).contains(Position.SOURCE_LOSS);
+        assertThat(position.findLoss(stats("a", 8), stats("b", 9))).contains(Position.SOURCE_LOSS);
+        assertThat(position.findLoss(stats("a", 9), stats("x", 9))).get().asString().startsWith("the target");
+        assertThat(position.findLoss(stats("a", 9), stats("b", 8))).get().asString().startsWith("the target");
+    }
+
+    @Test
+    void onlyASequenceNumberWithoutADocumentCallsForASearch() {
+        assertThat(position.copied(19, 10, 1).mayLackDeletes()).isFalse();
+        assertThat(position.copied(19, 9, 1).copied(29, 10, 1).mayLackDeletes()).isTrue();
+    }
+
+    @Test
+    void aSearchThatBeganBeforeAnAuditMustRunAgain() {
+        var began = position.copied(19, 9, 1);
+
+        assertThat(began.searchedForDeletes(began).mayLackDeletes()).isFalse();
+        assertThat(began.needingSearchForDeletes().searchedForDeletes(began).mayLackDeletes()).isTrue();
+    }
+
+    @Test
+    void theClaimOfAFrozenProcessToCreateOutlivesTheSameWriteOfAnother() {
+        var all = List.of(CREATE, UPDATE, DELETE);
+
+        var after = claimed.claiming(all, NOW).applied(all, claimed.target().claims(), List.of(), NOW).target();
+
+        assertThat(after.claims().stream()).containsExactly(CREATE);
+        assertThat(after.claims().withoutExpired(NOW.plus(Claims.KEPT_FOR)).stream()).isEmpty();
+        assertThat(List.of(after.ownUpTo(), after.documents())).containsExactly(12L, 10L);
+    }
+
+    @Test
+    void anAuditAcceptsOnlyTheClaimedContent() {
+        var audit = new Audit(claimed.target());
+
+        assertThat(audit.accept("new", 11)).isTrue();
+        assertThat(audit.accept("old", 11)).isFalse();
+        assertThat(audit.accept("other", 11)).isFalse();
+    }
+
+    @Test
+    void claimsExplainTheDocumentsThatTheyHaveReplacedOrDeletedAndNoMore() {
+        var audit = new Audit(claimed.target());
+        audit.accept("old", 22);
+
+        assertThat(audit.conclude(8, Map.of("old", 10L), 11))
+                .contains(new Position.Target("b", 11, 9, Claims.NONE.plus(List.of(CREATE), NOW)));
+        assertThat(audit.conclude(7, Map.of("old", 10L), 12)).isEmpty();
+        assertThat(audit.conclude(8, Map.of("old", 10L, "gone", 4L), 11)).isEmpty();
+    }
+
+    @Test
+    void aClaimToUpdateDoesNotExplainADelete() {
+        assertThat(new Audit(claimed.target()).conclude(9, Map.of("gone", 4L), 10)).isEmpty();
+    }
+
+    @Test
+    void aShardIsCompleteAsOfTheLastTimeAtWhichTheSourceHadNothingMore() {
+        var freshness = new Freshness();
+        freshness.observe(5, NOW);
+        freshness.observe(5, NOW.plusSeconds(1));
+        freshness.observe(9, NOW.plusSeconds(2));
+
+        assertThat(freshness.completeAsOf(4)).isEmpty();
+        assertThat(freshness.completeAsOf(8)).contains(NOW.plusSeconds(1));
+        assertThat(freshness.completeAsOf(9)).contains(NOW.plusSeconds(2));
+    }
+}
