@@ -6,6 +6,7 @@ import io.evenkeel.lab.bench.BenchOptions;
 import io.evenkeel.lab.bench.Report;
 import io.evenkeel.lab.bench.kafka.CompareBench;
 import io.evenkeel.lab.bench.kafka.DetectionBench;
+import io.evenkeel.lab.bench.kafka.ReplicationBench;
 import io.evenkeel.lab.bench.kafka.TopologyBench;
 import io.evenkeel.lab.bench.kafka.WritesBench;
 import java.util.Iterator;
@@ -26,8 +27,8 @@ import picocli.CommandLine.Spec;
         evenkeel bench writes --check""")
 public final class BenchCommand implements Callable<Integer> {
 
-    private static final List<Bench> BENCHES =
-            List.of(new DetectionBench(), new TopologyBench(), new WritesBench(), new CompareBench());
+    private static final List<Bench> BENCHES = List.of(new DetectionBench(), new TopologyBench(), new WritesBench(),
+            new CompareBench(), new ReplicationBench());
 
     @Spec
     private CommandSpec spec;
