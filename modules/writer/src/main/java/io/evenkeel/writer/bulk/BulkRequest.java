@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.elasticsearch.Answer;
 import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -57,11 +58,43 @@ public record BulkRequest(List<Write> writes, String index, boolean appends) {
     private static byte[] onOneLine(byte[] json) {
         byte[] line = json.clone();
         for (int i = 0; i < line.length; i++) {
-            if (line[i] == '\n' || line[i] == '\r') {
+            if (line[i] == '"') {
+                i = endOfString(line, i);
+            } else if (line[i] == '/' && i + 1 < line.length) {
+                // Elasticsearch accepts comments. One that ends at a line break would hide the rest of the document.
+                int end = endOfComment(line, i);
+                Arrays.fill(line, i, end + 1, (byte) ' ');
+            } else if (isLineBreak(line[i])) {
                 line[i] = ' ';
             }
         }
         return line;
+    }
+
+    /** A line break in a string is invalid, but must not add an action to the request. */
+    private static int endOfString(byte[] json, int start) {
+        int end = start + 1;
+        for (boolean isEscaped = false; end < json.length && (isEscaped || json[end] != '"'); end++) {
+            isEscaped = !isEscaped && json[end] == '\\';
+            if (isLineBreak(json[end])) {
+                json[end] = ' ';
+            }
+        }
+        return end;
+    }
+
+    private static int endOfComment(byte[] json, int start) {
+        boolean isBlock = json[start + 1] == '*';
+        int end = start + 1;
+        while (end < json.length - 1
+                && !(isBlock ? end > start + 2 && json[end - 1] == '*' && json[end] == '/' : isLineBreak(json[end]))) {
+            end++;
+        }
+        return end;
+    }
+
+    private static boolean isLineBreak(byte character) {
+        return character == '\n' || character == '\r';
     }
 
     /** One outcome for each write. */

@@ -46,7 +46,7 @@ public record BulkTarget(TargetIndex index, String inspected, boolean skipsPipel
         index.requireResolvesTo(inspected);
         fence.run();
         return request.evaluate(
-                index.cluster().postOnce("/" + index.name() + PATH + (skipsPipeline ? "&pipeline=_none" : ""), body));
+                index.cluster().postOnce(index.path() + PATH + (skipsPipeline ? "&pipeline=_none" : ""), body));
     }
 
     /**

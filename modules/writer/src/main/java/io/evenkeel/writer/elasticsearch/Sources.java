@@ -1,5 +1,6 @@
 package io.evenkeel.writer.elasticsearch;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonFactory;
@@ -28,6 +29,9 @@ public final class Sources {
             .disable(JsonFactory.Feature.CHARSET_DETECTION)
             .build());
 
+    /** With one character for each byte. */
+    private static final String SOURCE_WITH_BOM = new String("\"_source\":\uFEFF".getBytes(UTF_8), ISO_8859_1);
+
     private Sources() {}
 
     /** Each {@code _source} becomes a binary node. The result is a missing node if the answer is not JSON. */
@@ -35,7 +39,11 @@ public final class Sources {
         try (var parser = JSON.createParser(answer)) {
             return parser.nextToken() == null ? JSON.missingNode() : readNode(parser, answer);
         } catch (IOException _) {
-            return JSON.missingNode();
+            // Elasticsearch accepts a document that starts with a byte order mark, and copies that into its answers.
+            String bytes = new String(answer, ISO_8859_1);
+            return bytes.contains(SOURCE_WITH_BOM)
+                    ? parseAnswer(bytes.replace(SOURCE_WITH_BOM, "\"_source\":").getBytes(ISO_8859_1))
+                    : JSON.missingNode();
         }
     }
 

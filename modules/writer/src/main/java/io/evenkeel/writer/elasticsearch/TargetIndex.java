@@ -45,8 +45,8 @@ public record TargetIndex(ClusterClient cluster, String name, boolean appends) {
      */
     public Optional<IndexState> read() throws ObstacleException {
         // Statistics first: a node that has no cluster state yet refuses them, instead of denying the index.
-        var answer = cluster.get("/" + name + STATS + "&" + skipClosed());
-        var described = answer.isSuccess() ? cluster.get("/" + name + DEFINITION) : answer;
+        var answer = cluster.get(path() + STATS + "&" + skipClosed());
+        var described = answer.isSuccess() ? cluster.get(path() + DEFINITION) : answer;
         if (described.errorType().equals("index_not_found_exception")) {
             return Optional.empty();
         }
@@ -127,7 +127,7 @@ public record TargetIndex(ClusterClient cluster, String name, boolean appends) {
      * Cheap: a node answers from its memory.
      */
     public void requireResolvesTo(String index) throws ObstacleException {
-        var answer = cluster.get("/_resolve/index/" + name);
+        var answer = cluster.get("/_resolve/index" + path());
         var found = answer.status() == 404 ? answer.body() : answer.orThrow();
         var members = Stream.of("/aliases/0/indices", "/data_streams/0/backing_indices")
                 .flatMap(list -> found.at(list).valueStream())
@@ -187,7 +187,7 @@ public record TargetIndex(ClusterClient cluster, String name, boolean appends) {
 
     /** Makes each applied write searchable. */
     public void refresh() throws ObstacleException {
-        complete(cluster.send("POST", "/" + name + "/_refresh?" + skipClosed(), ""));
+        complete(cluster.send("POST", path() + "/_refresh?" + skipClosed(), ""));
     }
 
     /** @throws ObstacleException also if the result is partial */
@@ -226,6 +226,9 @@ public record TargetIndex(ClusterClient cluster, String name, boolean appends) {
     /** A partial result would look like lost documents. */
     public JsonNode complete(Answer answer) throws ObstacleException {
         var body = answer.orThrow();
+        if (body.isMissingNode()) {
+            throw UNAVAILABLE.exception("the answer of " + cluster.name() + " for " + name + " is not valid JSON");
+        }
         if (body.path("timed_out").asBoolean() || body.at("/_shards/failed").asInt() > 0
                 || body.at("/_shards/total").asInt() == 0) {
             throw UNAVAILABLE.exception("not all shards of " + name + " have answered in " + cluster.name());
