@@ -14,6 +14,7 @@ import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.ShardStats;
 import io.evenkeel.replication.rules.Step;
 import io.evenkeel.writer.Deadline;
+import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.elasticsearch.ClusterClient;
 import java.time.Duration;
@@ -44,6 +45,8 @@ public final class Replicator implements AutoCloseable {
     private static final Duration LONGEST_POLL = Duration.ofSeconds(2);
     /** With many indices, the polls take a quarter of the time. */
     private static final int POLL_SHARE = 4;
+    /** Polls that fail for a shorter time are not reported. A new index, for example, has no shard for a moment. */
+    private static final Duration BRIEF_FAILURE = Duration.ofSeconds(5);
     private static final Duration STOP_WITHIN = Duration.ofSeconds(4);
 
     /**
@@ -83,7 +86,17 @@ public final class Replicator implements AutoCloseable {
 
     /** @throws ObstacleException if the first poll fails. After it, the replication retries by itself */
     public void start() throws ObstacleException {
-        poll();
+        var patience = Deadline.after(BRIEF_FAILURE);
+        while (isFirstPoll) {
+            try {
+                poll();
+            } catch (ObstacleException failed) {
+                if (failed.obstacle().kind() != Obstacle.Kind.UNAVAILABLE || patience.hasPassed()
+                        || !waitFor(Deadline.after(POLL))) {
+                    throw failed;
+                }
+            }
+        }
         threads.execute(this::pollUntilClosed);
     }
 
@@ -92,23 +105,29 @@ public final class Replicator implements AutoCloseable {
     }
 
     private void pollUntilClosed() {
-        var givesUp = Deadline.after(IndexWorker.PATIENCE);
+        var lastSuccess = Deadline.after(Duration.ZERO);
         var next = Deadline.after(POLL);
         while (waitFor(next)) {
             long began = System.nanoTime();
             try {
                 poll();
-                givesUp = Deadline.after(IndexWorker.PATIENCE);
+                lastSuccess = Deadline.after(Duration.ZERO);
             } catch (ObstacleException failed) {
-                status = status.failing(failed.obstacle().text(), givesUp.hasPassed());
+                report(failed.obstacle().text(), lastSuccess);
             } catch (RejectedExecutionException _) {
                 return;
             } catch (RuntimeException bug) {
                 LOG.atError().setCause(bug).log("replication failed");
-                status = status.failing("an unexpected error is in the log: " + bug, givesUp.hasPassed());
+                report("an unexpected error is in the log: " + bug, lastSuccess);
             }
             next = new Deadline(began
                     + Math.clamp(POLL_SHARE * (System.nanoTime() - began), POLL.toNanos(), LONGEST_POLL.toNanos()));
+        }
+    }
+
+    private void report(String failure, Deadline lastSuccess) {
+        if (lastSuccess.plus(BRIEF_FAILURE).hasPassed()) {
+            status = status.failing(failure, lastSuccess.plus(IndexWorker.PATIENCE).hasPassed());
         }
     }
 
@@ -129,7 +148,7 @@ public final class Replicator implements AutoCloseable {
         workers.keySet().retainAll(names);
         names.forEach(name -> workers.computeIfAbsent(name,
                 _ -> new IndexWorker(name, clusters, threads, events, isFirstPoll && mayRefill(name, rules), now)));
-        isFirstPoll = false;
+
         var early = each((name, _) -> rules.next(name, _ -> false));
         var followed = early.values()
                 .stream()
@@ -140,6 +159,10 @@ public final class Replicator implements AutoCloseable {
         workers.forEach((name, worker) -> worker.observe(requireNonNull(early.get(name)), inSource, now));
         var ready = each((name, worker) -> worker.isReady(worker.status(requireNonNull(early.get(name)))));
         act(rules, name -> ready.getOrDefault(name, false), inSource, inTarget);
+        if (isFirstPoll && !settings.refill().isEmpty() && names.stream().noneMatch(name -> mayRefill(name, rules))) {
+            events.accept("Nothing to refill: no selected index matches " + String.join(", ", settings.refill()));
+        }
+        isFirstPoll = false;
     }
 
     private void act(IndexRules rules, Predicate<String> isReady, Map<String, List<ShardStats>> inSource,

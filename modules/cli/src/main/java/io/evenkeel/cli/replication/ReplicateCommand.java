@@ -8,6 +8,7 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.server.process.ShutdownSignal;
+import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.elasticsearch.ClusterClient;
 import java.time.Duration;
@@ -94,6 +95,9 @@ public final class ReplicateCommand implements Callable<Integer> {
                         new Replicator(sourceClient, targetClient, settings, InstantSource.system(), display::event)) {
             return isDryRun ? display.printPlan(replicator.plan()) : run(replicator, display, signal);
         } catch (ObstacleException | IllegalStateException failed) {
+            if (failed instanceof ObstacleException wrong && wrong.obstacle().kind() == Obstacle.Kind.UNSAFE) {
+                throw new ParameterException(spec.commandLine(), wrong.getMessage(), wrong);
+            }
             spec.commandLine().getErr().println("Could not replicate: " + failed.getMessage());
             return ReplicationDisplay.UNREACHABLE;
         }

@@ -192,9 +192,7 @@ final class ReplicationDisplay {
         }
         boolean isComplete =
                 status.indices().stream().allMatch(index -> index.reason() == null && index.progress().rejected() == 0);
-        return isComplete && status.problems().isEmpty() && !(status.indices().isEmpty() && status.retired().isEmpty())
-                ? 0
-                : INCOMPLETE;
+        return isComplete && status.problems().isEmpty() && !status.indices().isEmpty() ? 0 : INCOMPLETE;
     }
 
     /** Returns the exit code. */

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.writer.testing.TwoClusters;
@@ -201,6 +202,18 @@ final class ReplicateDocumentsFaultIT {
         }
 
         shop.assertEqual("@");
+    }
+
+    @Test
+    @Tag("long")
+    void aByteOrderMarkCommentsAndAPercentSignInTheNameAreNoObstacle() {
+        shop.call(PRIMARY, "PUT", "/@%2561/_doc/1", "\uFEFF{'price': 1}");
+        shop.call(PRIMARY, "PUT", "/@%2561/_doc/2", "{'url': 'a://b\\\\' // it is 'one\n, /* 'two\n */ 'price': 2}");
+
+        assertThat(shop.once(0, "--refill", "mistyped")).contains("Nothing to refill");
+
+        assertThat(shop.documents(STANDBY, "@%2561").values()).map(JsonNode::toString)
+                .containsExactlyInAnyOrder(shop.expand("{'price':1}"), shop.expand("{'url':'a://b\\\\','price':2}"));
     }
 
     @Test

@@ -150,7 +150,7 @@ final class ReplicateIndicesFaultIT {
         shop.fillAndReplicate(100);
         shop.call(PRIMARY, "DELETE", "/@", "");
 
-        assertThat(shop.once(0)).contains("keeps the old copy");
+        assertThat(shop.once(1)).contains("keeps the old copy", "no index that matches");
 
         assertThat(shop.get(STANDBY, "/*@*")).isEmpty();
         expireAfter(Duration.ofDays(30));

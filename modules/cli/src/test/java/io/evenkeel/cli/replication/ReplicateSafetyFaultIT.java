@@ -65,7 +65,7 @@ final class ReplicateSafetyFaultIT {
 
         assertThat(shop.get(PRIMARY, "/@*")).isEmpty();
         shop.target = shop.source;
-        assertThat(shop.once(4)).contains("the same cluster");
+        assertThat(shop.once(2)).contains("the same cluster");
     }
 
     @ParameterizedTest
@@ -135,7 +135,7 @@ final class ReplicateSafetyFaultIT {
         var words = List.of(removal.split(" ", -1));
         shop.call(PRIMARY, words.get(0), words.get(1), "");
         if (words.contains("wait")) {
-            shop.once(0);
+            shop.once(1);
         }
         shop.call(PRIMARY, "POST", "/_snapshot/@/old/_restore?wait_for_completion=true", "");
         shop.write("@", IntStream.range(100, 150), 1);
@@ -270,9 +270,8 @@ final class ReplicateSafetyFaultIT {
 
         assertThat(shop.once(1)).contains("@ is stopped");
 
-        shop.once(0, "--refill", "@");
+        shop.once(1, "--refill", "@");
         assertThat(shop.documents(STANDBY, shop.retired().getFirst())).hasSize(11);
-        assertThat(shop.once(1, "--index", "@-mistyped")).contains("no index that matches");
     }
 
     @Test
