@@ -60,10 +60,10 @@ public final class ReplicateCommand implements Callable<Integer> {
     private List<String> indices = new ArrayList<>();
 
     @Option(names = "--once", description = "end when the target has each write from before the start")
-    private boolean isOnce;
+    private boolean once;
 
     @Option(names = "--dry-run", description = "print the plan, and change nothing")
-    private boolean isDryRun;
+    private boolean dryRun;
 
     @Option(names = "--refill", paramLabel = "NAME", split = ",",
             description = "fill this index again if it is stopped. The target keeps what it has as a hidden index")
@@ -87,13 +87,13 @@ public final class ReplicateCommand implements Callable<Integer> {
         var settings = settings();
         var from = logins.primary(source, null, true);
         var to = logins.standby(target, null, true);
-        var display = new ReplicationDisplay(spec.commandLine(), output, indices, isOnce);
+        var display = new ReplicationDisplay(spec.commandLine(), output, indices, once);
         try (var signal = new ShutdownSignal(STOP_WITHIN);
                 var sourceClient = new ClusterClient(logins.connect(from), "the source");
                 var targetClient = new ClusterClient(logins.connect(to), "the target");
                 var replicator =
                         new Replicator(sourceClient, targetClient, settings, InstantSource.system(), display::event)) {
-            return isDryRun ? display.printPlan(replicator.plan()) : run(replicator, display, signal);
+            return dryRun ? display.printPlan(replicator.plan()) : run(replicator, display, signal);
         } catch (ObstacleException | IllegalStateException failed) {
             if (failed instanceof ObstacleException wrong && wrong.obstacle().kind() == Obstacle.Kind.UNSAFE) {
                 throw new ParameterException(spec.commandLine(), wrong.getMessage(), wrong);
@@ -123,7 +123,7 @@ public final class ReplicateCommand implements Callable<Integer> {
         while (!signal.await(SHOWN_EVERY)) {
             var status = replicator.status();
             display.update(status, Instant.now());
-            if (isOnce && status.isSettled()) {
+            if (once && status.isSettled()) {
                 if (status.failure() == null) {
                     replicator.refreshCopies();
                 }
