@@ -25,7 +25,7 @@ final class Job {
     /** It rarely ends, and finding it can cost the creation of an index. */
     private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofMinutes(1);
 
-    /** A race with a change of the source, or a promotion, is over by then. */
+    /** A promotion or a change in the source usually fails fewer attempts, so it is not reported. */
     private static final int ATTEMPTS_BEFORE_REPORT = 3;
 
     /** @param attempts in a row that have failed */
