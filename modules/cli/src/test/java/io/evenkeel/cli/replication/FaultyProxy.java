@@ -9,6 +9,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
@@ -22,10 +25,19 @@ final class FaultyProxy implements AutoCloseable {
         int apply(String path, Runnable forward) throws InterruptedException;
     }
 
+    record Answer(int status, String body) {
+
+        static Answer of(HttpResponse<String> response) {
+            return new Answer(response.statusCode(), response.body());
+        }
+    }
+
     static final Fault NONE = (_, _) -> 0;
 
     volatile URI cluster;
     volatile Fault fault = NONE;
+    /** Replaces the answer to each request whose path starts with the key. */
+    final Map<String, Answer> answers = new ConcurrentHashMap<>();
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
@@ -39,14 +51,24 @@ final class FaultyProxy implements AutoCloseable {
                 Supplier<HttpResponse<String>> forward =
                         () -> Indices.send(cluster, exchange.getRequestMethod(), path, body);
                 int status = fault.apply(path, forward::get);
-                var answer = status == 0 ? forward.get() : null;
-                exchange.sendResponseHeaders(answer == null ? status : answer.statusCode(), 0);
-                exchange.getResponseBody().write((answer == null ? "{}" : answer.body()).getBytes(UTF_8));
+                var answer = status == 0
+                        ? findAnswer(path).orElseGet(() -> Answer.of(forward.get()))
+                        : new Answer(status, "{}");
+                exchange.sendResponseHeaders(answer.status(), 0);
+                exchange.getResponseBody().write(answer.body().getBytes(UTF_8));
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });
         server.start();
+    }
+
+    private Optional<Answer> findAnswer(String path) {
+        return answers.entrySet()
+                .stream()
+                .filter(answer -> path.startsWith(answer.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst();
     }
 
     URI url() {

@@ -11,7 +11,6 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.writer.testing.TwoClusters;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -21,8 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,21 +30,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * installs them.
  */
 @Tag("long")
-final class ReplicateApplicationsClientIT {
+final class ReplicateApplicationsClientIT extends ShopFixture {
 
     private static final Path CACHE = Path.of(System.getProperty("user.home"), ".cache/evenkeel");
     private static final Path SOURCES = Path.of("src/test/applications").toAbsolutePath();
-
-    @AutoClose
-    private static TwoClusters clusters;
-
-    @AutoClose
-    private final Shop shop = new Shop(clusters);
-
-    @BeforeAll
-    static void startClusters() throws IOException {
-        clusters = Shop.startClusters();
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"django", "langchain"})

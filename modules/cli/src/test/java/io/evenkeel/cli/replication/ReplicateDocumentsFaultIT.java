@@ -17,24 +17,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code evenkeel replicate} and each kind of write. {@code .ci/full replicate-engines} runs it on other engines. */
-final class ReplicateDocumentsFaultIT {
-
-    @AutoClose
-    private static TwoClusters clusters;
-
-    @AutoClose
-    private final Shop shop = new Shop(clusters);
-
-    @BeforeAll
-    static void startClusters() throws IOException {
-        clusters = Shop.startClusters();
-    }
+final class ReplicateDocumentsFaultIT extends ShopFixture {
 
     @Test
     void eachKindOfWriteArrivesAndTheSourceIsNotChanged() {

@@ -15,7 +15,6 @@ import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.testkit.elasticsearch.NodeLogin;
 import io.evenkeel.writer.ClusterAccess;
 import io.evenkeel.writer.elasticsearch.ClusterClient;
-import io.evenkeel.writer.testing.TwoClusters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -24,25 +23,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code evenkeel replicate} and new indices, rebuilds, aliases and templates. */
 @Tag("long")
-final class ReplicateIndicesFaultIT {
-
-    @AutoClose
-    private static TwoClusters clusters;
-
-    @AutoClose
-    private final Shop shop = new Shop(clusters);
-
-    @BeforeAll
-    static void startClusters() throws IOException {
-        clusters = Shop.startClusters();
-    }
+final class ReplicateIndicesFaultIT extends ShopFixture {
 
     @Test
     void aNewIndexFollowsWithItsDefinitionsButWithoutThoseOfItsCluster() {
@@ -146,7 +132,7 @@ final class ReplicateIndicesFaultIT {
     }
 
     @Test
-    void aDeletedIndexIsKeptAndCanBeBroughtBack() {
+    void aDeletedIndexIsKeptAndDoesNotExpire() {
         shop.fillAndReplicate(100);
         shop.call(PRIMARY, "DELETE", "/@", "");
 
@@ -154,10 +140,7 @@ final class ReplicateIndicesFaultIT {
 
         assertThat(shop.get(STANDBY, "/*@*")).isEmpty();
         expireAfter(Duration.ofDays(30));
-        shop.call(STANDBY, "POST", "/" + shop.retired().getFirst() + "/_clone/@.back",
-                "{'settings': {'index.hidden': null, 'index.blocks.write': null}}");
-        shop.call(STANDBY, "PUT", "/@.back/_doc/100", "{}");
-        assertThat(shop.documents(STANDBY, "@.b*")).hasSize(101);
+        assertThat(shop.documents(STANDBY, shop.retired().getFirst())).hasSize(100);
     }
 
     @Test

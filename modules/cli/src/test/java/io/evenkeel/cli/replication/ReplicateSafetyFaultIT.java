@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
 import io.evenkeel.testkit.process.FreePorts;
-import io.evenkeel.writer.testing.TwoClusters;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,8 +15,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,18 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code evenkeel replicate} never destroys the only copy, and survives its own death. */
 @Tag("long")
-final class ReplicateSafetyFaultIT {
-
-    @AutoClose
-    private static TwoClusters clusters;
-
-    @AutoClose
-    private final Shop shop = new Shop(clusters);
-
-    @BeforeAll
-    static void startClusters() throws IOException {
-        clusters = Shop.startClusters();
-    }
+final class ReplicateSafetyFaultIT extends ShopFixture {
 
     @Test
     void otherDataUnderTheSameNameIsRefusedButAnEmptyIndexIsReplaced() {
