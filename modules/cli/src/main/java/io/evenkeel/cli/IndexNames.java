@@ -11,7 +11,9 @@ public final class IndexNames {
 
     /** @throws ParameterException unless each is a name or a pattern */
     public static void require(CommandLine command, String option, List<String> names) {
-        for (String name : names) {
+        // picocli turns "," into no name at all, and that may stand for each index.
+        boolean isBlank = names.isEmpty() && command.getParseResult().hasMatchedOption(option);
+        for (String name : isBlank ? List.of("") : names) {
             if (!name.matches("[^-_+/\\\\?\"<>|#:\\s][^/\\\\?\"<>|#:\\s]*") || name.matches("\\.+")) {
                 throw new ParameterException(command,
                         option + " must be a name or a pattern, such as shop-*, was '" + name + "'");

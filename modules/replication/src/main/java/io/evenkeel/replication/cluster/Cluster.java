@@ -109,7 +109,8 @@ public final class Cluster {
         var state = readMetadata(paths.size() == 1 ? paths.getFirst() : "/*", CATALOG);
         var indices = new TreeMap<String, IndexMetadata>();
         state.at("/metadata/indices").forEachEntry((name, index) -> indices.put(name, metadata(name, index)));
-        return new Catalog(state.path("cluster_uuid").asText(), state.path("state_uuid").asText(), indices);
+        return new Catalog(state.path("cluster_uuid").asText(), state.path("state_uuid").asText(),
+                state.path("version").asLong(), indices);
     }
 
     private JsonNode readMetadata(String indices, String fields) throws ObstacleException {

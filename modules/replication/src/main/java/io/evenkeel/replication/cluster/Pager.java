@@ -4,6 +4,7 @@ import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.SeqNoRange;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.elasticsearch.ClusterClient;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -48,8 +49,7 @@ public final class Pager {
             throws ObstacleException {
         var part = new SeqNoRange(range.after(),
                 range.upTo() - window > range.after() ? range.after() + window : range.upTo());
-        var page = read(shard, Map.of("bool", Map.of("filter", List.of(filter, Searchable.query(part)))), part.upTo(),
-                maxHits, source);
+        var page = read(shard, filter, part, maxHits, source);
         if (page.end() < part.upTo()) {
             window = Math.max(MAX_SIZE, 2 * (page.end() - part.after()));
         } else if (part.upTo() < range.upTo()) {
@@ -58,9 +58,34 @@ public final class Pager {
         return page;
     }
 
-    private Page read(Searchable shard, Map<String, ?> query, long end, int maxHits, Object source)
+    /** After a shrink, several documents of a shard have the same sequence number. A page never ends between them. */
+    private Page read(Searchable shard, Map<String, ?> filter, SeqNoRange range, int maxHits, Object source)
             throws ObstacleException {
+        var found = find(shard, filter, range, List.of(), maxHits, source);
+        if (!found.isFull()) {
+            return new Page(found.hits(), range.upTo());
+        }
+        long last = found.hits().getLast().seqNo();
+        if (found.hits().getFirst().seqNo() < last) {
+            return new Page(found.hits().stream().filter(hit -> hit.seqNo() < last).toList(), last - 1);
+        }
+        var hits = new ArrayList<>(found.hits());
+        while (found.isFull()) {
+            found = find(shard, filter, new SeqNoRange(last - 1, last), hits.stream().map(Hit::id).toList(), maxHits,
+                    source);
+            hits.addAll(found.hits());
+        }
+        return new Page(hits, last);
+    }
+
+    /** @param isFull whether more may follow */
+    private record Found(List<Hit> hits, boolean isFull) {}
+
+    private Found find(Searchable shard, Map<String, ?> filter, SeqNoRange range, List<String> excluded, int maxHits,
+            Object source) throws ObstacleException {
         int asked = Math.min(size, maxHits);
+        var query = Map.of("bool",
+                Map.of("filter", List.of(filter, Searchable.query(range)), "must_not", Searchable.query(excluded)));
         try {
             var hits = shard.find(query, asked, Map.of("sort", "_seq_no", "_source", source), asked == 1);
             double bytes = hits.stream()
@@ -70,13 +95,13 @@ public final class Pager {
             size = hits.isEmpty()
                     ? size
                     : Math.clamp((long) (PAGE_BYTES / bytes), 1, Math.min(MAX_SIZE, GROWTH * size));
-            return new Page(hits, hits.size() < asked ? end : hits.getLast().seqNo());
+            return new Found(hits, hits.size() == asked);
         } catch (ObstacleException failed) {
             if (!ClusterClient.isTooLarge(failed) || source.equals(false)) {
                 throw failed;
             }
             shrink();
-            return read(shard, query, end, maxHits, asked == 1 ? false : source);
+            return find(shard, filter, range, excluded, maxHits, asked == 1 ? false : source);
         }
     }
 

@@ -122,7 +122,7 @@ public record Creation(Clusters clusters, Consumer<String> events) {
         var link = source == null
                 ? null
                 : Link.to(rules.selection().findPattern(source).orElseGet(() -> requireNonNull(old).selectedBy()),
-                        rules.source().clusterUuid(), source);
+                        rules.source(), source);
         var stored = clusters.store().update(registry -> registry.replaceLink(name, old, link)).links().get(name);
         return Objects.equals(link, stored) ? link : null;
     }

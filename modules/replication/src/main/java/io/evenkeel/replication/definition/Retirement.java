@@ -35,7 +35,7 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
         boolean isGone = answer.errorType().equals("index_not_found_exception")
                 || (!answer.orThrow().isEmpty() && !answer.body().findValuesAsText("uuid").contains(link.sourceUuid()));
         var catalog = clusters.source().readCatalog(name);
-        if (!isGone || !catalog.clusterUuid().equals(link.sourceCluster())
+        if (!isGone || !catalog.clusterUuid().equals(link.sourceCluster()) || catalog.version() < link.sourceVersion()
                 || catalog.find(name, link.sourceUuid()) != null) {
             throw Obstacle.Kind.UNAVAILABLE.exception("the source does not confirm that it has deleted the index");
         }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param indices by name
  */
-public record Catalog(String clusterUuid, String stateUuid, Map<String, IndexMetadata> indices) {
+public record Catalog(String clusterUuid, String stateUuid, long version, Map<String, IndexMetadata> indices) {
 
     /** Null if the name is free, or stands for another index by now. */
     public @Nullable IndexMetadata find(String name, @Nullable String uuid) {

@@ -3,9 +3,12 @@ package io.evenkeel.replication.rules;
 import io.evenkeel.writer.ObstacleException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -29,9 +32,27 @@ public final class DeleteSearch {
     private final Listing source;
     private final Listing target;
     private final Listing.Visitor deleted;
-    /** The sequence numbers of the documents that would make the counts differ without a delete. */
-    private final NavigableSet<Long> ignoredInSource = new TreeSet<>();
-    private final NavigableSet<Long> ignoredInTarget = new TreeSet<>();
+    private final Ignored ignoredInSource = new Ignored();
+    private final Ignored ignoredInTarget = new Ignored();
+
+    /** The documents that would make the counts differ without a delete. After a shrink, some share a number. */
+    private static final class Ignored {
+
+        private final Set<String> ids = new HashSet<>();
+        private final NavigableMap<Long, Integer> counts = new TreeMap<>();
+
+        void add(Map<String, Long> seqNos) {
+            seqNos.forEach((id, seqNo) -> counts.merge(seqNo, ids.add(id) ? 1 : 0, Integer::sum));
+        }
+
+        int countIn(SeqNoRange range) {
+            return counts.subMap(range.after(), false, range.upTo(), true)
+                    .values()
+                    .stream()
+                    .mapToInt(Integer::intValue)
+                    .sum();
+        }
+    }
 
     /** Both shards between the same two documents. */
     private record Section(SeqNoRange inSource, SeqNoRange inTarget, long documents, long surplus) {
@@ -58,10 +79,10 @@ public final class DeleteSearch {
      */
     public boolean run(Position position) throws ObstacleException, InterruptedException {
         var rejected = List.copyOf(position.rejected().keySet());
-        ignoredInSource.addAll(source.lookUp(rejected).values());
-        ignoredInTarget.addAll(target.lookUp(rejected).values());
+        ignoredInSource.add(source.lookUp(rejected));
+        ignoredInTarget.add(target.lookUp(rejected));
         source.list(List.of(SeqNoRange.above(position.source().copiedUpTo())),
-                newer -> ignoredInTarget.addAll(target.lookUp(ids(newer)).values()));
+                newer -> ignoredInTarget.add(target.lookUp(ids(newer))));
         var whole = measure(List.of(SeqNoRange.upTo(position.source().copiedUpTo())),
                 List.of(SeqNoRange.upTo(position.target().ownUpTo()))).getFirst();
         return descend(List.of(whole)) == whole.surplus() || scan(List.of(whole)) == whole.surplus();
@@ -119,14 +140,10 @@ public final class DeleteSearch {
         var expected = source.count(inSource);
         var actual = target.count(inTarget);
         return IntStream.range(0, inSource.size()).mapToObj(i -> {
-            long documents = actual.get(i) - countIn(ignoredInTarget, inTarget.get(i));
+            long documents = actual.get(i) - ignoredInTarget.countIn(inTarget.get(i));
             return new Section(inSource.get(i), inTarget.get(i), documents,
-                    documents - expected.get(i) + countIn(ignoredInSource, inSource.get(i)));
+                    documents - expected.get(i) + ignoredInSource.countIn(inSource.get(i)));
         }).toList();
-    }
-
-    private static int countIn(NavigableSet<Long> seqNos, SeqNoRange range) {
-        return seqNos.subSet(range.after(), false, range.upTo(), true).size();
     }
 
     private long scan(List<Section> sections) throws ObstacleException, InterruptedException {
@@ -134,7 +151,7 @@ public final class DeleteSearch {
         target.list(sections.stream().map(Section::inTarget).toList(), page -> {
             var existing = source.lookUp(ids(page));
             var gone = page.stream()
-                    .filter(hit -> !existing.containsKey(hit.id()) && !ignoredInTarget.contains(hit.seqNo()))
+                    .filter(hit -> !existing.containsKey(hit.id()) && !ignoredInTarget.ids.contains(hit.id()))
                     .toList();
             found.addAndGet(gone.size());
             deleted.visit(gone);

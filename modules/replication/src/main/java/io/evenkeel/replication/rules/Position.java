@@ -62,9 +62,9 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
                 && inTarget.maxSeqNo() == target.ownUpTo();
     }
 
-    /** @param documents how many the source has had in the new range. A number without a document may be a delete */
-    public Position copied(long upTo, int documents, long term) {
-        boolean hasNoDeletes = !mayLackDeletes() && upTo - source.copiedUpTo() == documents;
+    /** @param used how many numbers of the new range have a document in the source. Each other one may be a delete */
+    public Position copied(long upTo, long used, long term) {
+        boolean hasNoDeletes = !mayLackDeletes() && upTo - source.copiedUpTo() == used;
         return with(new Source(source.history(), term, upTo, hasNoDeletes ? upTo : source.deletedUpTo()));
     }
 

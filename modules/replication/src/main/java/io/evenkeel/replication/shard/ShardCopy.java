@@ -103,8 +103,9 @@ public final class ShardCopy {
                 if (page.hits().stream().anyMatch(hit -> hit.primaryTerm() > source.term())) {
                     throw source.replaced();
                 }
+                long used = page.hits().stream().mapToLong(Hit::seqNo).distinct().count();
                 write(source, target, page.hits(),
-                        position -> position.copied(page.end(), page.hits().size(), position.source().term()));
+                        position -> position.copied(page.end(), used, position.source().term()));
             });
         }
     }

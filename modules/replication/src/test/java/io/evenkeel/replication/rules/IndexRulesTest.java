@@ -21,7 +21,8 @@ final class IndexRulesTest {
     private static final IndexMetadata ORIGINAL = index("shop-1", "original", 0, "shop");
     private static final IndexMetadata COPY = index("shop-1", "copy", 1, "shop");
     private static final IndexMetadata SUCCESSOR = index("shop-2", "successor", 2, "shop");
-    private static final Link LINK = Link.to("shop*", "source", ORIGINAL).withCopy("copy").withSoleAlias("shop");
+    private static final Link LINK =
+            Link.to("shop*", cluster("source"), ORIGINAL).withCopy("copy").withSoleAlias("shop");
     private static final Registry LINKED = Registry.EMPTY.replaceLink("shop-1", null, LINK);
 
     private static IndexMetadata index(String name, String uuid, int days, String... aliases) {
@@ -30,7 +31,7 @@ final class IndexRulesTest {
     }
 
     private static Catalog cluster(String uuid, IndexMetadata... indices) {
-        return new Catalog(uuid, "state",
+        return new Catalog(uuid, "state", 1,
                 Stream.of(indices).collect(Collectors.toMap(IndexMetadata::name, index -> index)));
     }
 
@@ -90,8 +91,8 @@ final class IndexRulesTest {
     @Test
     void onlyAnIndexThatHasTakenOverANameAloneIsASuccessor() {
         var retired = new RetiredCopy("shop-1", "copy", CREATED, LINK, true);
-        var registry =
-                Registry.EMPTY.replaceLink("shop-2", null, Link.to("shop*", "source", SUCCESSOR).withCopy("successor"));
+        var registry = Registry.EMPTY.replaceLink("shop-2", null,
+                Link.to("shop*", cluster("source"), SUCCESSOR).withCopy("successor"));
 
         assertThat(Expiry.findSuccessors(retired, cluster("target", SUCCESSOR), registry)).containsExactly("shop-2");
         assertThat(
