@@ -204,6 +204,13 @@ public final class FleetView {
         return find(topics.serviceStates(), service.value());
     }
 
+    /** Empty also if DECISION has not repeated it lately. */
+    public Optional<ServiceStatus> currentService(ServiceId service) {
+        return table(topics.serviceStates()).find(service.value())
+                .filter(record -> record.appendedAt().plus(ServiceStatus.MAX_AGE).isAfter(clock.instant()))
+                .flatMap(LogRecord::event);
+    }
+
     /**
      * The members of a cluster as DECISION knows them, because the topic of facts also has refused records. Empty if
      * agents have long read only other facts.

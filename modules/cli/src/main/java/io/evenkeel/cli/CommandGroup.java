@@ -20,6 +20,7 @@ import io.evenkeel.cli.platform.ConfigCommand;
 import io.evenkeel.cli.platform.DoctorCommand;
 import io.evenkeel.cli.platform.KafkaCommand;
 import io.evenkeel.cli.replication.ReplicateCommand;
+import io.evenkeel.cli.replication.RewindCommand;
 import io.evenkeel.cli.run.RunCommand;
 import io.evenkeel.cli.serve.ServeCommand;
 import io.evenkeel.cli.status.StatusCommand;
@@ -36,7 +37,8 @@ import java.util.List;
 /** The commands, as {@code evenkeel --help} groups them. */
 enum CommandGroup {
     LOOK("Look", "status", "alerts", "why", "can-failover", "what-if", "compare", "orders"),
-    DECIDE("Decide", "switch", "replace", "approve", "resume", "arm", "disarm", "target", "restore", "writes"),
+    DECIDE("Decide", "switch", "replace", "approve", "resume", "arm", "disarm", "target", "restore", "rewind",
+            "writes"),
     STOP("Stop", "hold", "release"),
     RUN("Run", "run", "agent", "node-health", "writer", "replicate", "serve", "config", "doctor", "kafka"),
     TRY("Try out", "watch", "drill", "replay");
@@ -87,6 +89,7 @@ enum CommandGroup {
             case "node-health" -> NodeHealthCommand.class;
             case "writer" -> WriterCommand.class;
             case "replicate" -> ReplicateCommand.class;
+            case "rewind" -> RewindCommand.class;
             case "restore" -> RestoreCommand.class;
             case "writes" -> WritesCommand.class;
             case "serve" -> ServeCommand.class;

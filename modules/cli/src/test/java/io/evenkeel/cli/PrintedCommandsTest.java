@@ -163,6 +163,7 @@ class PrintedCommandsTest {
                 new Remedy.Compare(new ServiceId("search"), "products"),
                 new Remedy.Repair(new ServiceId("search"), "products"),
                 new Remedy.Replay(new ClusterId("standby"), "products"), new Remedy.ListDeadLetters("products"),
+                new Remedy.Rewind(new ServiceId("search")), new Remedy.ListUnreplicated(new ServiceId("search")),
                 new Remedy.SwapIndex("products", "products-2"), new Remedy.PublishPolicy("my file.yaml"),
                 new Remedy.PublishPolicy(null), new Remedy.AcceptCluster(cluster), new Remedy.UndoDrill(),
                 new Remedy.Explain(subject), new Remedy.ExplainIncident("primary@1"), new Remedy.CheckFailover(service),

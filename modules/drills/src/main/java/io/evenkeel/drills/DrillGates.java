@@ -67,7 +67,7 @@ public record DrillGates(Drill drill, Fault fault, Site site, AdminSession sessi
     private Optional<String> whyForbidden() {
         return Optional.ofNullable(site.isLab() ? null : switch (fault.scope()) {
             case NODE -> null;
-            case SWITCH -> Site.hasDirectWrites(site.service()) && site.service().external() == null
+            case SWITCH -> Site.hasDirectWrites(site.service()) && site.service().direct() == null
                     ? "a switch could lose writes of your applications, because " + site.service().id()
                             + " lists no indices"
                     : null;

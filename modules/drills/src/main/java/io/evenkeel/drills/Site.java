@@ -31,6 +31,6 @@ public record Site(DecisionPolicy.Service service, ServiceAccess access, List<Dr
 
     /** Whether applications write to Elasticsearch itself, as far as the configuration shows. */
     public static boolean hasDirectWrites(DecisionPolicy.Service service) {
-        return service.external() != null || service.queues().isEmpty();
+        return service.direct() != null || service.queues().isEmpty();
     }
 }

@@ -43,7 +43,7 @@ final class TrafficMoves {
 
     /** A blocked cluster takes no replication either. */
     void unblock() throws InterruptedException {
-        if (service.external() != null) {
+        if (service.direct() != null) {
             operate("the write block is removed",
                     () -> gates.session().orders().draftUnblock(service.id().value(), gates.attribution()));
         }

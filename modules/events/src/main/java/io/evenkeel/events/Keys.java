@@ -15,6 +15,7 @@ import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.event.ClusterStatus;
@@ -64,6 +65,7 @@ public final class Keys {
             case OneTimeOrder order -> order.id();
             case MarkReading reading -> reading.service().value();
             case TrafficCheck check -> check.service().value();
+            case ReplicationReading reading -> reading.service().value();
             case DefinitionReading reading -> reading.service().value();
             case QueueReading reading -> reading.service().value();
             case DataComparison comparison -> comparison.service().value();

@@ -215,6 +215,11 @@ public record Topics(String prefix) {
         return prefix + "writes.";
     }
 
+    /** The writers that replicate a service. No index starts with an underscore, so no queue has this name. */
+    public String replicationGroup(ServiceId service) {
+        return writesPrefix() + service.value() + "._replication";
+    }
+
     /** Which writes each queued index has. Key: {@code cluster/index}. Every record is kept for at least 30 days. */
     public TopicSpec<byte[]> writeCheckpoints() {
         return compacted("write-checkpoints", byte[].class, 1, 30);

@@ -12,8 +12,8 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Target;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;
@@ -171,7 +171,7 @@ final class LoginScopeTest {
         var side = new DataProbe.Cluster(CLUSTER, http, ClusterIdentity.NEW, () -> List.of(stranger.url()));
 
         new DataProbe(new ServiceId("search"),
-                ExternalIndices.of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG)), List.of(side))
+                DirectIndices.of(new DirectIndex("orders", "at", DecisionPolicy.MAX_LAG)), List.of(side))
                 .compare(Instant.EPOCH);
 
         assertThat(stranger.requests()).anyMatch(request -> request.startsWith("/orders/"));

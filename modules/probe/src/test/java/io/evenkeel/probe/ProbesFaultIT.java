@@ -9,8 +9,8 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
@@ -206,10 +206,10 @@ final class ProbesFaultIT {
                 .map(node -> new DataProbe.Cluster(new ClusterId("c" + node.getPort()), http, ClusterIdentity.NEW,
                         () -> List.of(node.toString())))
                 .toList();
-        var external = ExternalIndices.of(new ExternalIndex("orders", timeField, DecisionPolicy.MAX_LAG),
-                new ExternalIndex("absent", "other", Duration.ofHours(1)),
-                new ExternalIndex("absent-*", "other", Duration.ofSeconds(1)));
-        return new DataProbe(new ServiceId("search"), external, clusters).compare(now);
+        var direct = DirectIndices.of(new DirectIndex("orders", timeField, DecisionPolicy.MAX_LAG),
+                new DirectIndex("absent", "other", Duration.ofHours(1)),
+                new DirectIndex("absent-*", "other", Duration.ofSeconds(1)));
+        return new DataProbe(new ServiceId("search"), direct, clusters).compare(now);
     }
 
     private static URI startAlone(LabProcesses processes) {

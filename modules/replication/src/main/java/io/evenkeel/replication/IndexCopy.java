@@ -83,8 +83,7 @@ final class IndexCopy {
         return shards.get(number).mayBeOutdated() || shards.get(number)
                 .position()
                 .map(position -> !position.explains(source, index.primaryTerms().get(number), target)
-                        || position.source().copiedUpTo() < source.checkpoint()
-                        || (!position.rejected().isEmpty() && nextRetry.hasPassed()))
+                        || position.needsRead(source) || (!position.rejected().isEmpty() && nextRetry.hasPassed()))
                 .orElse(true);
     }
 
@@ -110,13 +109,14 @@ final class IndexCopy {
         clusters.limits().runBatch(() -> {
             var _ = definition.follow(original, copy);
             if (busy.stream()
-                    .anyMatch(number -> shards.get(number).position().orElseThrow().source().copiedUpTo() < sources
-                            .get(number)
-                            .stats()
-                            .checkpoint())) {
+                    .anyMatch(number -> shards.get(number)
+                            .position()
+                            .orElseThrow()
+                            .needsRead(sources.get(number).stats()))) {
                 clusters.source().index(original.name()).refresh();
             }
         });
+        inParallel(busy, sources, targets, ShardCopy::replaceOutdated);
         if (nextRetry.hasPassed() && positions().anyMatch(position -> !position.rejected().isEmpty())) {
             // First, so that a retry which fails holds up no other document.
             nextRetry = Deadline.after(RETRY_REJECTED_AFTER);
@@ -171,7 +171,7 @@ final class IndexCopy {
         var due = new TreeMap<Integer, Position>();
         for (int number = 0; isVerified && findStop().isEmpty() && number < source.size(); number++) {
             var position = shards.get(number).position().orElse(null);
-            if (position != null && position.mayLackDeletes()
+            if (position != null && position.mayLackDeletes() && position.outdated().isEmpty()
                     && source.get(number).maxSeqNo() - position.source().copiedUpTo() < MAX_BACKLOG_FOR_DELETES) {
                 due.put(number, position);
             }
@@ -202,6 +202,7 @@ final class IndexCopy {
         var times = IntStream.range(0, shards.size())
                 .mapToObj(number -> shards.get(number)
                         .position()
+                        .filter(position -> position.outdated().isEmpty())
                         .flatMap(position -> freshness.get(number).completeAsOf(position.source().deletedUpTo())))
                 .flatMap(Optional::stream)
                 .toList();

@@ -47,7 +47,7 @@ public record IndexStatus(String index, State state, Progress progress, @Nullabl
         return complete != null && !complete.isBefore(time) && state != State.STOPPED && state != State.REFUSED;
     }
 
-    boolean hasFewRejected() {
+    public boolean hasFewRejected() {
         return progress.rejected() <= Math.min(progress.documents(),
                 Math.max(FEW_REJECTED, progress.documents() / 100));
     }

@@ -185,9 +185,7 @@ final class IndexWorker {
 
     private void follow(Step.Follow step, @Nullable List<ShardStats> source, @Nullable List<ShardStats> target) {
         var current = requireNonNull(copy);
-        if (current.findStop().isPresent()) {
-            return;
-        }
+        // A stopped index has work too: it reads its positions, until a rewind has replaced them.
         if (source == null || target == null || current.hasWork(step, source, target)) {
             main.start(() -> current.copy(step));
         } else if (!main.isRunning()) {

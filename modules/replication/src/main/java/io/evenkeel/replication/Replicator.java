@@ -2,11 +2,11 @@ package io.evenkeel.replication;
 
 import static java.util.Objects.requireNonNull;
 
-import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
-import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.rules.AliasRules;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.RetiredCopy;
@@ -16,11 +16,12 @@ import io.evenkeel.replication.rules.Step;
 import io.evenkeel.writer.Deadline;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.ClusterClient;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -63,18 +64,16 @@ public final class Replicator implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, IndexWorker> workers = new TreeMap<>();
     private volatile ReplicationStatus status =
-            new ReplicationStatus(List.of(), List.of(), List.of(), List.of(), null, false);
+            new ReplicationStatus(null, List.of(), List.of(), List.of(), List.of(), null, false);
     private boolean isFirstPoll = true;
     private boolean hasSettled;
 
     /** @param events gets a sentence for each change of the target other than a document, from any thread */
-    public Replicator(ClusterClient source, ClusterClient target, Settings settings, InstantSource clock,
-            Consumer<String> events) {
+    public Replicator(Cluster source, Cluster target, Settings settings, InstantSource clock, Consumer<String> events) {
         this.settings = settings;
         this.events = events;
-        clusters = new Clusters(new Cluster(source), new Cluster(target), new StateStore(target),
-                new Limits(settings.parallel()), clock);
-        catalogs = new CatalogReader(clusters, settings.selection());
+        clusters = new Clusters(source, target, settings.parallel(), clock);
+        catalogs = new CatalogReader(clusters, settings.selection(), Set.of());
         upkeep = new Upkeep(clusters, events);
     }
 
@@ -158,7 +157,7 @@ public final class Replicator implements AutoCloseable {
         var inTarget = clusters.target().readStats(followed.stream().map(Step.Follow::target).toList());
         workers.forEach((name, worker) -> worker.observe(requireNonNull(early.get(name)), inSource, now));
         var ready = each((name, worker) -> worker.isReady(worker.status(requireNonNull(early.get(name)))));
-        act(rules, name -> ready.getOrDefault(name, false), inSource, inTarget);
+        act(rules, name -> ready.getOrDefault(name, false), inSource, inTarget, now);
         if (isFirstPoll && !settings.refill().isEmpty() && names.stream().noneMatch(name -> mayRefill(name, rules))) {
             events.accept("Nothing to refill: no selected index matches " + String.join(", ", settings.refill()));
         }
@@ -166,7 +165,7 @@ public final class Replicator implements AutoCloseable {
     }
 
     private void act(IndexRules rules, Predicate<String> isReady, Map<String, List<ShardStats>> inSource,
-            Map<String, List<ShardStats>> inTarget) throws ObstacleException {
+            Map<String, List<ShardStats>> inTarget, Instant now) throws ObstacleException {
         var steps = new TreeMap<String, Step>();
         var statuses = new TreeMap<String, IndexStatus>();
 
@@ -184,7 +183,7 @@ public final class Replicator implements AutoCloseable {
         var aliases = new AliasRules(rules.source(), rules.target(), steps, isReady);
         isSettled &= upkeep.run(rules, aliases, isSettled && !hasSettled);
         hasSettled |= isSettled;
-        status = new ReplicationStatus(List.copyOf(statuses.values()),
+        status = new ReplicationStatus(now, List.copyOf(statuses.values()),
                 rules.registry()
                         .retired()
                         .stream()
@@ -204,7 +203,7 @@ public final class Replicator implements AutoCloseable {
     private boolean mayRefill(String name, IndexRules rules) {
         var source = rules.source().indices().get(name);
         return (source == null ? Stream.of(name) : source.names())
-                .anyMatch(each -> settings.refill().stream().anyMatch(pattern -> ExternalIndex.matches(pattern, each)));
+                .anyMatch(each -> settings.refill().stream().anyMatch(pattern -> DirectIndex.matches(pattern, each)));
     }
 
     /** Makes what has been copied searchable. */

@@ -2,8 +2,8 @@ package io.evenkeel.actions.elasticsearch;
 
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +11,7 @@ import java.util.Map;
 /**
  * Compares both clusters after the old one has stopped taking writes. Only equal counts and newest times are enough.
  */
-record CatchUpCheck(ClusterSession from, ClusterSession to, ServiceId service, ExternalIndices external) {
+record CatchUpCheck(ClusterSession from, ClusterSession to, ServiceId service, DirectIndices direct) {
 
     /** @param newest milliseconds since 1970; 0 without documents */
     private record Contents(long documents, long newest) {
@@ -23,7 +23,7 @@ record CatchUpCheck(ClusterSession from, ClusterSession to, ServiceId service, E
     }
 
     CallResult read() throws CallFailedException {
-        for (var index : external.entries()) {
+        for (var index : direct.entries()) {
             var wanted = contents(from, index);
             var found = contents(to, index);
             if (!found.equals(wanted)) {
@@ -31,18 +31,19 @@ record CatchUpCheck(ClusterSession from, ClusterSession to, ServiceId service, E
                         + found + " on " + to.cluster());
             }
         }
-        var writable = new WriteBlocks(from, service).writable(external.names());
+        var writable = new WriteBlocks(from, service).writable(direct.names());
         return writable.isEmpty()
                 ? new CallResult.Done(to.cluster() + " has all writes")
                 : new CallResult.Blocked(from.cluster() + " accepts writes to " + String.join(", ", writable)
                         + ": the index is new, or somebody has removed the block");
     }
 
-    private Contents contents(ClusterSession session, ExternalIndex index) throws CallFailedException {
+    private Contents contents(ClusterSession session, DirectIndex index) throws CallFailedException {
         String path = ClusterSession.path(List.of(index.name()));
         var refreshed = session.send("POST", path + "/_refresh?ignore_unavailable=true", null);
+        String timeField = index.timeField();
         var query = Map.of("size", 0, "track_total_hits", true, "aggs",
-                Map.of("newest", Map.of("max", Map.of("field", index.timeField()))));
+                timeField == null ? Map.of() : Map.of("newest", Map.of("max", Map.of("field", timeField))));
         var found = session.send("POST", path + "/_search?ignore_unavailable=true&allow_partial_search_results=false",
                 query);
         var total = found.at("/hits/total/value");
@@ -51,9 +52,9 @@ record CatchUpCheck(ClusterSession from, ClusterSession to, ServiceId service, E
                     new CallResult.TryLater(session.cluster() + " cannot count all shards of " + index.name()));
         }
         var newest = found.at("/aggregations/newest/value");
-        if (total.asLong() > 0 && !newest.isNumber()) {
+        if (timeField != null && total.asLong() > 0 && !newest.isNumber()) {
             throw new CallFailedException(new CallResult.Blocked("no document of " + index.name() + " on "
-                    + session.cluster() + " has the time field " + index.timeField()));
+                    + session.cluster() + " has the time field " + timeField));
         }
         return new Contents(total.asLong(), newest.asLong());
     }

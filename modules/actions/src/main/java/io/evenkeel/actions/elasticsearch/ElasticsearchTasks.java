@@ -8,8 +8,9 @@ import io.evenkeel.core.action.Command.ClusterTask;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.facts.QueueProbe;
+import io.evenkeel.core.facts.ReplicationProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,17 +28,19 @@ public final class ElasticsearchTasks implements ClusterTasks {
     private final Map<ClusterId, AdminAccess> clusters;
     private final Function<String, Optional<DecisionPolicy>> policies;
     private final QueueProbe queues;
+    private final ReplicationProbe replication;
     private final Duration timeout;
 
     /**
      * @param policies by revision; empty for an unknown one
      * @param timeout for each read and each call
      */
-    public ElasticsearchTasks(List<AdminAccess> clusters, QueueProbe queues,
+    public ElasticsearchTasks(List<AdminAccess> clusters, QueueProbe queues, ReplicationProbe replication,
             Function<String, Optional<DecisionPolicy>> policies, Duration timeout) {
         this.clusters = clusters.stream().collect(Collectors.toUnmodifiableMap(AdminAccess::cluster, access -> access));
         this.policies = policies;
         this.queues = queues;
+        this.replication = replication;
         this.timeout = timeout;
     }
 
@@ -50,8 +53,8 @@ public final class ElasticsearchTasks implements ClusterTasks {
     public Optional<Effect> effect(ClusterTask task, String policyRevision) {
         var service = policies.apply(policyRevision).flatMap(policy -> policy.service(task.subject()));
         return switch (task.kind()) {
-            case BLOCK_WRITES -> service.map(DecisionPolicy.Service::external)
-                    .map(ExternalIndices::names)
+            case BLOCK_WRITES -> service.map(DecisionPolicy.Service::direct)
+                    .map(DirectIndices::names)
                     .flatMap(indices -> effect(task, on -> blocks(on, task).readBlock(indices),
                             on -> blocks(on, task).block(indices)));
             case AWAIT_CATCH_UP ->
@@ -98,17 +101,23 @@ public final class ElasticsearchTasks implements ClusterTasks {
                 return new CallResult.TryLater(to.cluster() + " cannot refresh all shards of " + queue.index());
             }
         }
-        var external = service.external();
-        return external == null
+        if (!service.replicated().isEmpty()) {
+            var copied = replication.readCaughtUp(move);
+            if (!(copied instanceof CallResult.Done)) {
+                return copied;
+            }
+        }
+        var direct = service.direct();
+        return direct == null
                 ? new CallResult.Done(to.cluster() + " has all earlier writes")
-                : compare(to, move, external);
+                : compare(to, move, direct);
     }
 
-    private CallResult compare(ClusterSession to, Command.FailOver move, ExternalIndices external) {
+    private CallResult compare(ClusterSession to, Command.FailOver move, DirectIndices direct) {
         var access = clusters.get(move.from());
         return access == null
                 ? new CallResult.Blocked("this process does not know " + move.from())
-                : send(access, from -> new CatchUpCheck(from, to, move.service(), external).read());
+                : send(access, from -> new CatchUpCheck(from, to, move.service(), direct).read());
     }
 
     private CallResult send(AdminAccess access, Requests requests) {

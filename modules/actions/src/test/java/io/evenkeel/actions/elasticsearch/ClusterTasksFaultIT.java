@@ -14,9 +14,10 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.facts.QueueProbe;
+import io.evenkeel.core.facts.ReplicationProbe;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.events.login.Login;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
@@ -105,13 +106,13 @@ final class ClusterTasksFaultIT {
         var clusters =
                 Stream.of(REAL, TWIN).map(cluster -> new AdminAccess(cluster, urls, Login.NONE, () -> tls)).toList();
         var service = new DecisionPolicy.Service(SERVICE, REAL, TWIN,
-                ExternalIndices.of(new ExternalIndex("orders-*", "at", DecisionPolicy.MAX_LAG)));
+                DirectIndices.of(new DirectIndex("orders-*", "at", DecisionPolicy.MAX_LAG)));
         Command change = switch (kind) {
             case BLOCK_WRITES, AWAIT_CATCH_UP, UNBLOCK_WRITES -> new Command.FailOver(SERVICE, REAL, TWIN, 1);
             case EXCLUDE_NODE, AWAIT_DRAINED, REMOVE_EXCLUSION ->
                 new Command.ReplaceInstance(new NodeId(REAL, "n1"), "group", "i-1");
         };
-        return new ElasticsearchTasks(clusters, QueueProbe.NONE,
+        return new ElasticsearchTasks(clusters, QueueProbe.NONE, ReplicationProbe.NONE,
                 revision -> Optional.of(DecisionPolicy.defaults(revision, List.of(service))), timeout)
                 .effect(new ClusterTask(kind, change, id), "r1")
                 .orElseThrow();

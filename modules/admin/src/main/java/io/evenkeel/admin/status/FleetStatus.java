@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param lastAction the newest that took effect; null if there is none
  */
 public record FleetStatus(DataAge age, String policy, @JsonIgnore List<String> stalls, List<AlertRow> alerts,
-        List<ServiceRow> services, List<QueueRow> queues, List<ActionRow> inProgress, List<OrderRow> orders,
-        List<ClusterRow> clusters, @Nullable ActionRow lastAction) {
+        List<ServiceRow> services, List<QueueRow> queues, List<ReplicationRow> replications, List<ActionRow> inProgress,
+        List<OrderRow> orders, List<ClusterRow> clusters, @Nullable ActionRow lastAction) {
 
     /** @throws io.evenkeel.admin.log.ReadFailedException if any part cannot be read */
     public static FleetStatus read(FleetView fleet) {
@@ -43,9 +43,9 @@ public record FleetStatus(DataAge age, String policy, @JsonIgnore List<String> s
         var alerts = fleet.rankedAlerts().stream().map(firing -> AlertRow.of(firing, acknowledgements)).toList();
         var clusters = ClusterRow.list(fleet, decision);
         return new FleetStatus(age, policy.revision(), fleet.stalls().stream().map(ProblemReported::title).toList(),
-                alerts, services, QueueRow.list(decision), ActionRow.inProgress(decision.state()),
-                fleet.orders().all().stream().map(OrderRow::of).toList(), clusters,
-                fleet.lastAction().map(ActionRow::ended).orElse(null));
+                alerts, services, QueueRow.list(decision), ReplicationRow.list(decision),
+                ActionRow.inProgress(decision.state()), fleet.orders().all().stream().map(OrderRow::of).toList(),
+                clusters, fleet.lastAction().map(ActionRow::ended).orElse(null));
     }
 
     @JsonProperty
@@ -70,6 +70,7 @@ public record FleetStatus(DataAge age, String policy, @JsonIgnore List<String> s
         return Optional.of(new FleetStatus(age, policy, stalls,
                 filter(alerts, alert -> alert.cluster() == null || Objects.equals(alert.cluster(), cluster)),
                 itsServices, filter(queues, queue -> queue.cluster().equals(cluster)),
+                filter(replications, replication -> names.contains(replication.service())),
                 filter(inProgress, action -> action.subjects().contains(cluster)),
                 filter(orders, order -> mayCover(order, names)), row,
                 lastAction != null && lastAction.subjects().contains(cluster) ? lastAction : null));

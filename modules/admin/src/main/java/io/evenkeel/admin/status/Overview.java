@@ -54,7 +54,7 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
     /**
      * @param armed false while failovers are a dry run
      * @param writesBlocked whether a switch has left a write block on the inactive cluster
-     * @param copied null without external indices
+     * @param copied null without direct indices
      * @param queues its queued indices, in both clusters
      */
     public record Service(ServiceRow status, boolean armed, boolean writesBlocked, @Nullable Copied copied,
@@ -67,12 +67,11 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
                     decision.state().writeBlocks().contains(WriteBlock.key(service.id(), service.other(active)));
             var data = Gates.data(new GateContext.OrderedSwitch(decision.state(), decision.policies().decision(),
                     service.with(List.of()), active, decision.asOf()));
-            var external = service.external();
+            var direct = service.direct();
             return new Service(row,
                     isArmed(decision, Action.FAIL_OVER, List.of(row.name(), row.active()),
                             List.of(row.name(), row.active(), row.other())),
-                    writesBlocked,
-                    external == null ? null : new Copied(external.names(), data.allowsMove(), data.detail()),
+                    writesBlocked, direct == null ? null : new Copied(direct.names(), data.allowsMove(), data.detail()),
                     queues.stream().filter(queue -> queue.service().equals(row.name())).toList());
         }
     }
@@ -96,7 +95,7 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
         }
     }
 
-    /** The external indices in the inactive cluster, as the gate catch-up judges them. */
+    /** The direct indices in the inactive cluster, as the gate catch-up judges them. */
     public record Copied(List<String> indices, boolean caughtUp, String detail) {}
 
     /** @param notUp states by the name of the node */

@@ -3,7 +3,6 @@ package io.evenkeel.cli.drill;
 import io.evenkeel.actions.FailoverRehearsal;
 import io.evenkeel.client.KafkaService;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.policy.ExternalIndex;
 import io.evenkeel.drills.Drill;
 import io.evenkeel.drills.Fault;
 import io.evenkeel.drills.Site;
@@ -23,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the configuration into the {@link Site} of a drill. It opens the clients of AWS only if a fault needs them. */
@@ -98,10 +98,10 @@ final class DrillSetup implements AutoCloseable {
                 new KafkaService(service.id().value(),
                         new KafkaSettings(config.kafka().clientSettings()).admin("evenkeel-drill"),
                         config.kafka().topicPrefix()),
-                service.external()
+                service.direct()
                         .stream()
                         .filter(index -> index.covers(INDEX))
-                        .map(ExternalIndex::timeField)
+                        .flatMap(index -> Stream.ofNullable(index.timeField()))
                         .findFirst()
                         .orElse("at"),
                 DEADLINE);

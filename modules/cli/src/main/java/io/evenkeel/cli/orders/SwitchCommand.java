@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "switch", header = "Move the traffic of a service, to its standby or back",
         description = """
                 Checks the gates, and shows each step until a search through the name of the service works on the new side. \
-                For external indices, it first blocks writes on the old side, and waits until the new side has them all. The exit \
+                For direct indices, it first blocks writes on the old side, and waits until the new side has them all. The exit \
                 code is 1 if the switch was refused or given up.""",
         footer = """
                 evenkeel switch search --to standby --reason "maintenance"

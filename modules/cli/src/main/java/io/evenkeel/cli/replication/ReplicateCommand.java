@@ -6,6 +6,7 @@ import io.evenkeel.cli.IndexNames;
 import io.evenkeel.cli.LoginOptions;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.replication.Replicator;
+import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.server.process.ShutdownSignal;
 import io.evenkeel.writer.Obstacle;
@@ -91,8 +92,8 @@ public final class ReplicateCommand implements Callable<Integer> {
         try (var signal = new ShutdownSignal(STOP_WITHIN);
                 var sourceClient = new ClusterClient(logins.connect(from), "the source");
                 var targetClient = new ClusterClient(logins.connect(to), "the target");
-                var replicator =
-                        new Replicator(sourceClient, targetClient, settings, InstantSource.system(), display::event)) {
+                var replicator = new Replicator(new Cluster(sourceClient), new Cluster(targetClient), settings,
+                        InstantSource.system(), display::event)) {
             return dryRun ? display.printPlan(replicator.plan()) : run(replicator, display, signal);
         } catch (ObstacleException | IllegalStateException failed) {
             if (failed instanceof ObstacleException wrong && wrong.obstacle().kind() == Obstacle.Kind.UNSAFE) {

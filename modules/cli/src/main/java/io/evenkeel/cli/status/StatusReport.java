@@ -10,6 +10,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.text.Counts;
 import io.evenkeel.core.text.Plural;
 import io.evenkeel.core.text.Printable;
 import io.evenkeel.core.text.ReportTimes;
@@ -54,6 +55,7 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
         printServices();
         printFallbacks();
         printQueues();
+        printReplications();
         printProgress();
         printOrders();
         printClusters();
@@ -173,6 +175,15 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
                     queue.equalAt() == null ? "unknown" : relative(queue.equalAt()),
                     Objects.requireNonNullElse(queue.coverage(), "-"), state == null ? "-" : state);
         }
+        printTable(table);
+    }
+
+    private void printReplications() {
+        var table = new TextTable("REPLICATION OF", "INTO", "STATE", "LAG", "UNREPLICATED", "PROBLEM");
+        status.replications()
+                .forEach(row -> table.row(row.service(), row.cluster(), row.state().name(),
+                        row.seconds() == null ? "-" : row.seconds() + " s", Counts.exact(row.unreplicated()),
+                        Objects.requireNonNullElse(row.problem(), "-")));
         printTable(table);
     }
 

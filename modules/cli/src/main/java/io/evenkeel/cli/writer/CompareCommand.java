@@ -8,7 +8,7 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.ProgressBar;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.process.ShutdownSignal;
@@ -65,7 +65,7 @@ public final class CompareCommand implements Callable<Integer> {
     @Option(names = "--full", description = "compare every document instead of a sample")
     private boolean isFull;
     @Option(names = "--max-lag", paramLabel = "TIME",
-            description = "how long to wait for a write in flight; default: 10s, or the maxLag of an external index")
+            description = "how long to wait for a write in flight; default: 10s, or the maxLag of a direct index")
     private @Nullable Duration maxLag;
     @Mixin
     private RepairOptions repair = new RepairOptions();
@@ -148,17 +148,17 @@ public final class CompareCommand implements Callable<Integer> {
                 .stream()
                 .filter(index -> index.service().equals(service.id()) && names.contains(index.name()))
                 .toList();
-        var external =
+        var direct =
                 names.stream().filter(name -> queued.stream().noneMatch(index -> index.name().equals(name))).toList();
         require(!repair.isWanted() || !queued.isEmpty(),
-                "--repair needs a queued index. Another program fills " + String.join(", ", external));
+                "--repair needs a queued index. Another program fills " + String.join(", ", direct));
         repair.requireSourceOf(service, spec.commandLine());
-        // Only the agents may read external indices, but their login need not be on a machine that repairs.
+        // Only the agents may read direct indices, but their login need not be on a machine that repairs.
         try (var clusters = ClusterPair.of(service.primary(), service.standby(),
-                id -> external.isEmpty() ? WriterSetup.manageAccess(read, id) : WriterSetup.readAccess(read, id))) {
+                id -> direct.isEmpty() ? WriterSetup.manageAccess(read, id) : WriterSetup.readAccess(read, id))) {
             var definitions = clusters.compareDefinitions(names);
             var rows = new ArrayList<>(new QueueComparison(read, config, repair, isFull, progress).compare(queued));
-            rows.addAll(compareDirectly(clusters, definitions, external, service::maxLag, progress));
+            rows.addAll(compareDirectly(clusters, definitions, direct, service::maxLag, progress));
             return CompareReport.of(clusters, definitions, rows);
         }
     }
@@ -187,15 +187,15 @@ public final class CompareCommand implements Callable<Integer> {
         return selected.getFirst();
     }
 
-    /** A pattern selects entries of the service. An external entry may also be narrowed to one of its indices. */
+    /** A pattern selects entries of the service. A direct entry may also be narrowed to one of its indices. */
     private List<String> select(Service service) {
         require(service.checksData(),
                 service.id() + " lists no indices. Add them to the service, or name the URLs of its clusters");
         var selected = new LinkedHashSet<String>();
         for (String wanted : indices.isEmpty() ? List.of("*") : indices) {
-            var entries = service.indexNames().stream().filter(entry -> ExternalIndex.matches(wanted, entry)).toList();
+            var entries = service.indexNames().stream().filter(entry -> DirectIndex.matches(wanted, entry)).toList();
             require(!entries.isEmpty()
-                    || service.indexNames().stream().anyMatch(entry -> ExternalIndex.matches(entry, wanted)),
+                    || service.indexNames().stream().anyMatch(entry -> DirectIndex.matches(entry, wanted)),
                     service.id() + " has no index '" + wanted + "'. It has: "
                             + String.join(", ", service.indexNames()));
             selected.addAll(entries.isEmpty() ? List.of(wanted) : entries);

@@ -10,9 +10,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-@Command(name = "writer", header = "Apply queued writes to the primary and the standby", description = """
+@Command(name = "writer", header = "Apply queued writes, and replicate indices", description = """
         Consumes the topic of each queued index, and writes to each cluster at its own pace. \
-        Several processes share the partitions. Serves /metrics and /ready on port 9466.""", footer = """
+        It copies each replicated index away from the active cluster. \
+        Several processes share the work. Serves /metrics and /ready on port 9466.""", footer = """
         evenkeel writer --config evenkeel.yaml""")
 public final class WriterCommand implements Callable<Integer> {
 
@@ -26,9 +27,9 @@ public final class WriterCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var read = config.read();
         var settings = WriterSetup.forWriter(read);
-        if (settings.ownCopies().isEmpty()) {
+        if (settings.ownCopies().isEmpty() && WriterSetup.replicated(read).isEmpty()) {
             throw new ParameterException(spec.commandLine(), config.file()
-                    + ": a service must list a queued index without groups, such as indices: [{name: products, filledBy: queue}]");
+                    + ": a service must list a replicated index, or a queued index without groups, such as indices: [{name: products, filledBy: replication}]");
         }
         WriterProcess.run(read, settings);
         return 0;

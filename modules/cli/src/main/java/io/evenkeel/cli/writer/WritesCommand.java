@@ -1,10 +1,12 @@
 package io.evenkeel.cli.writer;
 
+import io.evenkeel.cli.replication.UnreplicatedCommand;
 import picocli.CommandLine.Command;
 
-@Command(name = "writes", header = "Apply dead letters, and swap queued indices",
+@Command(name = "writes", header = "Recover lost writes, and swap queued indices",
         description = "These commands work beside the running writer, and need both clusters.",
-        subcommands = {DeadLettersCommand.class, SwapCommand.class}, footer = """
+        subcommands = {DeadLettersCommand.class, UnreplicatedCommand.class, SwapCommand.class}, footer = """
                 evenkeel writes dead-letters products
+                evenkeel writes unreplicated search
                 evenkeel writes swap products products-2""")
 public final class WritesCommand {}

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.events.login.Login;
 import io.evenkeel.replication.Replicator;
+import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.testkit.elasticsearch.NodeLogin;
 import io.evenkeel.writer.ClusterAccess;
@@ -163,7 +164,7 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
         var settings = new Replicator.Settings(new Selection(List.of(shop.name), Set.of()), List.of(), 1);
         try (var source = connect(PRIMARY);
                 var target = connect(STANDBY);
-                var replicator = new Replicator(source, target, settings,
+                var replicator = new Replicator(new Cluster(source), new Cluster(target), settings,
                         InstantSource.offset(InstantSource.system(), time), _ -> {})) {
             assertThatNoException().isThrownBy(replicator::start);
             await().atMost(Shop.LIMIT).until(() -> replicator.status().isSettled());

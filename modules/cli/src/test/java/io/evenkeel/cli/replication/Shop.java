@@ -154,12 +154,16 @@ final class Shop implements AutoCloseable {
 
     /** In this JVM. In its output, the prefix is {@code @} again. */
     String run(int exitCode, String command, String... options) {
+        return execute(exitCode, arguments(command, options));
+    }
+
+    String execute(int exitCode, List<String> arguments) {
         var output = new StringWriter();
         int actual = assertTimeoutPreemptively(LIMIT,
                 () -> Evenkeel.commandLine()
                         .setOut(new PrintWriter(output))
-                        .setErr(new PrintWriter(List.of(options).contains("json") ? new StringWriter() : output))
-                        .execute(arguments(command, options).toArray(String[]::new)),
+                        .setErr(new PrintWriter(arguments.contains("json") ? new StringWriter() : output))
+                        .execute(arguments.toArray(String[]::new)),
                 output::toString);
         assertThat(actual).as("%s", output).isEqualTo(exitCode);
         return output.toString().replace(name, "@");
@@ -167,10 +171,14 @@ final class Shop implements AutoCloseable {
 
     /** Starts {@code replicate} as a process. */
     ChildProcess start(String... options) {
+        return launch(arguments("replicate", options));
+    }
+
+    ChildProcess launch(List<String> arguments) {
         var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp",
                 System.getProperty("java.class.path"), Evenkeel.class.getName()));
-        command.addAll(arguments("replicate", options));
+        command.addAll(arguments);
         String own = name + "-" + started.size();
         started.add(processes.start(new ChildCommand(own, command, Map.of(), processes.folder(), processes.log(own))));
         return started.getLast();

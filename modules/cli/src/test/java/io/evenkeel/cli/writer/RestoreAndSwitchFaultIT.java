@@ -16,6 +16,7 @@ import io.evenkeel.actions.elasticsearch.ElasticsearchTasks;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.facts.ReplicationProbe;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.testkit.kafka.SharedKafka;
 import io.evenkeel.writer.testing.OtherConsumer;
@@ -100,8 +101,10 @@ final class RestoreAndSwitchFaultIT {
         var task = new Command.ClusterTask(Command.ClusterTask.Kind.AWAIT_CATCH_UP,
                 new Command.FailOver(TestIndex.SERVICE, PRIMARY, STANDBY, 1));
         return new ElasticsearchTasks(List.of(new AdminAccess(STANDBY, access.urls(), access.login(), access.tls())),
-                index.reader(), revision -> Optional.of(DecisionPolicy.defaults(revision, List.of(service))),
-                Duration.ofSeconds(30)).effect(task, "r1").orElseThrow();
+                index.reader(), ReplicationProbe.NONE,
+                revision -> Optional.of(DecisionPolicy.defaults(revision, List.of(service))), Duration.ofSeconds(30))
+                .effect(task, "r1")
+                .orElseThrow();
     }
 
     private void leaveStandbyToAnotherConsumer() {

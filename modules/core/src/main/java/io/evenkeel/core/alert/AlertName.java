@@ -64,6 +64,10 @@ public enum AlertName {
     STANDBY_BEHIND("StandbyBehind"),
     /** Clients still write to the cluster that traffic has left. */
     WRITES_SPLIT("WritesSplit"),
+    /** Replication does not copy an index, or does not rewind a cluster, until a person acts. */
+    REPLICATION_STOPPED("ReplicationStopped"),
+    /** A rewind has saved writes that the active cluster lacks. */
+    UNREPLICATED_WRITES("UnreplicatedWrites"),
     /** The active cluster is a CCR follower. */
     FOLLOWER_ACTIVE("FollowerActive"),
     /** A switch has left a write block on the cluster without traffic. */

@@ -277,14 +277,21 @@ final class ClusterAlerts {
                 active.equals(cluster), hasFailedOver(service, status) || movedInOutage, move != null && move.proved(),
                 Boolean.TRUE.equals(state.marks().get(key(service.id(), other))) && known != null && !known.isLost(),
                 decision(service, cluster),
-                service.describeUnchecked(other).or(() -> describeDoubts(service, other, known)));
+                service.describeUnchecked(other).or(() -> describeDoubts(service, other, known, own)));
     }
 
-    private Optional<String> describeDoubts(Service service, ClusterId cluster, @Nullable KnownCluster known) {
+    /** @param left the cluster that the traffic would leave */
+    private Optional<String> describeDoubts(Service service, ClusterId cluster, @Nullable KnownCluster known,
+            @Nullable KnownCluster left) {
+        var doubts = state.comparisons().doubts(service, cluster);
+        var lastWrites = Stream.ofNullable(left)
+                .filter(each -> each.state().acceptsNoWrites())
+                .flatMap(each -> doubts.describeUnreplicated(each.firstFailureAt()).stream());
         var red = Stream.ofNullable(known)
                 .filter(each -> each.cause() == ClusterCause.RED)
                 .map(_ -> cluster + " has a red index");
-        return Stream.concat(state.comparisons().doubts(service, cluster).describe(step.now()), red)
+        return Stream.of(lastWrites, doubts.describe(step.now()), red)
+                .flatMap(part -> part)
                 .reduce((one, other) -> one + "; " + other);
     }
 
@@ -313,7 +320,7 @@ final class ClusterAlerts {
         step.report(new Problem(subject, new IncidentId("service/" + service.id(), status.since()).toString(),
                 Severity.WARN, Labels.of(AlertName.SERVICE_UNPROTECTED, Labels.CLUSTER, service.primary().value()),
                 ClusterTexts.unprotected(use(service, service.primary()), service.primary(),
-                        primary != null && primary.state() == ClusterState.HEALTHY,
+                        primary != null && primary.state() == ClusterState.HEALTHY, !service.replicated().isEmpty(),
                         state.comparisons()
                                 .doubts(service, service.primary())
                                 .strictly(state.comparisons().judge(service, service.primary(), step.now()))),

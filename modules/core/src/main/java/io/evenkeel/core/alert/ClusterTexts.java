@@ -219,7 +219,8 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
     }
 
     /** @param works whether the primary is healthy, so that traffic can go back */
-    static AlertText unprotected(ServiceUse use, ClusterId primary, boolean works, DataVerdict data) {
+    static AlertText unprotected(ServiceUse use, ClusterId primary, boolean works, boolean isReplicated,
+            DataVerdict data) {
         String still = use.service() + " runs on " + use.other() + " and cannot fail over again. ";
         if (!works) {
             return AlertText.of(still + primary + " is not healthy yet");
@@ -233,7 +234,8 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
             case DataVerdict.CaughtUp(var detail) ->
                 AlertText.of(use.service() + " runs on " + use.other() + ". " + primary + " is ready for a failback",
                         back, detail);
-            case DataVerdict.Behind _ -> AlertText.of(still + primary + " works, but has not caught up", why, copy);
+            case DataVerdict.Behind _ -> AlertText.of(still + primary + " works, but has not caught up", why,
+                    isReplicated ? "Evenkeel copies the new data back. Its progress: evenkeel status" : copy);
             case DataVerdict.Unknown(var detail) ->
                 AlertText.of(still + primary + " works, but may lack data", why, detail);
         };

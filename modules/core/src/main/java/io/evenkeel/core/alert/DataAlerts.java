@@ -1,31 +1,43 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.state.DataVerdict;
 import io.evenkeel.core.decision.state.KnownDefinitions;
+import io.evenkeel.core.decision.state.KnownReplication;
+import io.evenkeel.core.facts.DefinitionDifference;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.text.Counts;
 import io.evenkeel.core.text.Plural;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** The alerts about the data of a service with external or queued indices. */
+/** The alerts about the data of a service with direct or queued indices. */
 final class DataAlerts {
 
-    private static final List<AlertName> NAMES =
-            List.of(AlertName.STANDBY_BEHIND, AlertName.WRITES_SPLIT, AlertName.FOLLOWER_ACTIVE, AlertName.INDEX_LOST,
-                    AlertName.DEFINITIONS_DIFFER, AlertName.COMPARISON_FAILING);
+    private static final List<AlertName> NAMES = List.of(AlertName.STANDBY_BEHIND, AlertName.WRITES_SPLIT,
+            AlertName.FOLLOWER_ACTIVE, AlertName.INDEX_LOST, AlertName.DEFINITIONS_DIFFER, AlertName.COMPARISON_FAILING,
+            AlertName.REPLICATION_STOPPED, AlertName.UNREPLICATED_WRITES);
     /** After an outage, the next comparison needs some time. */
     private static final Duration COMPARED_WITHIN = Duration.ofMinutes(5);
+
+    /** Right after a move, clients still have the old address. */
+    private static final Duration WRITTEN_FOR = Duration.ofMinutes(1);
+
+    /** The definitions are compared every 30 s. */
+    private static final Duration RECOMPARED_WITHIN = Duration.ofMinutes(1);
 
     private final AlertStep step;
     private final AlertState state;
@@ -37,23 +49,25 @@ final class DataAlerts {
 
     void onTick() {
         for (var service : step.policy().services()) {
-            var external = service.external();
+            var direct = service.direct();
             var status = state.services().get(service.id().value());
             if (!service.checksData()) {
                 forget(service.id());
             } else if (status != null && !status.isSwitching()) {
-                checkLag(service, external == null ? service.queues().getFirst().maxAge() : external.maxAge(),
+                checkLag(service, direct == null ? service.queues().getFirst().maxAge() : direct.maxAge(),
                         status.active());
-                if (external == null) {
+                if (direct == null) {
                     resolve(AlertName.WRITES_SPLIT, service.id(), service.id() + " has only queued indices");
                     resolve(AlertName.INDEX_LOST, service.id(), service.id() + " has only queued indices");
                 } else {
-                    checkSplit(service, external, status.active());
-                    checkLoss(service, external, status.active());
+                    checkSplit(service, direct, status.active());
+                    checkLoss(service, direct, status.active());
                 }
                 checkFollowers(service, status.active());
                 checkDefinitions(service, service.other(status.active()));
                 checkComparisons(service);
+                checkReplication(service, service.other(status.active()));
+                checkUnreplicated(service, service.other(status.active()));
             }
         }
     }
@@ -87,12 +101,19 @@ final class DataAlerts {
 
     private void checkDefinitions(Service service, ClusterId inactive) {
         var name = AlertName.DEFINITIONS_DIFFER;
-        var lasting = state.comparisons().definitions(service).map(known -> known.lasting(service)).orElse(List.of());
+        var lasting = state.comparisons()
+                .definitions(service)
+                .map(known -> known.lasting(service))
+                .orElse(List.of())
+                .stream()
+                .filter(found -> !isOnItsWay(service, inactive, found))
+                .toList();
         if (lasting.isEmpty()) {
             resolve(name, service.id(), "both clusters have the same definitions");
             return;
         }
-        boolean breaks = state.comparisons().doubts(service, inactive).describeBrokenSearches().isPresent();
+        boolean breaks = state.comparisons().doubts(service, inactive).describeBrokenSearches().isPresent()
+                && lasting.stream().anyMatch(DefinitionDifference::breaksSearches);
         String title = breaks
                 ? inactive + " would break searches of " + service.id() + ": "
                 : "The clusters of " + service.id() + " may answer differently: ";
@@ -100,11 +121,22 @@ final class DataAlerts {
                 .of("Searches do not fall back, and a switch is refused. A failover from a dead cluster still works")
                 .filter(_ -> breaks);
         var differences = lasting.stream().map(found -> found.describe(service.primary(), service.standby()));
-        reportAfter(Duration.ZERO, name, breaks ? Severity.PAGE : Severity.WARN, service.id(),
+        reportAfter(service.replicated().isEmpty() ? Duration.ZERO : RECOMPARED_WITHIN, name,
+                breaks ? Severity.PAGE : Severity.WARN, service.id(),
                 AlertText.of(
                         title + Plural.of(lasting.size(), "definition")
                                 + (lasting.size() == 1 ? " differs" : " differ"),
                         Stream.concat(effect, differences).toList(), List.of(new Remedy.Compare(service.id(), null))));
+    }
+
+    /** An alias stays on the old copy until a rebuilt index is full. Meanwhile, the alert about the lag is enough. */
+    private boolean isOnItsWay(Service service, ClusterId inactive, DefinitionDifference found) {
+        return service.replicated().stream().anyMatch(entry -> entry.name().equals(found.index()))
+                && state.comparisons()
+                        .replication(service, inactive)
+                        .flatMap(known -> known.lag(step.now()))
+                        .map(lag -> lag.compareTo(RECOMPARED_WITHIN) > 0)
+                        .orElse(true);
     }
 
     /** While a cluster is down, its own alert explains why nothing is compared. */
@@ -138,16 +170,25 @@ final class DataAlerts {
     }
 
     /** Waits for another comparison, because a deletion that is being replicated looks the same. */
-    private void checkSplit(Service service, ExternalIndices external, ClusterId active) {
+    private void checkSplit(Service service, DirectIndices direct, ClusterId active) {
         var name = AlertName.WRITES_SPLIT;
         var old = service.other(active);
         var move = state.moves().get(service.id().value());
         var indices =
                 move == null ? List.<String>of() : state.comparisons().findUncopiedWrites(service, old, move.at());
-        if (indices.isEmpty()) {
+        var written = findReplication(service, old, ReplicationReading.State.WRITTEN);
+        if (written.isPresent()) {
+            reportAfter(WRITTEN_FOR, name, Severity.PAGE, service.id(),
+                    AlertText.of(
+                            "Clients of " + service.id() + " have written to " + old + ", although " + active
+                                    + " is active",
+                            new Remedy.Rewind(service.id()), written.get(),
+                            "Replication does not overwrite these writes",
+                            "Check where Route 53 leads, and restart the clients that keep old connections"));
+        } else if (indices.isEmpty()) {
             resolve(name, service.id(), active + " has the newest writes of " + old);
         } else {
-            reportAfter(external.interval().multipliedBy(2), name, Severity.PAGE, service.id(),
+            reportAfter(direct.interval().multipliedBy(2), name, Severity.PAGE, service.id(),
                     AlertText.of(
                             "Clients of " + service.id() + " wrote to " + old + " after traffic moved. " + active
                                     + " lacks these writes",
@@ -157,7 +198,7 @@ final class DataAlerts {
     }
 
     /** Waits for another comparison, because a new index has no shards at first. The writer checks queued indices. */
-    private void checkLoss(Service service, ExternalIndices external, ClusterId active) {
+    private void checkLoss(Service service, DirectIndices direct, ClusterId active) {
         var name = AlertName.INDEX_LOST;
         var loss = state.comparisons().describeOwnLoss(service, active);
         if (loss.isEmpty() || !works(active)) {
@@ -165,13 +206,55 @@ final class DataAlerts {
             return;
         }
         var other = service.other(active);
-        reportAfter(external.interval().multipliedBy(2), name, Severity.PAGE, service.id(),
+        reportAfter(direct.interval().multipliedBy(2), name, Severity.PAGE, service.id(),
                 Labels.of(name, Labels.CLUSTER, active.value()),
                 AlertText.of(service.id() + " lacks data on " + active + ": " + loss.get(),
                         new Remedy.CheckFailover(service.id()),
                         "Searches fail or find too little. Evenkeel does not move traffic for this",
                         "Repair " + active + ". Or, if " + other + " has the data: "
                                 + CommandLine.of(new Remedy.Switch(service.id(), other))));
+    }
+
+    /** Its problem, if the replication into the cluster is in this state. */
+    private Optional<String> findReplication(Service service, ClusterId cluster, ReplicationReading.State wanted) {
+        return state.comparisons()
+                .replication(service, cluster)
+                .map(KnownReplication::reading)
+                .filter(reading -> reading.state() == wanted)
+                .map(ReplicationReading::problem);
+    }
+
+    private void checkReplication(Service service, ClusterId inactive) {
+        var name = AlertName.REPLICATION_STOPPED;
+        var active = service.other(inactive);
+        var stopped = findReplication(service, inactive, ReplicationReading.State.STOPPED)
+                .map(problem -> AlertText.of("Replication of " + service.id() + " into " + inactive + " is stopped",
+                        new Remedy.Rewind(service.id()), problem,
+                        "No traffic moves to " + inactive + " until a person acts"));
+        var lost = findReplication(service, inactive, ReplicationReading.State.SOURCE_LOST).map(problem -> AlertText.of(
+                active + " has lost data of " + service.id() + ", so replication is stopped",
+                new Remedy.CheckFailover(service.id()), problem, inactive + " may have the only good copy. To use it: "
+                        + CommandLine.of(new Remedy.Switch(service.id(), inactive, GateName.CATCH_UP))));
+        stopped.or(() -> lost)
+                .ifPresentOrElse(
+                        text -> reportAfter(Duration.ZERO, name, lost.isPresent() ? Severity.PAGE : Severity.WARN,
+                                service.id(), text),
+                        () -> resolve(name, service.id(), "replication into " + inactive + " is not stopped"));
+    }
+
+    /** The number grows during a rewind, and each new number would be a notification. */
+    private void checkUnreplicated(Service service, ClusterId inactive) {
+        var name = AlertName.UNREPLICATED_WRITES;
+        long saved = state.comparisons().countUnreplicated(service);
+        if (saved == 0) {
+            resolve(name, service.id(), "each saved write is applied or discarded");
+        } else if (findReplication(service, inactive, ReplicationReading.State.REWINDING).isEmpty()) {
+            reportAfter(Duration.ZERO, name, Severity.WARN, service.id(),
+                    AlertText.of(
+                            "A rewind has saved " + Counts.exact(saved, "unreplicated write") + " of " + service.id(),
+                            new Remedy.ListUnreplicated(service.id()),
+                            "The active cluster lacks them. They are kept until you apply or discard them"));
+        }
     }
 
     private void checkFollowers(Service service, ClusterId active) {

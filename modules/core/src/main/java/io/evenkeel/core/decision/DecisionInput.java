@@ -8,6 +8,7 @@ import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.HealthProgress;
@@ -58,6 +59,8 @@ public sealed interface DecisionInput {
 
     record DefinitionsRead(DefinitionReading reading) implements DecisionInput {}
 
+    record ReplicationRead(ReplicationReading reading) implements DecisionInput {}
+
     record TrafficChecked(TrafficCheck check) implements DecisionInput {}
 
     record MarkRead(MarkReading reading) implements DecisionInput {}
@@ -100,6 +103,7 @@ public sealed interface DecisionInput {
                     DataCompared _,
                     QueueRead _,
                     DefinitionsRead _,
+                    ReplicationRead _,
                     MarkRead _,
                     OutcomeReported _,
                     StandingOrderSet _,

@@ -54,6 +54,7 @@ public final class DecisionRules {
                 new GateEvaluator(step).evaluate(input.about());
                 new Operations(step).publishRequests();
                 new SteeringRules(step).update();
+                new PermitRules(step).update();
                 MarkRules.update(step, input);
             }
         });
@@ -94,6 +95,7 @@ public final class DecisionRules {
                 state.comparisons().add(comparison, vantage, receivedAt);
             case DecisionInput.QueueRead(var reading) -> state.comparisons().add(reading, step.now());
             case DecisionInput.DefinitionsRead(var reading) -> state.comparisons().add(reading, step.now());
+            case DecisionInput.ReplicationRead(var reading) -> state.comparisons().add(reading, step.now());
             case DecisionInput.TrafficChecked(var check) -> new TrafficChecks(step).on(check);
             case DecisionInput.MarkRead(var reading) -> state.put(new KnownMark(reading, step.now()));
             case DecisionInput.RuleFailed(var cluster, var error) -> isolate(step, cluster, error);

@@ -76,6 +76,7 @@ final class MarkRules {
             case DecisionInput.DataCompared compared -> compared.comparison().service().equals(service.id());
             case DecisionInput.QueueRead(var reading) -> reading.service().equals(service.id());
             case DecisionInput.DefinitionsRead(var reading) -> reading.service().equals(service.id());
+            case DecisionInput.ReplicationRead(var reading) -> reading.service().equals(service.id());
             case DecisionInput.Ticked() -> now.getEpochSecond() % TICKS_APART == 0;
             case DecisionInput.NodeChanged _,
                     DecisionInput.FactsRead _,

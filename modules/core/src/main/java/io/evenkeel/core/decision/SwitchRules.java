@@ -23,7 +23,7 @@ import java.util.Optional;
  *
  * <pre>
  * UNBLOCKING_TARGET  only if an earlier switch has blocked the new side
- * BLOCKING_WRITES    only in a planned switch, and only for the external indices
+ * BLOCKING_WRITES    only in a planned switch, and only for the direct indices
  * CATCHING_UP        only in a planned switch, until the new side has all earlier writes
  * MOVING_TRAFFIC     the call to Route 53
  * AWAITING_CLIENTS   until a search through the name works on the new side; overdue after five minutes
@@ -51,7 +51,7 @@ final class SwitchRules {
         if (move.state().writeBlocks().contains(WriteBlock.key(move.service().id(), move.to()))) {
             steps.add(OperationStep.UNBLOCKING_TARGET);
         }
-        if (catchesUp && move.service().external() != null) {
+        if (catchesUp && move.service().direct() != null) {
             steps.add(OperationStep.BLOCKING_WRITES);
         }
         if (catchesUp) {
@@ -64,7 +64,7 @@ final class SwitchRules {
     /** @param within time for all steps before the call to Route 53 */
     Switch start(String id, OperationCause cause, GateContext.Move context, boolean catchesUp, Duration within) {
         var service = context.service();
-        boolean blocksWrites = catchesUp && service.external() != null;
+        boolean blocksWrites = catchesUp && service.direct() != null;
         forget(service.id(), "another switch has begun");
         new CleanupRules(step).yieldToSwitch(service.id());
         var command = new ServiceRules(step).beginSwitch(context, cause.incident(), cause.reason());

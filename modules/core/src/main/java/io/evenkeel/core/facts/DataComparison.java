@@ -9,7 +9,7 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the two clusters of a service had of the external indices at the same time.
+ * What the two clusters of a service had of the direct indices at the same time.
  *
  * @param age time from the first read until the record was sent
  * @param sides the clusters that could be read
@@ -52,11 +52,16 @@ public record DataComparison(ServiceId service, Duration age, List<Side> sides, 
                     followers);
         }
 
-        /** The first index that is lost. Documents that the other cluster has deleted too are no loss. */
-        public Optional<String> describeLossSince(Side earlier, Side other) {
+        /**
+         * The first index that is lost. Documents that the other cluster has deleted too are no loss.
+         *
+         * @param replicated the names for which it is a loss anyway, because replication copies any delete
+         */
+        public Optional<String> describeLossSince(Side earlier, Side other, List<String> replicated) {
             return indices.stream()
                     .filter(index -> index.isFractionOf(earlier.index(index.name())))
-                    .filter(index -> !index.exists() || index.isFractionOf(other.index(index.name())))
+                    .filter(index -> !index.exists() || index.isFractionOf(other.index(index.name()))
+                            || replicated.contains(index.name()))
                     .findFirst()
                     .map(index -> index.name() + (index.exists() ? " has lost most of its documents" : " is missing"));
         }

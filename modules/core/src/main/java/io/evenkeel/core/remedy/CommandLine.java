@@ -36,6 +36,8 @@ public final class CommandLine {
             case Remedy.Compare(var service, var index) -> words("compare", service) + option("--index ", index);
             case Remedy.Repair(var service, var index) -> words("compare", service, "--index", index, "--repair");
             case Remedy.ListDeadLetters(var index) -> words("writes", "dead-letters", index);
+            case Remedy.Rewind(var service) -> words("rewind", service);
+            case Remedy.ListUnreplicated(var service) -> words("writes", "unreplicated", service);
             case Remedy.SwapIndex(var alias, var to) -> words("writes", "swap", alias, to);
             case Remedy.PublishPolicy(var file) -> "config publish" + option("--config ", file);
             case Remedy.AcceptCluster(var cluster) -> words("target", "accept", cluster);

@@ -74,6 +74,11 @@ public sealed interface Remedy {
 
     record ListDeadLetters(String index) implements Remedy {}
 
+    /** Shows a plan, and changes nothing. */
+    record Rewind(ServiceId service) implements Remedy {}
+
+    record ListUnreplicated(ServiceId service) implements Remedy {}
+
     record SwapIndex(String alias, String to) implements Remedy {}
 
     /** @param file null for the configuration file that the command finds by itself */

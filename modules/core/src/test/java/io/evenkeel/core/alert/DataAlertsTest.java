@@ -12,8 +12,8 @@ import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.DataComparison;
@@ -24,6 +24,7 @@ import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterState;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,7 +41,7 @@ class DataAlertsTest {
 
     private static final Instant T0 = Instant.parse("2026-11-22T10:00:00Z");
     private static final Service SEARCH = new Service(new ServiceId("search"), PRIMARY, STANDBY,
-            ExternalIndices.of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG)));
+            DirectIndices.of(new DirectIndex("orders", "at", DecisionPolicy.MAX_LAG)));
 
     private final AlertState state = new AlertState(_ -> 0);
     private final List<Alert> alerts = new ArrayList<>();
@@ -88,6 +90,78 @@ class DataAlertsTest {
         moveTo(STANDBY);
         assertThat(named(AlertName.CLUSTER_FAILED).getLast().lines())
                 .contains("standby/products: 2 of 300 documents differ");
+    }
+
+    private void replicate(ClusterId into, ReplicationReading.State replication, @Nullable String problem, long saved) {
+        service = new Service(SEARCH.id(), PRIMARY, STANDBY,
+                DirectIndices.of(DirectIndex.replicated("orders", DecisionPolicy.MAX_LAG)));
+        apply(new DecisionInput.ReplicationRead(
+                new ReplicationReading(SEARCH.id(), into, replication, Duration.ofMillis(2_400), problem, 0, saved)));
+    }
+
+    @Test
+    void thePageOfAFailoverSaysHowManySecondsOfWritesMayBeMissing() {
+        replicate(STANDBY, ReplicationReading.State.COPYING, null, 0);
+        cluster(PRIMARY, ClusterState.FAILED);
+        moveTo(STANDBY);
+
+        assertThat(named(AlertName.CLUSTER_FAILED).getLast().lines())
+                .contains("standby may lack the last 3 s of direct writes");
+    }
+
+    @Test
+    void writesToTheInactiveSideOfAReplicationPageUntilItIsRewound() {
+        replicate(PRIMARY, ReplicationReading.State.WRITTEN, "a report from the time when it was inactive", 0);
+        tickFor(90);
+        assertThat(named(AlertName.WRITES_SPLIT)).isEmpty();
+
+        replicate(STANDBY, ReplicationReading.State.WRITTEN, "another program has written", 0);
+        tickFor(90);
+        assertThat(named(AlertName.WRITES_SPLIT)).extracting(Alert::severity).containsExactly(Alert.Severity.PAGE);
+
+        replicate(STANDBY, ReplicationReading.State.COPYING, null, 1_200);
+        apply(new DecisionInput.ReplicationRead(ReplicationReading.failed(SEARCH.id(), STANDBY, "no answer")));
+        tickFor(10);
+        assertThat(named(AlertName.WRITES_SPLIT).getLast().fires()).isFalse();
+        assertThat(named(AlertName.UNREPLICATED_WRITES)).extracting(Alert::title)
+                .containsExactly("A rewind has saved 1,200 unreplicated writes of search");
+    }
+
+    @Test
+    void aReplicatedIndexThatIsEmptiedPagesAlthoughItsCopyIsEmptiedToo() {
+        replicate(STANDBY, ReplicationReading.State.COPYING, null, 0);
+        compareForAMinute(100, 100, null);
+        compareForAMinute(200, 100, null);
+        compareForAMinute(100, 100, null);
+        assertThat(named(AlertName.INDEX_LOST)).isEmpty();
+
+        IntStream.range(0, 3).forEach(_ -> compareForAMinute(1, 1, null));
+        assertThat(named(AlertName.INDEX_LOST)).extracting(Alert::severity).containsExactly(Alert.Severity.PAGE);
+
+        IntStream.range(0, 60).forEach(_ -> compareForAMinute(1, 1, null));
+        assertThat(named(AlertName.INDEX_LOST).getLast().fires()).isFalse();
+    }
+
+    @Test
+    void aLongRebuildBehindAnAliasPagesNobody() {
+        var type = new DefinitionDifference("orders", "orders: mappings.properties.price.type", "long", "float", true);
+        replicate(STANDBY, ReplicationReading.State.COPYING, null, 0);
+        readDefinitionsFor(10, DefinitionReading.of(SEARCH.id(), List.of(type)));
+        replicate(STANDBY, ReplicationReading.State.COPYING, null, 0);
+        tickFor(30);
+        readDefinitionsFor(1, DefinitionReading.of(SEARCH.id(), List.of()));
+
+        assertThat(named(AlertName.DEFINITIONS_DIFFER)).isEmpty();
+    }
+
+    @Test
+    void aSourceThatHasLostDataPagesAndNamesTheSwitch() {
+        replicate(STANDBY, ReplicationReading.State.SOURCE_LOST, "orders: the source was restored", 0);
+        tickFor(10);
+
+        assertThat(named(AlertName.REPLICATION_STOPPED).getLast().severity()).isEqualTo(Alert.Severity.PAGE);
+        assertThat(named(AlertName.REPLICATION_STOPPED).getLast().lines().toString())
+                .contains("evenkeel switch search --to standby");
     }
 
     private void readDefinitionsFor(int minutes, DefinitionReading reading) {

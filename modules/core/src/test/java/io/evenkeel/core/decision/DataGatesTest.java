@@ -11,8 +11,8 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexData;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DataGatesTest {
 
     private static final Service SEARCH = new Service(SERVICE, PRIMARY, STANDBY,
-            ExternalIndices.of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG)));
+            DirectIndices.of(new DirectIndex("orders", "at", DecisionPolicy.MAX_LAG)));
 
     private final DecisionWorld world =
             new DecisionWorld(DecisionPolicy.defaults("r1", List.of(SEARCH)).withArmed(true));
@@ -76,8 +76,8 @@ class DataGatesTest {
 
     @Test
     void eachIndexMayLagByItsOwnMaxLag() {
-        var indices = ExternalIndices.of(new ExternalIndex("logs", "at", Duration.ofHours(1)),
-                new ExternalIndex("orders", "at", Duration.ofMinutes(1)));
+        var indices = DirectIndices.of(new DirectIndex("logs", "at", Duration.ofHours(1)),
+                new DirectIndex("orders", "at", Duration.ofMinutes(1)));
         var mixed = new DecisionWorld(
                 DecisionPolicy.defaults("r1", List.of(new Service(SERVICE, PRIMARY, STANDBY, indices)))
                         .withArmed(true));

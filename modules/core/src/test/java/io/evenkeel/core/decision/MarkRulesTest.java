@@ -14,8 +14,8 @@ import io.evenkeel.core.decision.SearchFallback.Availability;
 import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.DataComparison;
@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MarkRulesTest {
 
     private static final Service SEARCH = new Service(SERVICE, PRIMARY, STANDBY,
-            ExternalIndices.of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG)));
+            DirectIndices.of(new DirectIndex("orders", "at", DecisionPolicy.MAX_LAG)));
     private static final Service UNCHECKED = new Service(SERVICE, PRIMARY, STANDBY);
 
     private DecisionWorld world = world(SEARCH, true);

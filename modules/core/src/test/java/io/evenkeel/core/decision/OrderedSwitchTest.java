@@ -17,8 +17,8 @@ import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -37,15 +37,12 @@ class OrderedSwitchTest {
 
     private static final String UNBLOCK_PRIMARY = "remove the write block of search from primary";
 
-    private DecisionWorld world =
-            new DecisionWorld(
-                    DecisionPolicy
-                            .defaults("r1",
-                                    List.of(new DecisionPolicy.Service(SERVICE, PRIMARY, STANDBY,
-                                            ExternalIndices
-                                                    .of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG)))))
-                            .withArmed(true)
-                            .with(POLICY.failover()));
+    private DecisionWorld world = new DecisionWorld(DecisionPolicy
+            .defaults("r1",
+                    List.of(new DecisionPolicy.Service(SERVICE, PRIMARY, STANDBY,
+                            DirectIndices.of(new DirectIndex("orders", "at", DecisionPolicy.MAX_LAG)))))
+            .withArmed(true)
+            .with(POLICY.failover()));
 
     private void compare(long onPrimary, long onStandby) {
         var sides = List.of(side(PRIMARY, onPrimary), side(STANDBY, onStandby));

@@ -10,8 +10,8 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OutageHistoryTest {
 
     private static final Service SEARCH = new Service(SERVICE, PRIMARY, STANDBY,
-            ExternalIndices.of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG)));
+            DirectIndices.of(new DirectIndex("orders", "at", DecisionPolicy.MAX_LAG)));
 
     private final DecisionWorld world = new DecisionWorld(DecisionPolicy.defaults("r1", List.of(SEARCH))
             .withArmed(true)

@@ -2,8 +2,8 @@ package io.evenkeel.core.simulator;
 
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.policy.PolicySet;
@@ -18,8 +18,7 @@ final class Policies {
     private static final String REVISION = "simulated";
 
     /** Every other service has it. */
-    static final ExternalIndices EXTERNAL =
-            ExternalIndices.of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG));
+    static final DirectIndices DIRECT = DirectIndices.of(new DirectIndex("orders", "at", DecisionPolicy.MAX_LAG));
 
     private Policies() {}
 
@@ -27,7 +26,7 @@ final class Policies {
         var services = world.services()
                 .stream()
                 .map(service -> new DecisionPolicy.Service(service.id(), service.primary().id(), service.standby().id(),
-                        world.services().indexOf(service) % 2 == 0 ? EXTERNAL : null))
+                        world.services().indexOf(service) % 2 == 0 ? DIRECT : null))
                 .toList();
         var usual = SafetyPolicy.defaults();
         var safety = usual.with(mode.facts()).withApproval(mode.approval() ? Set.of(Action.values()) : Set.of());

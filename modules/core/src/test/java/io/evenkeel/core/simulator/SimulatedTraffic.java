@@ -58,7 +58,7 @@ final class SimulatedTraffic {
                     boolean behind =
                             cluster.restrictions().contains(service.id().value()) && world.chance().happens(0.5);
                     var documents = new IndexData.Documents(behind ? 1 : 3, null);
-                    var index = new IndexData(Policies.EXTERNAL.names().getFirst(), true, documents, documents, null);
+                    var index = new IndexData(Policies.DIRECT.names().getFirst(), true, documents, documents, null);
                     return new DataComparison.Side(cluster.id(), List.of(index), List.of());
                 })
                 .toList();

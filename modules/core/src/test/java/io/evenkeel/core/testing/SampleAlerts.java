@@ -36,8 +36,8 @@ import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.drill.DrillRun;
@@ -49,6 +49,7 @@ import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.Cause;
 import io.evenkeel.core.health.event.ClusterCause;
@@ -89,7 +90,7 @@ public final class SampleAlerts {
     private static final AlertPolicy POLICY =
             new AlertPolicy(
                     List.of(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, new ClusterId("standby"),
-                            ExternalIndices.of(new ExternalIndex("orders", "at", DecisionPolicy.MAX_LAG)))),
+                            DirectIndices.of(new DirectIndex("orders", "at", DecisionPolicy.MAX_LAG)))),
                     Set.of("pager"));
 
     private final AlertState state = new AlertState(_ -> 0);
@@ -271,6 +272,9 @@ public final class SampleAlerts {
                     .compared(null, List.of());
             case DEFINITIONS_DIFFER -> sample.onPrimary().withoutAlias();
             case WRITES_SPLIT -> sample.onStandby().compared(T0.plusSeconds(1), List.of());
+            case REPLICATION_STOPPED -> sample.replicated(ReplicationReading.State.STOPPED,
+                    "orders: the source was restored or has lost writes", 0);
+            case UNREPLICATED_WRITES -> sample.replicated(ReplicationReading.State.COPYING, null, 12);
             case FOLLOWER_ACTIVE -> sample.onStandby().compared(null, List.of("orders"));
             case WRITES_BLOCKED -> sample.blocked();
             case MARK_STUCK -> sample.on(new AlertInput.Reported(
@@ -377,7 +381,7 @@ public final class SampleAlerts {
     private SampleAlerts blind() {
         return on(new AlertInput.ServiceMoved(
                 new ServiceStatus(new ServiceId("search"), PRIMARY, new ServicePhase.Stable(), T0, 1,
-                        new Steering(Steering.Mode.BLIND, true, "Evenkeel cannot judge primary"), List.of())));
+                        new Steering(Steering.Mode.BLIND, true, "Evenkeel cannot judge primary"), List.of(), null)));
     }
 
     private SampleAlerts report(ProblemReported problem) {
@@ -419,6 +423,16 @@ public final class SampleAlerts {
                     now)).pass(Duration.ZERO);
         }
         return this;
+    }
+
+    private SampleAlerts replicated(ReplicationReading.State replication, @Nullable String problem, long saved) {
+        var service = new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, new ClusterId("standby"),
+                DirectIndices.of(DirectIndex.replicated("orders", DecisionPolicy.MAX_LAG)));
+        policy = new AlertPolicy(List.of(service), Set.of("pager"));
+        return onPrimary()
+                .on(new DecisionInput.ReplicationRead(
+                        new ReplicationReading(service.id(), service.standby(), replication, null, problem, 0, saved)))
+                .pass(Duration.ZERO);
     }
 
     private SampleAlerts withoutAlias() {

@@ -10,13 +10,15 @@ import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.events.avro.ComparedIndex;
 import io.evenkeel.events.avro.ComparedSide;
 import io.evenkeel.events.avro.DifferentDefinition;
 import io.evenkeel.events.avro.QueueBacklog;
 import io.evenkeel.events.avro.QueueComparison;
+import java.util.Arrays;
 
-/** Comparisons of the data of two clusters, and readings of queued indices and of definitions. */
+/** Comparisons of the data of two clusters, and readings of queued indices, replication and definitions. */
 final class ComparisonCodec {
 
     private ComparisonCodec() {}
@@ -92,6 +94,24 @@ final class ComparisonCodec {
         return new QueueReading.Comparison(new Coverage(avro.getDocuments(), avro.getLeftOut(), avro.getSampled()),
                 avro.getWrong(), avro.getLacking(), AvroValues.instantOrNull(avro.getComparedAtMicros()),
                 AvroValues.instantOrNull(avro.getEqualAtMicros()));
+    }
+
+    static io.evenkeel.events.avro.ReplicationReading encode(ReplicationReading reading) {
+        var lag = reading.lag();
+        return new io.evenkeel.events.avro.ReplicationReading(reading.service().value(), reading.cluster().value(),
+                reading.state().name(), lag == null ? null : AvroValues.micros(lag), reading.problem(),
+                reading.rejected(), reading.unreplicated());
+    }
+
+    /** A state of a newer version lets no traffic move. */
+    static ReplicationReading decode(io.evenkeel.events.avro.ReplicationReading avro) {
+        var state = Arrays.stream(ReplicationReading.State.values())
+                .filter(each -> each.name().equals(avro.getState()))
+                .findFirst();
+        return new ReplicationReading(new ServiceId(avro.getService()), new ClusterId(avro.getCluster()),
+                state.orElse(ReplicationReading.State.STOPPED),
+                avro.getLagMicros() == null ? null : AvroValues.duration(avro.getLagMicros()),
+                AvroValues.cutOrNull(avro.getProblem()), avro.getRejected(), avro.getUnreplicated());
     }
 
     static io.evenkeel.events.avro.DefinitionReading encode(DefinitionReading reading) {

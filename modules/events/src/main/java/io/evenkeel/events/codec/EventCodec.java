@@ -18,6 +18,7 @@ import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.event.ClusterStatus;
@@ -70,6 +71,7 @@ public final class EventCodec {
             case TrafficCheck check -> FailoverCodec.encode(check);
             case MarkReading reading -> FailoverCodec.encode(reading);
             case QueueReading reading -> ComparisonCodec.encode(reading);
+            case ReplicationReading reading -> ComparisonCodec.encode(reading);
             case DefinitionReading reading -> ComparisonCodec.encode(reading);
             case DataComparison comparison -> ComparisonCodec.encode(comparison);
             case ClusterFacts facts -> FactsCodec.encode(facts);
@@ -119,6 +121,7 @@ public final class EventCodec {
             case io.evenkeel.events.avro.Delivery delivery -> NotificationCodec.decode(delivery);
             case io.evenkeel.events.avro.TrafficCheck check -> FailoverCodec.decode(check);
             case io.evenkeel.events.avro.MarkReading reading -> FailoverCodec.decode(reading);
+            case io.evenkeel.events.avro.ReplicationReading reading -> ComparisonCodec.decode(reading);
             case io.evenkeel.events.avro.DefinitionReading reading -> ComparisonCodec.decode(reading);
             case io.evenkeel.events.avro.QueueReading reading -> ComparisonCodec.decode(reading);
             case io.evenkeel.events.avro.DataComparison comparison -> ComparisonCodec.decode(comparison);

@@ -4,6 +4,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
@@ -38,6 +39,7 @@ final class FailoverCodec {
     }
 
     static io.evenkeel.events.avro.ServiceStatus encode(ServiceStatus status) {
+        var rewind = status.rewind();
         return io.evenkeel.events.avro.ServiceStatus.newBuilder()
                 .setService(status.service().value())
                 .setActive(status.active().value())
@@ -48,6 +50,8 @@ final class FailoverCodec {
                 .setReason(status.steering().reason())
                 .setSteering(status.steering().mode().name())
                 .setMarks(status.marks().stream().map(FailoverCodec::encode).toList())
+                .setRewind(rewind == null ? null : rewind.mode().name())
+                .setRewindReason(rewind == null ? null : rewind.reason())
                 .build();
     }
 
@@ -55,7 +59,14 @@ final class FailoverCodec {
         return new ServiceStatus(new ServiceId(avro.getService()), new ClusterId(avro.getActive()),
                 phase(avro.getSwitchingTo()), AvroValues.instant(avro.getSinceMicros()), avro.getVersion(),
                 new Steering(mode(avro.getSteering()), avro.getDecidedBy().equals("route53"), avro.getReason()),
-                avro.getMarks().stream().map(FailoverCodec::decode).toList());
+                avro.getMarks().stream().map(FailoverCodec::decode).toList(),
+                avro.getRewind() == null ? null : rewind(avro));
+    }
+
+    /** A mode of a newer version starts no rewind. */
+    private static RewindPermit rewind(io.evenkeel.events.avro.ServiceStatus avro) {
+        var mode = Arrays.stream(RewindPermit.Mode.values()).filter(each -> each.name().equals(avro.getRewind()));
+        return new RewindPermit(mode.findFirst().orElse(RewindPermit.Mode.STOPPED), avro.getRewindReason());
     }
 
     private static io.evenkeel.events.avro.Mark encode(Mark mark) {

@@ -24,6 +24,7 @@ import io.evenkeel.events.avro.Policy;
 import io.evenkeel.events.avro.ProbeResult;
 import io.evenkeel.events.avro.ProblemReported;
 import io.evenkeel.events.avro.QueueReading;
+import io.evenkeel.events.avro.ReplicationReading;
 import io.evenkeel.events.avro.ServiceStatus;
 import io.evenkeel.events.avro.Stop;
 import io.evenkeel.events.avro.Target;
@@ -174,7 +175,7 @@ public final class SchemaRegistration {
                 List.of(NodeTransition.SCHEMA$, ClusterTransition.SCHEMA$, VantageTransition.SCHEMA$,
                         FailoverTransition.SCHEMA$, TrafficCheck.SCHEMA$, ActionOutcome.SCHEMA$, Target.SCHEMA$,
                         ClusterFacts.SCHEMA$, DataComparison.SCHEMA$, QueueReading.SCHEMA$, DefinitionReading.SCHEMA$,
-                        MarkReading.SCHEMA$, HealthProgress.SCHEMA$, Tick.SCHEMA$));
+                        ReplicationReading.SCHEMA$, MarkReading.SCHEMA$, HealthProgress.SCHEMA$, Tick.SCHEMA$));
         schemas.put(topics.decisions(), List.of(ActionVerdict.SCHEMA$, OperationProgress.SCHEMA$, Stop.SCHEMA$));
         schemas.put(topics.actionRequests(), List.of(ActionRequest.SCHEMA$));
         schemas.put(topics.actionOutcomes(), List.of(ActionOutcome.SCHEMA$));

@@ -49,6 +49,7 @@ public final class Rights {
                     on(List.of(topics.writeCheckpoints()), CREATE, READ, WRITE, DESCRIBE_CONFIGS),
                     on(List.of(topics.deadLetters()), READ, WRITE, DESCRIBE_CONFIGS),
                     on(List.of(topics.problems()), WRITE, DESCRIBE_CONFIGS),
+                    on(List.of(topics.serviceStates()), READ, DESCRIBE_CONFIGS),
                     beginning(GROUP, topics.writesPrefix(), READ));
             case PRODUCER ->
                 List.of(beginning(TOPIC, topics.writesPrefix(), WRITE), on(List.of(topics.serviceStates()), READ));

@@ -124,10 +124,10 @@ class RegistryClientTest {
             var registration = new SchemaRegistration(client, topics, true);
             registration.ensure(topics.all(), _ -> {});
             assertThat(server.subjects()).containsOnlyKeys(registration.subjects())
-                    .hasSize(39)
+                    .hasSize(40)
                     .containsKeys("evenkeel.probe-results.v1-io.evenkeel.events.avro.Tick", "evenkeel.alerts.v1-value");
         }
-        assertThat(server.compatibility).hasSize(39)
+        assertThat(server.compatibility).hasSize(40)
                 .containsEntry("evenkeel.probe-results.v1-io.evenkeel.events.avro.ProbeResult", "BACKWARD_TRANSITIVE")
                 .containsEntry("evenkeel.alerts.v1-value", "FULL_TRANSITIVE");
     }
@@ -161,7 +161,7 @@ class RegistryClientTest {
             });
         }
         assertThat(progress).singleElement().asString().contains("waiting for the schema registry").contains("503");
-        assertThat(server.subjects()).hasSize(39);
+        assertThat(server.subjects()).hasSize(40);
     }
 
     private static RegistryClient client(String urls) {

@@ -24,6 +24,7 @@ import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
@@ -41,6 +42,7 @@ import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.MetricHistory;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -213,7 +215,8 @@ public final class SampleEvents {
                                 new ServicePhase.Switching(new ClusterId("standby")), T0, 17,
                                 new Steering(Steering.Mode.BLIND, true, "no agent reports"),
                                 List.of(Mark.remove(CLUSTER, "primary is FAILED"),
-                                        new Mark(new ClusterId("standby"), Mark.Wish.SET, "it has the data", T0))),
+                                        new Mark(new ClusterId("standby"), Mark.Wish.SET, "it has the data", T0)),
+                                new RewindPermit(RewindPermit.Mode.MANUAL, "dry run")),
                         new MarkReading(new ServiceId("search"), CLUSTER, true, "the login is refused"),
                         new MarkReading(new ServiceId("search"), CLUSTER, null, "no answer"),
                         new ActionVerdict("inc-1", NODE.toString(), Action.REPLACE_INSTANCE, Verdict.DRY_RUN,
@@ -271,6 +274,9 @@ public final class SampleEvents {
                                 new QueueReading.Backlog(9, T0, 2), true, "the index has a new history",
                                 new QueueReading.Comparison(new Coverage(5_000, 7, 3_000L), 3, 2, T0.plusSeconds(1),
                                         T0)),
+                        new ReplicationReading(new ServiceId("search"), CLUSTER, ReplicationReading.State.WRITTEN,
+                                Duration.ofMillis(700), "written", 2, 3),
+                        ReplicationReading.failed(new ServiceId("search"), CLUSTER, "no answer"),
                         new DefinitionReading(new ServiceId("search"),
                                 List.of(new DefinitionDifference("shop-*", "shop-1: aliases.shop", "{}", null, true),
                                         new DefinitionDifference(null, "scripts.rank", null, "{}", false)),

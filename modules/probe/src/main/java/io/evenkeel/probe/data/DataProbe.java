@@ -2,8 +2,8 @@ package io.evenkeel.probe.data;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexData;
@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Reads what both clusters of a service have of the external indices. It changes and judges nothing. */
-public record DataProbe(ServiceId service, ExternalIndices external, List<Cluster> clusters) {
+/** Reads what both clusters of a service have of the direct indices. It changes and judges nothing. */
+public record DataProbe(ServiceId service, DirectIndices direct, List<Cluster> clusters) {
 
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
     private static final int NODES_TRIED = 5;
@@ -81,7 +81,13 @@ public record DataProbe(ServiceId service, ExternalIndices external, List<Cluste
         var indices = new ArrayList<IndexData>();
         var followers = new ArrayList<String>();
         boolean partial = false;
-        for (var index : external.entries()) {
+        for (var index : direct.entries()) {
+            if (index.isReplicated()) {
+                var hits = reader.readAll(index);
+                partial |= hits.partial();
+                indices.add(new IndexData(index.name(), hits.indexExists(), hits.documents(), hits.documents(), null));
+                continue;
+            }
             var due = reader.readUpTo(index, now.minus(index.maxLag()));
             var hits = reader.readAll(index);
             var all = withUsableTimes(reader, index, hits.documents(), now);
@@ -91,10 +97,10 @@ public record DataProbe(ServiceId service, ExternalIndices external, List<Cluste
             followers.addAll(reader.findFollowers(index.name()));
         }
         return new Side(cluster, indices, followers, partial,
-                partial ? null : reader.readHistory(external.names()).orElse(null));
+                partial ? null : reader.readHistory(direct.names()).orElse(null));
     }
 
-    private static Optional<Instant> findUncopied(IndexReader other, ExternalIndex index, IndexReader.Hits due) {
+    private static Optional<Instant> findUncopied(IndexReader other, DirectIndex index, IndexReader.Hits due) {
         try {
             return other.findNewestLacking(index, due);
         } catch (IOException _) {
@@ -104,14 +110,14 @@ public record DataProbe(ServiceId service, ExternalIndices external, List<Cluste
     }
 
     /** Leaves out the time of a single document from the future. More of them are the sign of a wrong clock. */
-    private Documents withUsableTimes(IndexReader reader, ExternalIndex index, Documents all, Instant now)
+    private Documents withUsableTimes(IndexReader reader, DirectIndex index, Documents all, Instant now)
             throws IOException {
         var newest = all.newest();
         if (all.count() > 0 && newest == null) {
             throw new IOException("no document of " + index.name() + " has the date field " + index.timeField()
                     + ". Check its timeField");
         }
-        var latest = now.plus(index.maxLag()).plus(external.maxAge());
+        var latest = now.plus(index.maxLag()).plus(direct.maxAge());
         if (newest == null || !newest.isAfter(latest)) {
             return all;
         }

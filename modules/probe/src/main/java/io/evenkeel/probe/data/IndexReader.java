@@ -1,10 +1,11 @@
 package io.evenkeel.probe.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.json.Json;
@@ -17,6 +18,7 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,16 +49,16 @@ public record IndexReader(ProbeHttp http, String url) {
     }
 
     /** Sends each kind of request once, to find out whether the cluster allows it. */
-    public void rehearse(ExternalIndex index) throws IOException {
+    public void rehearse(DirectIndex index) throws IOException {
         var _ = readAll(index);
         var _ = findFollowers(index.name());
     }
 
-    Hits readAll(ExternalIndex index) throws IOException {
-        return readNewest(index, 1);
+    Hits readAll(DirectIndex index) throws IOException {
+        return readNewest(index, index.isReplicated() ? 0 : 1);
     }
 
-    Hits readNewest(ExternalIndex index, int count) throws IOException {
+    Hits readNewest(DirectIndex index, int count) throws IOException {
         return search(index, Map.of("match_all", Map.of()), count);
     }
 
@@ -76,14 +78,14 @@ public record IndexReader(ProbeHttp http, String url) {
     }
 
     /** Includes documents without a time. */
-    Hits readUpTo(ExternalIndex index, Instant time) throws IOException {
-        var newer =
-                Map.of("range", Map.of(index.timeField(), Map.of("gt", time.toEpochMilli(), "format", "epoch_millis")));
+    Hits readUpTo(DirectIndex index, Instant time) throws IOException {
+        var newer = Map.of("range",
+                Map.of(requireNonNull(index.timeField()), Map.of("gt", time.toEpochMilli(), "format", "epoch_millis")));
         return search(index, Map.of("bool", Map.of("must_not", newer)), SAMPLE_SIZE);
     }
 
     /** The time of the newest of these documents that is absent or older here; empty if none is. */
-    Optional<Instant> findNewestLacking(ExternalIndex index, Hits sample) throws IOException {
+    Optional<Instant> findNewestLacking(DirectIndex index, Hits sample) throws IOException {
         var ids = new ArrayList<String>();
         int length = 0;
         for (String id : sample.times().keySet()) {
@@ -125,10 +127,14 @@ public record IndexReader(ProbeHttp http, String url) {
         return settings.path(FOLLOWING).asBoolean() || settings.has(LEADER);
     }
 
-    private Hits search(ExternalIndex index, Map<String, ?> query, int size) throws IOException {
-        var request = Map.of("query", query, "size", size, "track_total_hits", true, "_source", false, "sort",
-                Map.of(index.timeField(), Map.of("order", "desc", "unmapped_type", "date")), "docvalue_fields",
-                List.of(Map.of("field", index.timeField(), "format", "epoch_millis")));
+    private Hits search(DirectIndex index, Map<String, ?> query, int size) throws IOException {
+        String timeField = index.timeField();
+        var request = new HashMap<String, Object>(
+                Map.of("query", query, "size", size, "track_total_hits", true, "_source", false));
+        if (timeField != null) {
+            request.put("sort", Map.of(timeField, Map.of("order", "desc", "unmapped_type", "date")));
+            request.put("docvalue_fields", List.of(Map.of("field", timeField, "format", "epoch_millis")));
+        }
         var response = send(index.name(),
                 "_search?allow_partial_search_results=true&source_content_type=application/json&source="
                         + encode(request));
@@ -141,7 +147,7 @@ public record IndexReader(ProbeHttp http, String url) {
         }
         var times = new LinkedHashMap<String, Instant>();
         for (var hit : result.at("/hits/hits")) {
-            var time = hit.path("fields").path(index.timeField()).path(0);
+            var time = hit.path("fields").path(timeField).path(0);
             if (time.isValueNode() && !time.isNull()) {
                 // The value of a date_nanos field has a fraction.
                 long millis = new BigDecimal(time.asText()).longValue();

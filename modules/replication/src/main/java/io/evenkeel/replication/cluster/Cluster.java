@@ -1,6 +1,7 @@
 package io.evenkeel.replication.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.replication.rules.Catalog;
 import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.IndexMetadata;
@@ -8,6 +9,7 @@ import io.evenkeel.replication.rules.ShardStats;
 import io.evenkeel.writer.Deadline;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.elasticsearch.Answer;
 import io.evenkeel.writer.elasticsearch.ClusterClient;
 import io.evenkeel.writer.elasticsearch.Sources;
 import io.evenkeel.writer.elasticsearch.TargetIndex;
@@ -50,7 +52,11 @@ public final class Cluster {
     /** The first line of a request may have 4 KiB. */
     private static final int LONGEST_PATH = 3_000;
 
+    private static final String BULK = "/_bulk?pipeline=_none&timeout=10s&filter_path=error,items.*._index,items.*._id,"
+            + "items.*.status,items.*.result,items.*.error,items.*._seq_no";
+
     private final ClusterClient client;
+    private final Login documents;
     private volatile @Nullable Cached cached;
 
     private final AtomicReference<@Nullable Newest> newest = new AtomicReference<>();
@@ -66,7 +72,18 @@ public final class Cluster {
     private record Cached(Set<String> names, Catalog catalog) {}
 
     public Cluster(ClusterClient client) {
+        this(client, client.login());
+    }
+
+    /** @param documents the login for writes of documents. It need not be allowed to create an index */
+    public Cluster(ClusterClient client, Login documents) {
         this.client = client;
+        this.documents = documents;
+    }
+
+    /** Sends it once, without ingest pipelines. It checks the index first, because the request would create one. */
+    public Answer bulk(IndexMetadata index, byte[] body) throws ObstacleException {
+        return client.postOnce(path(reread(index).name()) + BULK, body, documents);
     }
 
     public ClusterClient client() {

@@ -1,6 +1,7 @@
 package io.evenkeel.replication.cluster;
 
 import io.evenkeel.replication.rules.Hit;
+import io.evenkeel.replication.rules.Listing;
 import io.evenkeel.replication.rules.SeqNoRange;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.elasticsearch.ClusterClient;
@@ -56,6 +57,18 @@ public final class Pager {
             window = Math.min(window, Long.MAX_VALUE / GROWTH) * GROWTH;
         }
         return page;
+    }
+
+    /** Reads the whole range, as {@link #next} does. The visitor gets no empty page. */
+    public void visit(Searchable shard, Map<String, ?> filter, SeqNoRange range, int maxHits, Object source,
+            Listing.Visitor visitor) throws ObstacleException, InterruptedException {
+        for (long after = range.after(); after < range.upTo();) {
+            var page = next(shard, filter, new SeqNoRange(after, range.upTo()), maxHits, source);
+            if (!page.hits().isEmpty()) {
+                visitor.visit(page.hits());
+            }
+            after = page.end();
+        }
     }
 
     /** After a shrink, several documents of a shard have the same sequence number. A page never ends between them. */

@@ -99,10 +99,20 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
         }
         var filter = Searchable.anyOf(ranges);
         var last = find(filter, 1, Map.of("sort", Map.of("_seq_no", "desc")), false);
-        for (long after = ranges.getFirst().after(); !last.isEmpty() && after < last.getFirst().seqNo();) {
-            var page = pager.next(this, filter, new SeqNoRange(after, last.getFirst().seqNo()), maxHits, source);
-            visitor.visit(page.hits());
-            after = page.end();
+        if (!last.isEmpty()) {
+            pager.visit(this, filter, new SeqNoRange(ranges.getFirst().after(), last.getFirst().seqNo()), maxHits,
+                    source, visitor);
+        }
+    }
+
+    /** Those of these documents that exist, with their content. */
+    public void read(List<String> ids, Object source, Listing.Visitor visitor)
+            throws ObstacleException, InterruptedException {
+        var seqNos = lookUp(ids).values().stream().mapToLong(Long::longValue).summaryStatistics();
+        if (seqNos.getCount() > 0) {
+            Pager.forDocuments()
+                    .visit(this, Searchable.query(ids), new SeqNoRange(seqNos.getMin() - 1, seqNos.getMax()), maxHits,
+                            source, visitor);
         }
     }
 

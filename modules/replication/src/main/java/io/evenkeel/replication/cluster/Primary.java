@@ -3,6 +3,7 @@ package io.evenkeel.replication.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.SeqNoRange;
 import io.evenkeel.replication.rules.ShardStats;
 import io.evenkeel.writer.Deadline;
 import io.evenkeel.writer.Obstacle;
@@ -54,6 +55,20 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
             throw replaced();
         }
         return now;
+    }
+
+    /**
+     * Whether it has come from an older disk image. That keeps the history, and gives old sequence numbers to new
+     * writes.
+     *
+     * @param knownTerm under which it has had the numbers up to {@code seqNo}
+     */
+    public boolean hasReused(long seqNo, long knownTerm) throws ObstacleException {
+        cluster.index(index.name()).refresh();
+        return term() < knownTerm
+                || find(Searchable.query(SeqNoRange.upTo(seqNo)), 1, Map.of("sort", Map.of("_seq_no", "desc")), false)
+                        .stream()
+                        .anyMatch(hit -> hit.primaryTerm() > knownTerm);
     }
 
     public ObstacleException replaced() {

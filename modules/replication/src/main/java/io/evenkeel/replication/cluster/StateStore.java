@@ -6,14 +6,19 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Registry;
+import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.bulk.Write;
 import io.evenkeel.writer.elasticsearch.ClusterClient;
 import java.io.IOException;
+import java.util.HexFormat;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -21,12 +26,13 @@ import org.jspecify.annotations.Nullable;
 public final class StateStore {
 
     private static final String PATH = Cluster.path(Registry.INDEX);
+    private static final String NO_FIELDS = "{\"enabled\": false}";
+
     private static final String REGISTRY = "registry";
-    private static final String DEFINITION = """
-            {"settings": {"index.hidden": true, "number_of_shards": 1, "auto_expand_replicas": "0-1",
-                          "index.translog.durability": "request"},
-             "mappings": {"enabled": false}}""";
-    private static final ObjectMapper JSON = JsonMapper.builder()
+    private static final String SETTINGS = """
+            {"index.hidden": true, "number_of_shards": 1, "auto_expand_replicas": "0-1",
+             "index.translog.durability": "request"}""";
+    static final ObjectMapper JSON = JsonMapper.builder()
             .addModule(new JavaTimeModule())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
             .build();
@@ -57,7 +63,7 @@ public final class StateStore {
                 return next;
             }
             if (found == null) {
-                createIndex();
+                create();
             }
             var written = write(REGISTRY, next, found);
             if (written != null) {
@@ -67,8 +73,9 @@ public final class StateStore {
         }
     }
 
-    private void createIndex() throws ObstacleException {
-        var answer = cluster.send("PUT", PATH, DEFINITION);
+    static void createIndex(ClusterClient cluster, String name, String mapping) throws ObstacleException {
+        var answer = cluster.send("PUT", Cluster.path(name),
+                "{\"settings\": %s, \"mappings\": %s}".formatted(SETTINGS, mapping));
         if (!answer.errorType().equals("resource_already_exists_exception")) {
             answer.orThrow();
         }
@@ -84,6 +91,39 @@ public final class StateStore {
     public @Nullable Stored<Position> writePosition(String copyUuid, int shard, Position position,
             @Nullable Stored<Position> expected) throws ObstacleException {
         return write(copyUuid + "-" + shard, position, expected);
+    }
+
+    /** Null if no writer has copied these entries of the service into this cluster. */
+    public @Nullable Report readReport(ServiceId service, Selection selection) throws ObstacleException {
+        var found = read(reportId(service, selection), Report.class, null);
+        return found == null ? null : found.value();
+    }
+
+    /** Of two processes, the last one wins. */
+    public void writeReport(ServiceId service, Selection selection, Report report) throws ObstacleException {
+        String path = PATH + "/_doc/" + reportId(service, selection);
+        if (cluster.get(path + "?_source=false").status() == 404) {
+            create();
+        }
+        cluster.send("PUT", path + "?pipeline=_none&timeout=10s", toJson(report)).orThrow();
+    }
+
+    /** A report says nothing about an entry that was added later. */
+    private static String reportId(ServiceId service, Selection selection) {
+        return "report-" + service + "-" + HexFormat.of().toHexDigits(Set.copyOf(selection.patterns()).hashCode());
+    }
+
+    /** Unless it exists. A write would create it with the wrong settings. */
+    private void create() throws ObstacleException {
+        createIndex(cluster, Registry.INDEX, NO_FIELDS);
+    }
+
+    static byte[] toJson(Object value) {
+        try {
+            return JSON.writeValueAsBytes(value);
+        } catch (JsonProcessingException impossible) {
+            throw new IllegalStateException("failed to write " + value.getClass(), impossible);
+        }
     }
 
     public void deletePositions(IndexMetadata copy) throws ObstacleException {
@@ -115,13 +155,9 @@ public final class StateStore {
         String condition = expected == null
                 ? "op_type=create"
                 : "if_seq_no=" + expected.version().seqNo() + "&if_primary_term=" + expected.version().primaryTerm();
-        try {
-            var answer = cluster.send("PUT", PATH + "/_doc/" + id + "?pipeline=_none&timeout=10s&" + condition,
-                    JSON.writeValueAsBytes(value));
-            return answer.status() == 409 ? null : new Stored<>(value, version(answer.orThrow()));
-        } catch (JsonProcessingException impossible) {
-            throw new IllegalStateException("failed to write " + value.getClass(), impossible);
-        }
+        var answer =
+                cluster.send("PUT", PATH + "/_doc/" + id + "?pipeline=_none&timeout=10s&" + condition, toJson(value));
+        return answer.status() == 409 ? null : new Stored<>(value, version(answer.orThrow()));
     }
 
     private static Write.Unchanged version(JsonNode document) {

@@ -1,7 +1,5 @@
 package io.evenkeel.replication.definition;
 
-import static java.util.Objects.requireNonNull;
-
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.StateStore;
@@ -97,7 +95,7 @@ public record Creation(Clusters clusters, Consumer<String> events) {
                     .send("DELETE", Cluster.path(name) + "/_alias" + Cluster.path(alias), "")
                     .orThrow();
         }
-        clusters.store().update(registry -> registry.replaceLink(name, link, link.withCopy(copy.uuid())));
+        clusters.store().update(registry -> registry.replaceLink(name, link, link.withCopy(copy)));
         events.accept(name + ": created in the target");
     }
 
@@ -121,7 +119,9 @@ public record Creation(Clusters clusters, Consumer<String> events) {
         }
         var link = source == null
                 ? null
-                : Link.to(rules.selection().findPattern(source).orElseGet(() -> requireNonNull(old).selectedBy()),
+                : Link.to(rules.selection()
+                        .findPattern(source)
+                        .orElseGet(() -> old == null ? rules.selection().patterns().getFirst() : old.selectedBy()),
                         rules.source(), source);
         var stored = clusters.store().update(registry -> registry.replaceLink(name, old, link)).links().get(name);
         return Objects.equals(link, stored) ? link : null;

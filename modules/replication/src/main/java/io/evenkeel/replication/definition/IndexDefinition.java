@@ -50,12 +50,26 @@ public final class IndexDefinition {
             if (mapping.isPresent()) {
                 change(copy, "mapping", mapping.get());
             }
-            followed = new Followed(source.version(), copy.version(),
-                    new Format(wholeSource(clusters.source(), source), wholeSource(clusters.target(), copy),
-                            wanted.maxHits(), new Digester(Storage.findVectors(wanted.mapping())),
-                            wanted.refreshesItself()));
+            followed = new Followed(source.version(), copy.version(), format(wanted, source, copy));
         }
         return requireNonNull(followed).format();
+    }
+
+    /** Changes nothing. The source is null if it has deleted the index. */
+    public Format readFormat(@Nullable IndexMetadata source, IndexMetadata copy) throws ObstacleException {
+        var definition = clusters.target().readDefinition(copy);
+        var own = format(definition, source, copy);
+        int maxHits = source == null
+                ? own.maxHits()
+                : Math.min(own.maxHits(), clusters.source().readDefinition(source).maxHits());
+        return new Format(own.inSource(), own.inTarget(), maxHits, own.digester(), own.refreshesItself());
+    }
+
+    private Format format(Definition definition, @Nullable IndexMetadata source, IndexMetadata copy)
+            throws ObstacleException {
+        return new Format(source == null ? true : wholeSource(clusters.source(), source),
+                wholeSource(clusters.target(), copy), definition.maxHits(),
+                new Digester(Storage.findVectors(definition.mapping())), definition.refreshesItself());
     }
 
     /** @throws ObstacleException also if its documents cannot be copied exactly */

@@ -2,6 +2,7 @@ package io.evenkeel.replication.rules;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -14,8 +15,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record IndexRules(Selection selection, Catalog source, Catalog target, Registry registry) {
 
-    private static final Step RESTORED =
+    private static final Step.Stop RESTORED =
             new Step.Stop("the source was restored from a snapshot, so the target may have newer documents");
+    private static final Step.Stop OTHER_CLUSTER =
+            new Step.Stop("the source is another cluster than the one that has filled the target");
+
+    /** Whether this reason for a stop leaves the copy intact. It may be the only good one then. */
+    public static boolean isLossOfSource(String reason) {
+        return List.of(RESTORED.reason(), OTHER_CLUSTER.reason(), Position.SOURCE_LOSS).contains(reason);
+    }
 
     /**
      * @param name one of {@link Selection#findNames}
@@ -37,10 +45,13 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
             return start(requireNonNull(original), copy);
         }
         if (!link.sourceCluster().equals(source.clusterUuid())) {
-            return new Step.Stop("the source is another cluster than the one that has filled the target");
+            return OTHER_CLUSTER;
+        }
+        if (link.isTurned()) {
+            return new Step.Stop(Position.TURNED);
         }
         if (copy != null && link.targetUuid() != null && !copy.uuid().equals(link.targetUuid())) {
-            return new Step.Stop("another program has replaced the copy in the target");
+            return new Step.Stop(Position.FOREIGN + "replaced the copy in the target");
         }
         if (original == null || !original.uuid().equals(link.sourceUuid())) {
             return afterDeletion(name, link, original, copy, isReady);
@@ -62,7 +73,7 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
 
     private static Step follow(IndexMetadata original, @Nullable IndexMetadata copy) {
         if (copy == null) {
-            return new Step.Stop("another program has deleted the copy in the target");
+            return new Step.Stop(Position.FOREIGN + "deleted the copy in the target");
         }
         return original.isOpen() && copy.isOpen()
                 ? new Step.Follow(original, copy)

@@ -1,5 +1,7 @@
 package io.evenkeel.replication.rules;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,24 +12,43 @@ import org.jspecify.annotations.Nullable;
  *
  * @param selectedBy the pattern that has found it. An index that was found by its alias still follows after a swap
  * @param sourceVersion of a cluster state that has the index. An older one proves no deletion
- * @param targetUuid null until the copy is created
+ * @param targetUuid null until the copy is created; likewise {@code targetCreatedAt}
  * @param soleAliases those that have stood for this copy alone. An index that takes one over is its successor
+ * @param isTurned whether a rewind has begun to make the copy the source
  */
 public record Link(String selectedBy, String sourceCluster, long sourceVersion, String sourceUuid,
-        Instant sourceCreatedAt, @Nullable String targetUuid, Set<String> soleAliases) {
+        Instant sourceCreatedAt, @Nullable String targetUuid, @Nullable Instant targetCreatedAt,
+        Set<String> soleAliases, boolean isTurned) {
 
     public static Link to(String selectedBy, Catalog cluster, IndexMetadata source) {
         return new Link(selectedBy, cluster.clusterUuid(), cluster.version(), source.uuid(), source.createdAt(), null,
-                Set.of());
+                null, Set.of(), false);
     }
 
-    public Link withCopy(String uuid) {
-        return new Link(selectedBy, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, uuid, soleAliases);
+    public Link withCopy(IndexMetadata copy) {
+        return new Link(selectedBy, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, copy.uuid(),
+                copy.createdAt(), soleAliases, isTurned);
+    }
+
+    public Link turned(boolean next) {
+        return new Link(selectedBy, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, targetUuid,
+                targetCreatedAt, soleAliases, next);
+    }
+
+    /**
+     * For the other direction.
+     *
+     * @param cluster that has the copy
+     */
+    public Link reversed(Catalog cluster) {
+        return new Link(selectedBy, cluster.clusterUuid(), cluster.version(), requireNonNull(targetUuid),
+                requireNonNull(targetCreatedAt), sourceUuid, sourceCreatedAt, Set.of(), false);
     }
 
     public Link withSoleAlias(String alias) {
         var aliases = new TreeSet<>(soleAliases);
         aliases.add(alias);
-        return new Link(selectedBy, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, targetUuid, aliases);
+        return new Link(selectedBy, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, targetUuid,
+                targetCreatedAt, aliases, isTurned);
     }
 }

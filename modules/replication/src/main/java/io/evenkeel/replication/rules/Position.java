@@ -1,21 +1,29 @@
 package io.evenkeel.replication.rules;
 
+import io.evenkeel.core.text.Counts;
+import io.evenkeel.writer.elasticsearch.DocumentId;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How far one shard is copied. The target stores it, and each change is a conditional write.
  *
  * @param rejected the documents that the target has refused, by id
+ * @param outdated the documents that a rewind has saved, and that must still be replaced by those of the source
+ * @param rewoundAt up to this sequence number of the source, the last rewind replaces documents; null without one
  * @param stopped why a person must decide; null while it may be copied
  */
-public record Position(Source source, Target target, Map<String, Rejected> rejected, @Nullable String stopped) {
+public record Position(Source source, Target target, Map<String, Rejected> rejected, List<DocumentId> outdated,
+        @Nullable Long rewoundAt, @Nullable String stopped) {
 
     /** Of one shard. So many mean that the index is at fault, and not its documents. */
     public static final int MAX_REJECTED = 10_000;
@@ -23,6 +31,12 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
     public static final String SOURCE_LOSS =
             "the source was restored or has lost writes, so the target may have newer documents";
 
+    /** How the reason for a stop begins if an application may be writing to the target. */
+    public static final String FOREIGN = "another program has ";
+    public static final String TURNED = "the direction has turned, so applications may have written to the target";
+
+    /** Of one shard. Each write of the position has them, so a rewind of more copies the whole shard again. */
+    private static final int MAX_OUTDATED = 10_000;
     private static final int REASONS_KEPT = 10;
 
     /**
@@ -30,30 +44,38 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
      * @param copiedUpTo the target has each document whose sequence number in the source is at most this
      * @param deletedUpTo the same for deletes. While it is lower, a search for deletes is due
      */
-    public record Source(String history, long term, long copiedUpTo, long deletedUpTo) {}
+    public record Source(String history, long term, long copiedUpTo, long deletedUpTo) {
+
+        public boolean isKeptBy(ShardStats shard) {
+            return shard.history().equals(history) && shard.maxSeqNo() >= copiedUpTo;
+        }
+    }
 
     /**
      * @param ownUpTo each write up to this sequence number in the target is proved to be ours
      * @param documents that the shard had then
      */
-    public record Target(String history, long ownUpTo, long documents, Claims claims) {}
+    public record Target(String history, long ownUpTo, long documents, Claims claims) {
+
+        public boolean isKeptBy(ShardStats shard) {
+            return shard.history().equals(history) && shard.maxSeqNo() >= ownUpTo;
+        }
+    }
 
     /** @param reason null except for the first few */
     public record Rejected(@Nullable String routing, @Nullable String reason) {}
 
     public static Position start(ShardStats source, long term, ShardStats target) {
         return new Position(new Source(source.history(), term, -1, -1),
-                new Target(target.history(), -1, 0, Claims.NONE), Map.of(), null);
+                new Target(target.history(), -1, 0, Claims.NONE), Map.of(), List.of(), null, null);
     }
 
     /** Why the shards no longer have what this position counts on. Read their statistics after the position. */
     public Optional<String> findLoss(ShardStats inSource, ShardStats inTarget) {
-        if (!inSource.history().equals(source.history()) || inSource.maxSeqNo() < source.copiedUpTo()) {
+        if (!source.isKeptBy(inSource)) {
             return Optional.of(SOURCE_LOSS);
         }
-        return !inTarget.history().equals(target.history()) || inTarget.maxSeqNo() < target.ownUpTo()
-                ? Optional.of("the target was restored or has lost writes")
-                : Optional.empty();
+        return target.isKeptBy(inTarget) ? Optional.empty() : Optional.of("the target was restored or has lost writes");
     }
 
     /** Whether the shards have only changed by new writes in the source. */
@@ -66,6 +88,23 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
     public Position copied(long upTo, long used, long term) {
         boolean hasNoDeletes = !mayLackDeletes() && upTo - source.copiedUpTo() == used;
         return with(new Source(source.history(), term, upTo, hasNoDeletes ? upTo : source.deletedUpTo()));
+    }
+
+    /** Empty if both shards have the same documents. Read their statistics after the position. */
+    public Optional<String> findMissing(ShardStats inSource, long term, ShardStats inTarget) {
+        if (stopped != null) {
+            return Optional.of(stopped);
+        }
+        if (!rejected.isEmpty()) {
+            return Optional.of("the target rejects " + Counts.exact(rejected.size(), "document"));
+        }
+        return explains(inSource, term, inTarget) && outdated.isEmpty() && source.deletedUpTo() == inSource.maxSeqNo()
+                ? Optional.empty()
+                : Optional.of("writes or deletes are not copied yet");
+    }
+
+    public boolean needsRead(ShardStats inSource) {
+        return source.copiedUpTo() < inSource.checkpoint() || !outdated.isEmpty();
     }
 
     public boolean mayLackDeletes() {
@@ -118,18 +157,73 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
             all.put(each.getKey(),
                     reasons++ < REASONS_KEPT ? each.getValue() : new Rejected(each.getValue().routing(), null));
         }
-        return new Position(source, target, all, stopped);
+        return new Position(source, target, all, outdated, rewoundAt, stopped);
+    }
+
+    /** The ids whose documents may differ although they are below this position. */
+    public List<DocumentId> findDiffering() {
+        return Stream.concat(outdated.stream(), rejectedIds().stream()).distinct().toList();
+    }
+
+    public List<DocumentId> rejectedIds() {
+        return rejected.entrySet()
+                .stream()
+                .map(each -> new DocumentId(each.getKey(), each.getValue().routing()))
+                .toList();
+    }
+
+    /**
+     * The same point in both histories, for the other direction. It counts only after {@link #rewound}.
+     *
+     * @param term of the primary of the new source
+     */
+    public Position turned(long term) {
+        return new Position(new Source(target.history(), term, target.ownUpTo(), target.ownUpTo()),
+                new Target(source.history(), source.copiedUpTo(), 0, Claims.NONE), Map.of(), List.of(), null, TURNED);
+    }
+
+    /**
+     * Makes all writes of the target our own, because the unreplicated ones are saved. A search for deletes then checks
+     * the result.
+     *
+     * @param end the highest sequence number of the target
+     * @param documents that it has
+     * @param saved the ids of those writes. Any number above the limit has the same effect
+     */
+    public Position rewound(long end, long documents, Collection<DocumentId> saved) {
+        var all = Stream.concat(outdated.stream(), saved.stream()).distinct().toList();
+        var from = isTooMany(all.size()) ? new Source(source.history(), source.term(), -1, -1) : source;
+        return new Position(from, new Target(target.history(), end, documents, target.claims()), rejected,
+                isTooMany(all.size()) ? List.of() : all,
+                Math.max(source.copiedUpTo(), Objects.requireNonNullElse(rewoundAt, -1L)), null)
+                .needingSearchForDeletes();
+    }
+
+    /** Whether the target may still have writes that a rewind has saved. */
+    public boolean awaitsUndo() {
+        return rewoundAt != null && source.deletedUpTo() < rewoundAt;
+    }
+
+    /** Whether a rewind may forget further ids. */
+    public static boolean isTooMany(int outdated) {
+        return outdated > MAX_OUTDATED;
+    }
+
+    public Position replaced(Collection<DocumentId> ids) {
+        var done = Set.copyOf(ids);
+        return new Position(source, target, rejected, outdated.stream().filter(id -> !done.contains(id)).toList(),
+                rewoundAt, stopped);
     }
 
     public Position stop(String reason) {
-        return new Position(source, target, rejected, reason);
+        return new Position(source, target, rejected, outdated, rewoundAt, reason);
     }
 
     private Position with(Source next) {
-        return new Position(next, target, rejected, stopped);
+        return new Position(next, target, rejected, outdated, rewoundAt, stopped);
     }
 
     public Position with(Target next) {
-        return new Position(source, next, rejected, stopped);
+        return new Position(source, next, rejected, outdated, rewoundAt, stopped);
     }
 }

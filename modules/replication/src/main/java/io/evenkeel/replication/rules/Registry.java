@@ -19,6 +19,8 @@ public record Registry(Map<String, Link> links, List<RetiredCopy> retired, Map<S
 
     /** The hidden index that has the registry and the positions. */
     public static final String INDEX = "evenkeel-replication";
+    /** The hidden index in which a rewind saves the writes that it undoes. */
+    public static final String UNREPLICATED = "evenkeel-unreplicated";
     public static final Registry EMPTY = new Registry(Map.of(), List.of(), Map.of());
 
     /** Changes nothing if another process was faster. Null stands for no link. */

@@ -1,7 +1,7 @@
 package io.evenkeel.replication.rules;
 
 import io.evenkeel.core.decision.event.Mark;
-import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.writer.elasticsearch.IndexState;
 import java.util.List;
 import java.util.Optional;
@@ -25,13 +25,13 @@ public record Selection(List<String> patterns, Set<String> queued) {
         if (index.name().startsWith(BACKING_INDEX)) {
             String stream = label(index.name());
             return patterns.stream()
-                    .filter(pattern -> !stream.startsWith(".") && ExternalIndex.matches(pattern, stream))
+                    .filter(pattern -> !stream.startsWith(".") && DirectIndex.matches(pattern, stream))
                     .findFirst();
         }
         boolean needsExactName = index.isHidden() || isInternal(index.name());
         return patterns.stream()
                 .filter(pattern -> !(needsExactName && pattern.contains("*")))
-                .filter(pattern -> index.names().anyMatch(name -> ExternalIndex.matches(pattern, name)))
+                .filter(pattern -> index.names().anyMatch(name -> DirectIndex.matches(pattern, name)))
                 .findFirst();
     }
 
@@ -53,14 +53,14 @@ public record Selection(List<String> patterns, Set<String> queued) {
 
     public boolean covers(RetiredCopy copy) {
         return patterns.stream()
-                .anyMatch(pattern -> ExternalIndex.matches(pattern, copy.name())
+                .anyMatch(pattern -> DirectIndex.matches(pattern, copy.name())
                         || (copy.deleted() != null && copy.deleted().selectedBy().equals(pattern)));
     }
 
     /** What to ask a cluster for, so that its catalog has these names. */
     public SortedSet<String> covering(Stream<String> names) {
         var asked = new TreeSet<>(patterns);
-        names.filter(name -> patterns.stream().noneMatch(pattern -> ExternalIndex.matches(pattern, name)))
+        names.filter(name -> patterns.stream().noneMatch(pattern -> DirectIndex.matches(pattern, name)))
                 .forEach(asked::add);
         return asked;
     }
@@ -87,6 +87,6 @@ public record Selection(List<String> patterns, Set<String> queued) {
 
     private static boolean isInternal(String name) {
         return name.startsWith(".") || name.startsWith(RetiredCopy.PREFIX) || name.equals(Mark.CANARY_INDEX)
-                || name.equals(Registry.INDEX);
+                || name.equals(Registry.INDEX) || name.equals(Registry.UNREPLICATED);
     }
 }

@@ -26,7 +26,8 @@ record Batch(Position position, List<Hit> documents, List<DocumentId> deletes) {
 
     /** The others are most likely new. If one is not, its write fails, and its claim brings it here. */
     List<DocumentId> toLookUp(boolean expectsRepeats) {
-        var claimed = position.target().claims().stream().map(Claim::id).collect(Collectors.toSet());
+        var claimed = Stream.concat(position.target().claims().stream().map(Claim::id),
+                position.findDiffering().stream().map(DocumentId::id)).collect(Collectors.toSet());
         return Stream.concat(documents.stream()
                 .filter(hit -> expectsRepeats || hit.version() != 1 || claimed.contains(hit.id()))
                 .map(Hit::documentId), deletes.stream()).toList();

@@ -17,7 +17,6 @@ import io.evenkeel.writer.elasticsearch.DocumentId;
 import io.evenkeel.writer.elasticsearch.DocumentReader;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Gatherers;
@@ -73,11 +72,7 @@ public final class ShardCopy {
         if (loss.isPresent()) {
             throw writer.stop(loss.get());
         }
-        // An older disk image keeps the history, and gives copied sequence numbers to new writes.
-        clusters.source().index(source.index().name()).refresh();
-        var last = source.find(Searchable.query(SeqNoRange.upTo(known.copiedUpTo())), 1,
-                Map.of("sort", Map.of("_seq_no", "desc")), false);
-        if (source.term() < known.term() || last.stream().anyMatch(hit -> hit.primaryTerm() > known.term())) {
+        if (source.hasReused(known.copiedUpTo(), known.term())) {
             throw writer.stop(Position.SOURCE_LOSS);
         }
         writer.update(position -> position.copied(known.copiedUpTo(), 0, source.term()));
@@ -123,27 +118,31 @@ public final class ShardCopy {
         }
     }
 
-    /** Sends the rejected documents again, as the source has them now. */
+    /** Sends the rejected documents again. */
     public void retryRejected(Primary source, Primary target) throws ObstacleException, InterruptedException {
-        var rejected = writer.position()
-                .rejected()
-                .entrySet()
-                .stream()
-                .map(each -> new DocumentId(each.getKey(), each.getValue().routing()));
-        for (var part : rejected.gather(Gatherers.windowFixed(IDS_AT_ONCE)).toList()) {
+        sendAgain(source, target, writer.position().rejectedIds());
+    }
+
+    /** Undoes the writes that a rewind has saved. Refresh the source before this call. */
+    public void replaceOutdated(Primary source, Primary target) throws ObstacleException, InterruptedException {
+        while (!writer.position().outdated().isEmpty()) {
+            var part = writer.position().outdated().stream().limit(IDS_AT_ONCE).toList();
+            sendAgain(source, target, part);
+            writer.update(position -> position.replaced(part));
+        }
+    }
+
+    /** As the source has them now. It leaves those above the position to {@link #copy}. */
+    private void sendAgain(Primary source, Primary target, List<DocumentId> ids)
+            throws ObstacleException, InterruptedException {
+        for (var part : ids.stream().gather(Gatherers.windowFixed(IDS_AT_ONCE)).toList()) {
             clusters.limits().runBatch(() -> {
                 deleteIfGone(source, target, part);
                 var format = definition.follow(source.index(), target.index());
-                long end = writer.position().source().copiedUpTo();
-                var retries = Pager.forDocuments();
-                for (long after = -1; after < end;) {
-                    var page = retries.next(source, Searchable.query(part.stream().map(DocumentId::id).toList()),
-                            new SeqNoRange(after, end), format.maxHits(), format.inSource());
-                    if (!page.hits().isEmpty()) {
-                        write(source, target, page.hits(), UnaryOperator.identity());
-                    }
-                    after = page.end();
-                }
+                Pager.forDocuments()
+                        .visit(source, Searchable.query(part.stream().map(DocumentId::id).toList()),
+                                SeqNoRange.upTo(writer.position().source().copiedUpTo()), format.maxHits(),
+                                format.inSource(), page -> write(source, target, page, UnaryOperator.identity()));
             });
         }
     }

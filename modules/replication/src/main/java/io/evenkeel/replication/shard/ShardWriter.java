@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.text.Counts;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Pager;
 import io.evenkeel.replication.cluster.PointInTime;
@@ -37,9 +36,6 @@ import org.jspecify.annotations.Nullable;
  * conditions. So a process that wakes up late cannot overwrite a newer write. Thread-safe.
  */
 final class ShardWriter {
-
-    private static final String BULK = "/_bulk?pipeline=_none&timeout=10s&filter_path=error,items.*._index,items.*._id,"
-            + "items.*.status,items.*.result,items.*.error,items.*._seq_no";
 
     private final Clusters clusters;
     private final String copyUuid;
@@ -161,10 +157,7 @@ final class ShardWriter {
         var request = new BulkRequest(writes, target.index().name(), false);
         byte[] body = request.body();
         store(position().claiming(claims, now));
-        // A bulk request would create a missing index.
-        var answer = clusters.target()
-                .client()
-                .postOnce(Cluster.path(clusters.target().reread(target.index()).name()) + BULK, body);
+        var answer = clusters.target().bulk(target.index(), body);
         var outcomes = request.evaluate(answer);
         var byResult = IntStream.range(0, writes.size())
                 .boxed()
@@ -196,7 +189,7 @@ final class ShardWriter {
                 for (var hit : page) {
                     if (hit.source() == null
                             || !audit.accept(hit.id(), format.digester().digest(hit.source()).digest())) {
-                        throw stop("another program has written document " + hit.id() + " in the target");
+                        throw stop(Position.FOREIGN + "written document " + hit.id() + " in the target");
                     }
                 }
             });
@@ -205,7 +198,7 @@ final class ShardWriter {
             boolean isQuiet = target.awaitDurable().stats().maxSeqNo() == end;
             if (proved.isEmpty()
                     || applied.stream().anyMatch(claim -> claim.digest() != null && !audit.hasSeen(claim.id()))) {
-                throw stop("another program has deleted documents in the target");
+                throw stop(Position.FOREIGN + "deleted documents in the target");
             }
             if (!isQuiet) {
                 throw Obstacle.Kind.UNAVAILABLE.exception("the target is still applying earlier writes");

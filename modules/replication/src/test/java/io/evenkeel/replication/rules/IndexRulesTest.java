@@ -21,8 +21,7 @@ final class IndexRulesTest {
     private static final IndexMetadata ORIGINAL = index("shop-1", "original", 0, "shop");
     private static final IndexMetadata COPY = index("shop-1", "copy", 1, "shop");
     private static final IndexMetadata SUCCESSOR = index("shop-2", "successor", 2, "shop");
-    private static final Link LINK =
-            Link.to("shop*", cluster("source"), ORIGINAL).withCopy("copy").withSoleAlias("shop");
+    private static final Link LINK = Link.to("shop*", cluster("source"), ORIGINAL).withCopy(COPY).withSoleAlias("shop");
     private static final Registry LINKED = Registry.EMPTY.replaceLink("shop-1", null, LINK);
 
     private static IndexMetadata index(String name, String uuid, int days, String... aliases) {
@@ -92,7 +91,7 @@ final class IndexRulesTest {
     void onlyAnIndexThatHasTakenOverANameAloneIsASuccessor() {
         var retired = new RetiredCopy("shop-1", "copy", CREATED, LINK, true);
         var registry = Registry.EMPTY.replaceLink("shop-2", null,
-                Link.to("shop*", cluster("source"), SUCCESSOR).withCopy("successor"));
+                Link.to("shop*", cluster("source"), SUCCESSOR).withCopy(SUCCESSOR));
 
         assertThat(Expiry.findSuccessors(retired, cluster("target", SUCCESSOR), registry)).containsExactly("shop-2");
         assertThat(

@@ -16,7 +16,7 @@ final class PositionTest {
 
     /** Ten documents are copied. */
     private final Position position = new Position(new Position.Source("a", 1, 9, 9),
-            new Position.Target("b", 9, 10, Claims.NONE), Map.of(), null);
+            new Position.Target("b", 9, 10, Claims.NONE), Map.of(), List.of(), null, null);
     private final Position claimed = position.claiming(List.of(CREATE, UPDATE, DELETE), NOW);
 
     private static ShardStats stats(String history, long maxSeqNo) {

@@ -6,8 +6,8 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.policy.PolicySet;
@@ -61,11 +61,11 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
         return clusters.stream().map(Cluster::id).toList();
     }
 
-    /** The external indices of all services that use this cluster. */
-    public List<ExternalIndex> externalIn(ClusterId cluster) {
+    /** The direct indices of all services that use this cluster. */
+    public List<DirectIndex> directIn(ClusterId cluster) {
         return services.stream()
                 .filter(service -> service.policy().uses(cluster))
-                .flatMap(service -> service.external().stream())
+                .flatMap(service -> service.direct().stream())
                 .toList();
     }
 
@@ -143,15 +143,14 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
      * @param resolver name server that the clients of the service use, {@code host:port}; null for that of the host
      */
     public record Service(ServiceId id, ClusterId primary, ClusterId standby, Dns dns, @Nullable String role,
-            @Nullable String resolver, List<ExternalIndex> external, Placement placement) {
+            @Nullable String resolver, List<DirectIndex> direct, Placement placement) {
 
         /**
-         * Only its clusters, its place and its external indices. {@link EvenkeelConfig#policies} has the whole policy.
+         * Only its clusters, its place and its direct indices. {@link EvenkeelConfig#policies} has the whole policy.
          */
         public DecisionPolicy.Service policy() {
-            return new DecisionPolicy.Service(id, primary, standby,
-                    external.isEmpty() ? null : new ExternalIndices(external), placement,
-                    dns instanceof Dns.CloudWatchAlarm alarm ? alarm.metric() : null);
+            return new DecisionPolicy.Service(id, primary, standby, direct.isEmpty() ? null : new DirectIndices(direct),
+                    placement, dns instanceof Dns.CloudWatchAlarm alarm ? alarm.metric() : null);
         }
     }
 

@@ -3,7 +3,8 @@ package io.evenkeel.server.config;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.writer.IndexCopy;
@@ -27,7 +28,10 @@ final class IndicesReader {
 
     private final Topics topics;
     private final Map<Section, QueuedIndex> queues = new LinkedHashMap<>();
+    private final Map<Section, Replicated> replicated = new LinkedHashMap<>();
     private final Set<String> copies = new HashSet<>();
+
+    private record Replicated(DirectIndex index, ServiceId service, List<ClusterId> clusters) {}
 
     IndicesReader(Topics topics) {
         this.topics = topics;
@@ -39,38 +43,41 @@ final class IndicesReader {
      */
     List<QueuedIndex> finish(List<EvenkeelConfig.Service> services) {
         queues.forEach((entry, index) -> requireOneSource(entry, index, services));
+        replicated.forEach((entry, index) -> requireOneSource(entry, index, services));
         return List.copyOf(queues.values());
     }
 
-    /** Returns the external indices of the service, and keeps its queued ones. */
-    List<ExternalIndex> read(Section service, ServiceId id, ClusterId primary, ClusterId standby) {
+    /** Returns the direct indices of the service, and keeps its queued ones. */
+    List<DirectIndex> read(Section service, ServiceId id, ClusterId primary, ClusterId standby) {
         var entries = service.sections("indices");
         requireDataCheck(service, !entries.isEmpty(), standby);
-        var external = new ArrayList<ExternalIndex>();
+        var direct = new ArrayList<DirectIndex>();
         for (var entry : entries) {
             String filledBy = entry.text("filledBy", "");
             switch (filledBy) {
                 case "queue" -> queues.put(entry, queuedIndex(entry, id, primary, standby));
-                case "external" -> external.add(externalIndex(entry, external));
+                case "replication" -> direct.add(replicatedIndex(entry, direct, id, List.of(primary, standby)));
+                case "external" -> direct.add(externalIndex(entry, direct));
                 default -> {
                     entry.complain("filledBy",
-                            "must be queue if applications write through Kafka, or external if another program fills the other cluster"
+                            "must be replication if Evenkeel copies it to the other cluster, queue if applications write through Kafka, or external if another program copies it"
                                     + (filledBy.isEmpty() ? "" : "; was '" + filledBy + "'"));
                     entry.acceptAllKeys();
                 }
             }
         }
-        return List.copyOf(external);
+        return List.copyOf(direct);
     }
 
     /** An empty standby passes all other gates. So only the user may decide that nothing checks its data. */
     private static void requireDataCheck(Section service, boolean hasIndices, ClusterId standby) {
         if (service.flag("checkData", true) != hasIndices) {
-            service.complain("checkData", hasIndices
-                    ? "must not be false, because the service has indices"
-                    : "nothing checks that " + standby
-                            + " has the data. Add indices, such as [{name: orders, filledBy: external, timeField: updated_at}]."
-                            + " To fail over even to an empty standby, set checkData: false");
+            service.complain("checkData",
+                    hasIndices
+                            ? "must not be false, because the service has indices"
+                            : "nothing checks that " + standby
+                                    + " has the data. Add indices, such as [{name: orders, filledBy: replication}]."
+                                    + " To fail over even to an empty standby, set checkData: false");
         }
     }
 
@@ -78,10 +85,10 @@ final class IndicesReader {
         var clusters = List.of(index.primary(), index.standby());
         services.stream()
                 .filter(service -> clusters.contains(service.primary()) || clusters.contains(service.standby()))
-                .flatMap(service -> service.external().stream())
+                .flatMap(service -> service.direct().stream())
                 .filter(each -> each.covers(index.name()))
                 .findFirst()
-                .ifPresent(each -> entry.complain("name", "must not match the external index " + each.name()
+                .ifPresent(each -> entry.complain("name", "must not match the direct index " + each.name()
                         + ", because a switch would block the writer; was '" + index.name() + "'"));
         index.copies()
                 .stream()
@@ -92,18 +99,46 @@ final class IndicesReader {
                 .ifPresent(copy -> entry.complain("name", "must be listed once, but " + copy + " has a queue already"));
     }
 
-    private static ExternalIndex externalIndex(Section entry, List<ExternalIndex> earlier) {
+    private static String directName(Section entry, List<DirectIndex> earlier) {
         String name = entry.text("name");
         if (!name.matches("(?![.]+$)[a-z0-9.][a-z0-9._*-]*")) {
             entry.complain("name", "must be a name or a pattern, such as orders or logs-*, was '" + name + "'");
         } else if (earlier.stream().anyMatch(each -> each.name().equals(name))) {
             entry.complain("name", "must be listed once, but an earlier entry has " + name);
         }
+        return name;
+    }
+
+    private DirectIndex replicatedIndex(Section entry, List<DirectIndex> earlier, ServiceId service,
+            List<ClusterId> clusters) {
+        var index = DirectIndex.replicated(directName(entry, earlier), entry.duration("maxLag", DecisionPolicy.MAX_LAG,
+                ReplicationReading.INTERVAL.multipliedBy(3), Duration.ofDays(1)));
+        replicated.put(entry, new Replicated(index, service, clusters));
+        return index;
+    }
+
+    /** Two programs would fill one index, and two services could turn it in opposite directions. */
+    private static void requireOneSource(Section entry, Replicated own, List<EvenkeelConfig.Service> services) {
+        services.stream()
+                .filter(service -> own.clusters().stream().anyMatch(service.policy()::uses))
+                .flatMap(service -> service.direct()
+                        .stream()
+                        .filter(each -> !each.isReplicated() || !service.id().equals(own.service())))
+                .filter(each -> each.covers(own.index().name()) || own.index().covers(each.name()))
+                .findFirst()
+                .ifPresent(each -> entry.complain("name",
+                        "must not overlap with the entry " + each.name()
+                                + ", which is filled in another way or belongs to another service; was '"
+                                + own.index().name() + "'"));
+    }
+
+    private static DirectIndex externalIndex(Section entry, List<DirectIndex> earlier) {
+        String name = directName(entry, earlier);
         String timeField = entry.text("timeField");
         if (timeField.isBlank()) {
             entry.complain("timeField", "must name a date field, such as updated_at, but is empty");
         }
-        return new ExternalIndex(name, timeField, maxLag(entry));
+        return new DirectIndex(name, timeField, maxLag(entry));
     }
 
     private QueuedIndex queuedIndex(Section entry, ServiceId service, ClusterId primary, ClusterId standby) {

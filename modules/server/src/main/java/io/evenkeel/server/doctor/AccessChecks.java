@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.actions.aws.SigV4Login;
 import io.evenkeel.core.decision.event.Mark;
-import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.events.login.AwsRefusal;
 import io.evenkeel.events.login.Login;
@@ -17,6 +17,8 @@ import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.replication.rules.Registry;
+import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.EvenkeelConfig.Cluster;
 import io.evenkeel.writer.IndexCopy;
@@ -51,7 +53,7 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
             new FactReader(subject, http, ClusterIdentity.NEW, _ -> List.of(), System::nanoTime).read(List.of(url))
                     .ifPresent(facts -> problems.addAll(facts.problems().values()));
         }
-        for (var index : config.externalIn(cluster.id())) {
+        for (var index : config.directIn(cluster.id())) {
             try {
                 new IndexReader(http, url).rehearse(index);
             } catch (IOException failed) {
@@ -67,7 +69,7 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
 
     /** The privileges are those that the documentation lists. */
     List<Finding> privileges() throws JsonProcessingException {
-        var direct = config.externalIn(cluster.id()).stream().map(ExternalIndex::name).toList();
+        var direct = config.directIn(cluster.id()).stream().map(DirectIndex::name).toList();
         var queued = config.copiesIn(cluster.id()).stream().map(copy -> copy.index().name()).toList();
         var written = config.copiesIn(cluster.id())
                 .stream()
@@ -80,7 +82,12 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
                 .flatMap(service -> Stream.of(cluster.canaryIndex(), Mark.alias(service.id())))
                 .distinct()
                 .toList();
-        var findings = new ArrayList<Finding>();
+        var replicated = config.directIn(cluster.id())
+                .stream()
+                .filter(DirectIndex::isReplicated)
+                .map(DirectIndex::name)
+                .toList();
+        var findings = new ArrayList<>(replication(replicated));
         if (!queued.isEmpty() || !direct.isEmpty()) {
             findings.addAll(privileges("the login of the agents", cluster.login(),
                     queued.isEmpty() ? List.of() : List.of("monitor_snapshot"),
@@ -97,6 +104,26 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
                     written, List.of("read", "write", "monitor", "view_index_metadata", "maintenance"))));
         }
         return findings;
+    }
+
+    private List<Finding> replication(List<String> indices) throws JsonProcessingException {
+        var writer = config.writes().targets().get(cluster.id());
+        if (indices.isEmpty() || writer == null) {
+            return List.of();
+        }
+        var state = List.of(Registry.INDEX, Registry.UNREPLICATED);
+        var managed = Stream.of(indices, state, List.of(RetiredCopy.PREFIX + "*")).flatMap(List::stream).toList();
+        return Stream
+                .of(privileges("the login of the agents", cluster.login(), List.of(),
+                        new IndexPrivileges(state, List.of("read"))),
+                        privileges("the login of the writer", writer.login(), List.of(),
+                                new IndexPrivileges(indices, List.of("write"))),
+                        privileges("the login manage", writer.manageLogin(),
+                                List.of("monitor", "manage_index_templates", "manage_pipeline"),
+                                new IndexPrivileges(managed, List.of("manage", "read", "write"))))
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
     private List<Finding> privileges(String name, Login login, List<String> onCluster, IndexPrivileges... onIndices)

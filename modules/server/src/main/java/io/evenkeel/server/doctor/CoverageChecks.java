@@ -128,7 +128,7 @@ record CoverageChecks(EvenkeelConfig config) {
     /** Services may share a cluster, and each checks its own indices. */
     private boolean isCovered(Cluster cluster, String name) {
         return name.equals(cluster.canaryIndex())
-                || config.externalIn(cluster.id()).stream().anyMatch(each -> each.covers(name))
+                || config.directIn(cluster.id()).stream().anyMatch(each -> each.covers(name))
                 || config.copiesIn(cluster.id()).stream().anyMatch(copy -> copy.index().name().equals(name));
     }
 }

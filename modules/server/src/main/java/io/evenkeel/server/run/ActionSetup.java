@@ -20,6 +20,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.facts.PreflightProbe;
 import io.evenkeel.core.facts.QueueProbe;
+import io.evenkeel.core.facts.ReplicationProbe;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.probe.discovery.TargetBook;
 import io.evenkeel.probe.http.ClusterIdentity;
@@ -43,18 +44,20 @@ record ActionSetup(EvenkeelConfig config, AwsAdapters aws, PreflightProbe probe)
         }
     }
 
-    ActionHandlers handlers(PolicyTable policies, QueueProbe queues, List<FailoverRehearsal> rehearsals) {
+    ActionHandlers handlers(PolicyTable policies, QueueProbe queues, ReplicationProbe replication,
+            List<FailoverRehearsal> rehearsals) {
         var traffic = new HashMap<ServiceId, TrafficSwitch>();
         rehearsals.forEach(rehearsal -> traffic.put(rehearsal.service().id(), rehearsal.traffic()));
         var preflight = new PreflightCheck(probe, queues,
                 revision -> policies.revision(revision).map(policy -> policy.decision().safety().facts()));
         return new ActionHandlers(cluster -> aws.in(place(cluster)).instanceHealth(), traffic, preflight,
-                clusterTasks(policies, queues));
+                clusterTasks(policies, queues, replication));
     }
 
-    private ClusterTasks clusterTasks(PolicyTable policies, QueueProbe queues) {
+    private ClusterTasks clusterTasks(PolicyTable policies, QueueProbe queues, ReplicationProbe replication) {
         var admins = config.clusters().stream().map(ActionSetup::admin).toList();
-        return new ElasticsearchTasks(admins, queues, revision -> policies.revision(revision).map(PolicySet::decision),
+        return new ElasticsearchTasks(admins, queues, replication,
+                revision -> policies.revision(revision).map(PolicySet::decision),
                 config.actions().times().callTimeout());
     }
 

@@ -125,7 +125,11 @@ public final class Pipeline implements AutoCloseable {
         var rules = startRules();
         states.follow(kafka, topics, serdes, "evenkeel-services-" + instance);
         discoverTargets(groups, rules.watchdog());
-        startActions(setup.handlers(rules.policies(), watchQueues(rules.publisher()), rehearsals), signals);
+        var replication = started(new ReplicationWatch(config, reading -> {
+            var _ = rules.publisher().send(topics.decisionInputs(), reading);
+        }));
+        startActions(setup.handlers(rules.policies(), watchQueues(rules.publisher()), replication, rehearsals),
+                signals);
         started(new DefinitionWatch(config, reading -> {
             var _ = rules.publisher().send(topics.decisionInputs(), reading);
         }));

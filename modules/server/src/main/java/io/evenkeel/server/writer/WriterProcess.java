@@ -20,6 +20,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 
@@ -32,15 +33,23 @@ public final class WriterProcess {
     public static void run(EvenkeelConfig config, WriterSettings settings) throws InterruptedException {
         var topics = new ArrayList<>(config.writes().topics(settings.topics()));
         topics.addAll(List.of(settings.topics().deadLetters(), settings.topics().problems()));
+        var replicated = WriterSetup.replicated(config);
+        if (!replicated.isEmpty()) {
+            topics.add(settings.topics().serviceStates());
+        }
+        var groups = Stream.concat(settings.ownCopies().stream().map(IndexCopy::group),
+                replicated.stream().map(service -> settings.topics().replicationGroup(service.id()))).toList();
         var copies = settings.ownCopies().stream().map(copy -> new CopyStatus(copy, InstantSource.system())).toList();
         Codecs.load();
         var readiness = new Readiness();
         copies.forEach(status -> readiness.check(status.copy().id(), status::whyNotReady));
         try (var signal = new ShutdownSignal();
                 var _ = serveMetrics(config, copies, readiness);
-                var _ = watchAccess(settings, topics, readiness)) {
+                var _ = watchAccess(settings, topics, groups, readiness)) {
             awaitTopics(settings, topics, (short) config.kafka().replicationFactor(), readiness);
-            try (var _ = new QueueWriter(settings, copies);
+
+            try (var _ = copies.isEmpty() ? null : new QueueWriter(settings, copies);
+                    var _ = new Replications(config, settings);
                     var _ = new WriterAlerts(config, settings, copies, readiness)) {
                 readiness.started();
                 signal.await();
@@ -58,10 +67,10 @@ public final class WriterProcess {
         return MetricsEndpoint.open(config.writes().metrics(), registry, readiness).orElse(null);
     }
 
-    private static AccessWatch watchAccess(WriterSettings settings, List<TopicSpec<?>> topics, Readiness readiness) {
+    private static AccessWatch watchAccess(WriterSettings settings, List<TopicSpec<?>> topics, List<String> groups,
+            Readiness readiness) {
         return new AccessWatch(settings.kafka(), Rights.of(Role.WRITER, settings.topics()),
-                topics.stream().map(TopicSpec::name).toList(),
-                settings.ownCopies().stream().map(IndexCopy::group).toList(), readiness).start();
+                topics.stream().map(TopicSpec::name).toList(), groups, readiness).start();
     }
 
     /** Waits as long as it takes. */

@@ -3,23 +3,28 @@ package io.evenkeel.server.writer;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.login.Login;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.TlsTrust;
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.service.ReplicatedService;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.Writes;
 import io.evenkeel.writer.ClusterAccess;
 import io.evenkeel.writer.WriterSettings;
+import io.evenkeel.writer.elasticsearch.ClusterClient;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Turns the configuration into the settings of the module {@code writer}. */
+/** Turns the configuration into the settings of the modules {@code writer} and {@code replication}. */
 public final class WriterSetup {
 
     private WriterSetup() {}
@@ -51,6 +56,32 @@ public final class WriterSetup {
     /** For {@code evenkeel writes} and {@code evenkeel compare}, which read and repair both clusters. */
     public static WriterSettings forRepair(EvenkeelConfig config) {
         return settings(config, Set.of(), id -> manageAccess(config, id));
+    }
+
+    /** The services that have an index with {@code filledBy: replication}. */
+    public static List<DecisionPolicy.Service> replicated(EvenkeelConfig config) {
+        return config.policies()
+                .decision()
+                .services()
+                .stream()
+                .filter(service -> !service.replicated().isEmpty())
+                .toList();
+    }
+
+    /** With the login {@code manage}. Only documents are written with that of the writer. The caller closes it. */
+    public static ReplicatedService forReplication(EvenkeelConfig config, DecisionPolicy.Service service) {
+        return connect(service,
+                id -> new Cluster(new ClusterClient(manageAccess(config, id), id.value()), target(config, id).login()));
+    }
+
+    /** With the logins of the agents. The caller closes it. */
+    public static ReplicatedService forReading(EvenkeelConfig config, DecisionPolicy.Service service) {
+        return connect(service, id -> new Cluster(new ClusterClient(readAccess(config, id), id.value())));
+    }
+
+    private static ReplicatedService connect(DecisionPolicy.Service service, Function<ClusterId, Cluster> cluster) {
+        return new ReplicatedService(service, Map.of(service.primary(), cluster.apply(service.primary()),
+                service.standby(), cluster.apply(service.standby())));
     }
 
     private static Writes.Target target(EvenkeelConfig config, ClusterId id) {

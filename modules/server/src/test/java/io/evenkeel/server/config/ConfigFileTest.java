@@ -7,8 +7,8 @@ import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.MetricPolicy;
@@ -367,9 +367,9 @@ class ConfigFileTest {
                       - {name: orders, filledBy: external, timeField: at, maxLag: 30s}
                       - {name: logs-*, filledBy: external, timeField: "@timestamp"}
                 """;
-        assertThat(parse(file).policies().decision().services().getFirst().external())
-                .isEqualTo(ExternalIndices.of(new ExternalIndex("orders", "at", Duration.ofSeconds(30)),
-                        new ExternalIndex("logs-*", "@timestamp", Duration.ofMinutes(2))));
+        assertThat(parse(file).policies().decision().services().getFirst().direct())
+                .isEqualTo(DirectIndices.of(new DirectIndex("orders", "at", Duration.ofSeconds(30)),
+                        new DirectIndex("logs-*", "@timestamp", Duration.ofMinutes(2))));
         assertThatThrownBy(() -> parse(file.replace("orders", "_all")))
                 .hasMessageContaining("services[0].indices[0].name: must be a name or a pattern");
     }

@@ -99,7 +99,7 @@ final class WritesConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {name: p}                                              | indices[1].filledBy: must be queue
+            {name: p}                                              | indices[1].filledBy: must be replication
             products                                               | indices[1]: must be
             {filledBy: queue}                                      | name: is missing
             {name: p, filledBy: queue, service: search}            | service: is not a key here
@@ -114,7 +114,11 @@ final class WritesConfigTest {
             {name: p, filledBy: queue, timeField: at}              | timeField: is not a key here
             {name: "logs-*", filledBy: queue}                      | must be one index or alias
             {name: p, filledBy: queue}, {name: p, filledBy: queue} | a/p has a queue already
-            {name: orders, filledBy: queue}                        | must not match the external index order*
+            {name: orders, filledBy: queue}                        | must not match the direct index order*
+            {name: p, filledBy: replication, timeField: at}        | timeField: is not a key here
+            {name: p, filledBy: replication, maxLag: 5s}           | maxLag: must be
+            {name: orders, filledBy: replication}                  | must not overlap with the entry order*
+            {name: p, filledBy: queue}, {name: "p*", filledBy: replication} | must not match the direct index p*
             {name: p, filledBy: queue, topic: t, groups: {a: g}}   | needs groups for both clusters
             {name: p, filledBy: queue, groups: {a: g, b: g}}       | must not be the group of the other
             {name: p, filledBy: queue, groups: {c: g}}             | Allowed: a, b
@@ -140,7 +144,7 @@ final class WritesConfigTest {
                            indices: [{name: "prod*", filledBy: external, timeField: at}""";
 
         assertThatThrownBy(() -> parse(withSecondService))
-                .hasMessageContaining("services[0].indices[1].name: must not match the external index prod*");
+                .hasMessageContaining("services[0].indices[1].name: must not match the direct index prod*");
     }
 
     @Test

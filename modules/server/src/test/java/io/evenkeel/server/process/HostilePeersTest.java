@@ -10,6 +10,7 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.QueueProbe;
+import io.evenkeel.core.facts.ReplicationProbe;
 import io.evenkeel.events.login.Login;
 import io.evenkeel.events.registry.RegistryClient;
 import io.evenkeel.probe.http.Credentials;
@@ -88,10 +89,8 @@ class HostilePeersTest {
                     var task = new Command.ClusterTask(Command.ClusterTask.Kind.UNBLOCK_WRITES,
                             new Command.FailOver(new ServiceId("search"), cluster, cluster, 1));
                     var access = new AdminAccess(cluster, List.of(url), Login.NONE, tls);
-                    var _ = new ElasticsearchTasks(List.of(access), QueueProbe.NONE, _ -> Optional.empty(), PATIENT)
-                            .effect(task, "revision")
-                            .orElseThrow()
-                            .read();
+                    var _ = new ElasticsearchTasks(List.of(access), QueueProbe.NONE, ReplicationProbe.NONE,
+                            _ -> Optional.empty(), PATIENT).effect(task, "revision").orElseThrow().read();
                 }
                 case WRITER -> {
                     try (var client = new ClusterClient(new ClusterAccess(List.of(url), Login.NONE, tls))) {

@@ -12,6 +12,7 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.QueueProbe;
+import io.evenkeel.core.facts.ReplicationProbe;
 import io.evenkeel.events.login.Login;
 import io.evenkeel.events.registry.RegistryClient;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
@@ -74,7 +75,8 @@ final class SecretDestinationsTest {
         var access = new AdminAccess(cluster, List.of(url), Login.of(KEY), TlsTrust.context(Credentials.NONE));
         var task = new Command.ClusterTask(Command.ClusterTask.Kind.UNBLOCK_WRITES,
                 new Command.FailOver(new ServiceId("search"), cluster, cluster, 1));
-        var tasks = new ElasticsearchTasks(List.of(access), QueueProbe.NONE, _ -> Optional.empty(), PATIENT);
+        var tasks = new ElasticsearchTasks(List.of(access), QueueProbe.NONE, ReplicationProbe.NONE,
+                _ -> Optional.empty(), PATIENT);
 
         assertKeeps(KEY, () -> tasks.effect(task, "revision").orElseThrow().read());
     }

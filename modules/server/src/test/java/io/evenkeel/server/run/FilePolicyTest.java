@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.decision.policy.ExternalIndex;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.health.policy.HealthPolicy;
@@ -48,21 +48,21 @@ class FilePolicyTest {
 
     @Test
     void aNewFileNeverLeavesThePrimaryOrEndsADataCheckOrRoute53Checks() {
-        var external = ExternalIndices.of(new ExternalIndex("orders", "time", DecisionPolicy.MAX_LAG));
-        var inForce = serving("a", "b", external, true);
+        var direct = DirectIndices.of(new DirectIndex("orders", "time", DecisionPolicy.MAX_LAG));
+        var inForce = serving("a", "b", direct, true);
 
-        assertThat(List.of(serving("c", "b", external, true), serving("a", "b", null, true),
-                serving("a", "b", external, false))).noneMatch(file -> FilePolicy.mayReplace(file, inForce));
-        assertThat(List.of(serving("a", "c", external, true), serving("b", "a", external, true)))
+        assertThat(List.of(serving("c", "b", direct, true), serving("a", "b", null, true),
+                serving("a", "b", direct, false))).noneMatch(file -> FilePolicy.mayReplace(file, inForce));
+        assertThat(List.of(serving("a", "c", direct, true), serving("b", "a", direct, true)))
                 .allMatch(file -> FilePolicy.mayReplace(file, inForce));
         assertThat(FilePolicy.mayReplace(inForce, serving("a", "b", null, false))).isTrue();
     }
 
-    private static PolicySet serving(String primary, String standby, @Nullable ExternalIndices external,
+    private static PolicySet serving(String primary, String standby, @Nullable DirectIndices direct,
             boolean route53Checks) {
         var service =
                 new DecisionPolicy.Service(new ServiceId("search"), new ClusterId(primary), new ClusterId(standby),
-                        external, Placement.UNKNOWN, new MetricPolicy("us-west-2", MetricPolicy.PERIOD, route53Checks));
+                        direct, Placement.UNKNOWN, new MetricPolicy("us-west-2", MetricPolicy.PERIOD, route53Checks));
         return new PolicySet(HealthPolicy.defaults(PolicySet.NO_REVISION), new TreeMap<>(),
                 DecisionPolicy.defaults(PolicySet.NO_REVISION, List.of(service)));
     }

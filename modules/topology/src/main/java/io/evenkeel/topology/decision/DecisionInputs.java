@@ -7,6 +7,7 @@ import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.HealthProgress;
@@ -45,6 +46,7 @@ public final class DecisionInputs {
                     new DecisionInput.DataCompared(comparison, Signer.vantageIn(record.headers()), writtenAt(record)));
             case TrafficCheck check -> Optional.of(new DecisionInput.TrafficChecked(check));
             case MarkReading reading -> Optional.of(new DecisionInput.MarkRead(reading));
+            case ReplicationReading reading -> Optional.of(new DecisionInput.ReplicationRead(reading));
             case DefinitionReading reading -> Optional.of(new DecisionInput.DefinitionsRead(reading));
             case QueueReading reading -> Optional.of(new DecisionInput.QueueRead(reading));
             case Tick _ -> Optional.of(new DecisionInput.Ticked());

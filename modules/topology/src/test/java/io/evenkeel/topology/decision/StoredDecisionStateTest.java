@@ -31,7 +31,9 @@ import io.evenkeel.core.decision.state.Isolation;
 import io.evenkeel.core.decision.state.KnownDefinitions;
 import io.evenkeel.core.decision.state.KnownMark;
 import io.evenkeel.core.decision.state.KnownQueue;
+import io.evenkeel.core.decision.state.KnownReplication;
 import io.evenkeel.core.decision.state.KnownTraffic;
+import io.evenkeel.core.decision.state.LastMove;
 import io.evenkeel.core.decision.state.MarkHistory;
 import io.evenkeel.core.decision.state.MissingFacts;
 import io.evenkeel.core.decision.state.NodeCount;
@@ -47,6 +49,7 @@ import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.KnownFacts;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterCause;
@@ -158,6 +161,11 @@ class StoredDecisionStateTest {
                         new KnownDefinitions(List.of(new KnownDefinitions.Seen(
                                 new DefinitionDifference("products", "products: aliases.shop", "present", null, true),
                                 T0)), T0, "a problem")),
+                Map.entry("replication",
+                        new KnownReplication(new ReplicationReading(MOVE.service(), CLUSTER,
+                                ReplicationReading.State.WRITTEN, Duration.ofSeconds(1), "a problem", 2, 3), T0,
+                                "no answer")),
+                Map.entry("last-move", new LastMove(CLUSTER, "a doubt")), Map.entry("lost", T0),
                 Map.entry("write-block", new WriteBlock(MOVE.service(), CLUSTER, "inc-2")),
                 Map.entry("ended-stop", new EndedStop("primary", T0)),
                 Map.entry("missing-facts", new MissingFacts(CLUSTER, T0, "AccessDenied", true)),

@@ -55,7 +55,7 @@ public record BulkRequest(List<Write> writes, String index, boolean appends) {
     }
 
     /** Valid JSON has line breaks only between tokens. Writing it again instead could change its numbers. */
-    private static byte[] onOneLine(byte[] json) {
+    public static byte[] onOneLine(byte[] json) {
         byte[] line = json.clone();
         for (int i = 0; i < line.length; i++) {
             if (line[i] == '"') {

@@ -3,7 +3,7 @@ package io.evenkeel.writer.definition;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.evenkeel.core.decision.policy.ExternalIndex;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.elasticsearch.ClusterClient;
 import java.util.Comparator;
@@ -46,7 +46,7 @@ public record ClusterMetadata(JsonNode metadata) {
                 .filter(template -> template.getValue()
                         .path("index_patterns")
                         .valueStream()
-                        .anyMatch(pattern -> ExternalIndex.matches(pattern.asText(), index)));
+                        .anyMatch(pattern -> DirectIndex.matches(pattern.asText(), index)));
     }
 
     /** @param path from {@link #findTemplates} */

@@ -9,6 +9,7 @@ import co.elastic.clients.transport.rest5_client.low_level.RequestOptions;
 import co.elastic.clients.transport.rest5_client.low_level.Response;
 import co.elastic.clients.transport.rest5_client.low_level.ResponseException;
 import co.elastic.clients.transport.rest5_client.low_level.Rest5Client;
+import io.evenkeel.events.login.Login;
 import io.evenkeel.writer.ClusterAccess;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
@@ -105,7 +106,7 @@ public final class ClusterClient implements AutoCloseable {
      * @throws ObstacleException if no node answers
      */
     public Answer send(String method, String path, byte[] json) throws ObstacleException {
-        return send(method, path, json, MAX_RESPONSE_BYTES);
+        return send(method, path, json, MAX_RESPONSE_BYTES, access.login());
     }
 
     /**
@@ -113,22 +114,33 @@ public final class ClusterClient implements AutoCloseable {
      * answered last, so send another request right before it.
      */
     public Answer postOnce(String path, byte[] json) throws ObstacleException {
-        return ScopedValue.where(ONLY_HOST, lastAnswered).call(() -> send("POST", path, json));
+        return postOnce(path, json, access.login());
+    }
+
+    /** The same with another login. */
+    public Answer postOnce(String path, byte[] json, Login login) throws ObstacleException {
+        return ScopedValue.where(ONLY_HOST, lastAnswered)
+                .call(() -> send("POST", path, json, MAX_RESPONSE_BYTES, login));
+    }
+
+    public Login login() {
+        return access.login();
     }
 
     /** For a request that the caller can split if it fails, or sends in several threads. */
     public Answer postForSmallAnswer(String path, Map<String, ?> body) throws ObstacleException {
-        return send("POST", path, Sources.writeRequest(body), MAX_RESPONSE_BYTES / 4);
+        return send("POST", path, Sources.writeRequest(body), MAX_RESPONSE_BYTES / 4, access.login());
     }
 
-    private Answer send(String method, String path, byte[] json, int maxResponseBytes) throws ObstacleException {
+    private Answer send(String method, String path, byte[] json, int maxResponseBytes, Login login)
+            throws ObstacleException {
         var request = new Request(method, path);
         if (json.length > 0) {
             request.setEntity(new ByteArrayEntity(json, ContentType.APPLICATION_JSON));
         }
         var options = RequestOptions.DEFAULT.toBuilder()
                 .setHttpAsyncResponseConsumerFactory(new BasicAsyncResponseConsumerFactory(maxResponseBytes));
-        logIn(method, path, json).forEach(options::addHeader);
+        logIn(login, method, path, json).forEach(options::addHeader);
         request.setOptions(options);
         try {
             var response = perform(request);
@@ -146,9 +158,9 @@ public final class ClusterClient implements AutoCloseable {
                 .anyMatch(ContentTooLongException.class::isInstance);
     }
 
-    private Map<String, String> logIn(String method, String path, byte[] json) throws ObstacleException {
+    private Map<String, String> logIn(Login login, String method, String path, byte[] json) throws ObstacleException {
         try {
-            return access.login().headers(method, URI.create(access.urls().getFirst() + path), json);
+            return login.headers(method, URI.create(access.urls().getFirst() + path), json);
         } catch (IllegalStateException unreadable) {
             throw new ObstacleException(
                     Obstacle.Kind.REFUSED.because("the login can't be read: " + unreadable.getMessage()), unreadable);

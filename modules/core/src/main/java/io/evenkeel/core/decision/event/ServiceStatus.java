@@ -7,15 +7,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster that serves a service now. Published to {@code service-states}.
  *
  * @param since the last change of {@code active} or {@code phase}; for a service with a metric, of {@code active}
  * @param marks one for each of its clusters; empty until the rules have decided on them
+ * @param rewind null without replicated indices
  */
 public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase phase, Instant since, long version,
-        Steering steering, List<Mark> marks) {
+        Steering steering, List<Mark> marks, @Nullable RewindPermit rewind) {
     /** DECISION repeats each state every 10 s. An older one means that DECISION or Kafka is down. */
     public static final Duration MAX_AGE = Duration.ofSeconds(25);
 
@@ -25,7 +27,7 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
     }
 
     public ServiceStatus(ServiceId service, ClusterId active, ServicePhase phase, Instant since, long version) {
-        this(service, active, phase, since, version, Steering.ACTIVE, List.of());
+        this(service, active, phase, since, version, Steering.ACTIVE, List.of(), null);
     }
 
     public static ServiceStatus of(FailoverTransition transition) {
@@ -34,11 +36,15 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
     }
 
     public ServiceStatus with(Steering next) {
-        return new ServiceStatus(service, active, phase, since, version, next, marks);
+        return new ServiceStatus(service, active, phase, since, version, next, marks, rewind);
     }
 
     public ServiceStatus with(List<Mark> next) {
-        return new ServiceStatus(service, active, phase, since, version, steering, next);
+        return new ServiceStatus(service, active, phase, since, version, steering, next, rewind);
+    }
+
+    public ServiceStatus with(@Nullable RewindPermit next) {
+        return new ServiceStatus(service, active, phase, since, version, steering, marks, next);
     }
 
     public Optional<Mark> mark(ClusterId cluster) {

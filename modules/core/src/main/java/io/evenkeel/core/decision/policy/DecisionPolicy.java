@@ -43,12 +43,12 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
     /**
      * A service has one primary and one standby cluster.
      *
-     * @param external null if it has no external index
+     * @param direct null if it has no direct index
      * @param metric null if Evenkeel moves traffic with calls to Route 53
      * @param queues the indices that applications write through Kafka
      * @param failover null if that of all services applies
      */
-    public record Service(ServiceId id, ClusterId primary, ClusterId standby, @Nullable ExternalIndices external,
+    public record Service(ServiceId id, ClusterId primary, ClusterId standby, @Nullable DirectIndices direct,
             Placement placement, @Nullable MetricPolicy metric, List<WriteQueue> queues,
             @Nullable FailoverPolicy failover) {
         public Service {
@@ -60,13 +60,13 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
             queues = List.copyOf(Objects.requireNonNullElse(queues, List.of()));
         }
 
-        public Service(ServiceId id, ClusterId primary, ClusterId standby, @Nullable ExternalIndices external,
+        public Service(ServiceId id, ClusterId primary, ClusterId standby, @Nullable DirectIndices direct,
                 Placement placement, @Nullable MetricPolicy metric) {
-            this(id, primary, standby, external, placement, metric, List.of(), null);
+            this(id, primary, standby, direct, placement, metric, List.of(), null);
         }
 
-        public Service(ServiceId id, ClusterId primary, ClusterId standby, @Nullable ExternalIndices external) {
-            this(id, primary, standby, external, Placement.UNKNOWN, null);
+        public Service(ServiceId id, ClusterId primary, ClusterId standby, @Nullable DirectIndices direct) {
+            this(id, primary, standby, direct, Placement.UNKNOWN, null);
         }
 
         public Service(ServiceId id, ClusterId primary, ClusterId standby) {
@@ -89,18 +89,18 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
         }
 
         public Service with(List<WriteQueue> next) {
-            return new Service(id, primary, standby, external, placement, metric, next, failover);
+            return new Service(id, primary, standby, direct, placement, metric, next, failover);
         }
 
         public Service with(FailoverPolicy own) {
-            return new Service(id, primary, standby, external, placement, metric, queues, own);
+            return new Service(id, primary, standby, direct, placement, metric, queues, own);
         }
 
         /** The names and patterns of its indices, the queued ones first. */
         public List<String> indexNames() {
             return Stream
                     .concat(queues.stream().map(WriteQueue::index),
-                            external == null ? Stream.empty() : external.names().stream())
+                            direct == null ? Stream.empty() : direct.names().stream())
                     .toList();
         }
 
@@ -108,15 +108,20 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
         public Duration maxLag(@Nullable String index) {
             var lags = new HashMap<@Nullable String, Duration>();
             queues.forEach(queue -> lags.put(queue.index(), queue.maxLag()));
-            if (external != null) {
-                external.entries().forEach(entry -> lags.put(entry.name(), entry.maxLag()));
+            if (direct != null) {
+                direct.entries().forEach(entry -> lags.put(entry.name(), entry.maxLag()));
             }
             return lags.getOrDefault(index, lags.values().stream().max(Comparator.naturalOrder()).orElse(MAX_LAG));
         }
 
+        /** The entries with {@code filledBy: replication}. */
+        public List<DirectIndex> replicated() {
+            return direct == null ? List.of() : direct.entries().stream().filter(DirectIndex::isReplicated).toList();
+        }
+
         /** Whether Evenkeel can find out if a cluster has the data of the service. */
         public boolean checksData() {
-            return external != null || !queues.isEmpty();
+            return direct != null || !queues.isEmpty();
         }
 
         /** What every answer about a move to this cluster must say. Empty if the data is checked. */

@@ -1,7 +1,8 @@
 package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.state.Comparisons.PartialReadings;
 import io.evenkeel.core.decision.state.Comparisons.Reading;
 import io.evenkeel.core.facts.IndexData;
@@ -16,7 +17,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges by the readings of one vantage whether a cluster has the external indices. It must have had them at the last
+ * Judges by the readings of one vantage whether a cluster has the direct indices. It must have had them at the last
  * complete comparison. A source that dies in steps cannot be compared for a while before its end. So if that comparison
  * is too old, one of these must show that the cluster has kept up since:
  * <ul>
@@ -24,10 +25,12 @@ import org.jspecify.annotations.Nullable;
  * <li>The source cannot be read at all, but each index still gets new documents, or was idle.
  * </ul>
  *
+ * Of a replicated index, they only notice that it is missing or emptied. {@link KnownReplication} has its lag.
+ *
  * @param upTo until when the source took writes
  * @param absences of the source. A reading does not age in them
  */
-record CatchUpRules(ExternalIndices external, ClusterId source, ClusterId target, Instant upTo, Gaps absences) {
+record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, Instant upTo, Gaps absences) {
 
     /** New documents do not prove that none is missing, so they extend a comparison only by this much. */
     private static final Duration UNCOMPARED = Duration.ofHours(1);
@@ -39,14 +42,14 @@ record CatchUpRules(ExternalIndices external, ClusterId source, ClusterId target
      */
     Optional<DataVerdict> judge(Reading complete, @Nullable PartialReadings partial, Reading own) {
         var verdict = compare(name -> index(complete, source, name), complete, own);
-        if (isFresh(complete.at(), upTo, external.maxAge())) {
+        if (isFresh(complete.at(), upTo, direct.maxAge())) {
             return Optional.of(verdict);
         }
         if (!verdict.allowsMove()) {
             return Optional.empty();
         }
         if (partial != null && isFresh(complete.at(), partial.first(), UNCOMPARED)
-                && isFresh(partial.last(), upTo, external.maxAge())) {
+                && isFresh(partial.last(), upTo, direct.maxAge())) {
             return Optional.of(compare(partial.seen()::index, own, own));
         }
         return hasKeptUp(complete, own)
@@ -62,15 +65,21 @@ record CatchUpRules(ExternalIndices external, ClusterId source, ClusterId target
      */
     boolean isNearlyComplete(Reading complete, Reading original, Reading own) {
         return isFresh(complete.at(), upTo, KnownQueue.COMPARISON_COUNTS)
-                && isFresh(original.at(), upTo, external.maxAge()) && hasNearlyAll(complete, complete)
+                && isFresh(original.at(), upTo, direct.maxAge()) && hasNearlyAll(complete, complete)
                 && hasNearlyAll(original, own);
     }
 
     private boolean hasNearlyAll(Reading original, Reading copy) {
-        return external.entries()
+        return direct.entries()
                 .stream()
-                .allMatch(entry -> index(copy, target, entry.name())
-                        .hasNearlyAllOf(index(original, source, entry.name()), entry.maxLag()));
+                .allMatch(entry -> hasNearlyAll(entry, index(original, source, entry.name()),
+                        index(copy, target, entry.name())));
+    }
+
+    private static boolean hasNearlyAll(DirectIndex entry, IndexData original, IndexData copy) {
+        return entry.isReplicated()
+                ? copy.describeLoss(original).isEmpty()
+                : copy.hasNearlyAllOf(original, entry.maxLag());
     }
 
     private boolean isFresh(Instant readAt, Instant at, Duration maxAge) {
@@ -79,28 +88,34 @@ record CatchUpRules(ExternalIndices external, ClusterId source, ClusterId target
 
     private boolean hasKeptUp(Reading complete, Reading own) {
         var lastWrite = own.at().isBefore(upTo) ? own.at() : upTo;
-        return isFresh(complete.at(), upTo, UNCOMPARED) && isFresh(own.at(), upTo, external.maxAge())
-                && external.entries()
+        return isFresh(complete.at(), upTo, UNCOMPARED) && isFresh(own.at(), upTo, direct.maxAge())
+                && direct.entries()
                         .stream()
-                        .allMatch(entry -> index(own, target, entry.name()).hasKeptUp(
-                                index(complete, source, entry.name()), lastWrite,
-                                Duration.between(absences.before(lastWrite, entry.maxLag()), lastWrite)));
+                        .allMatch(entry -> entry.isReplicated()
+                                ? !index(own, target, entry.name()).isFractionOf(index(complete, source, entry.name()))
+                                : index(own, target, entry.name()).hasKeptUp(index(complete, source, entry.name()),
+                                        lastWrite,
+                                        Duration.between(absences.before(lastWrite, entry.maxLag()), lastWrite)));
     }
 
     private DataVerdict compare(Function<String, IndexData> originals, Reading copy, Reading own) {
         var lags = new ArrayList<String>();
-        for (var entry : external.entries()) {
+        for (var entry : direct.entries()) {
             String name = entry.name();
             var original = originals.apply(name);
             // The target may have lost an index since the source died.
             index(own, target, name).describeLoss(original)
-                    .or(() -> index(copy, target, name).describeLag(original, entry.maxLag()))
+                    .or(() -> entry.isReplicated()
+                            ? Optional.empty()
+                            : index(copy, target, name).describeLag(original, entry.maxLag()))
                     .ifPresent(lags::add);
         }
-        return lags.isEmpty()
-                ? new DataVerdict.CaughtUp(
-                        target + " is at most " + Durations.text(external.longestLag()) + " behind " + source)
-                : new DataVerdict.Behind(target + " is behind " + source + ": " + String.join("; ", lags));
+        if (!lags.isEmpty()) {
+            return new DataVerdict.Behind(target + " is behind " + source + ": " + String.join("; ", lags));
+        }
+        return new DataVerdict.CaughtUp(direct.entries().stream().allMatch(DirectIndex::isReplicated)
+                ? target + " has the indices"
+                : target + " is at most " + Durations.text(direct.longestLag()) + " behind " + source);
     }
 
     private static IndexData index(Reading reading, ClusterId cluster, String name) {

@@ -4,12 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
@@ -39,6 +41,7 @@ public final class Comparisons {
      * A vantage loses its vote when its newest comparison is so much older than that of another, plus its maximum age.
      */
     private static final Duration SILENT_AFTER = Duration.ofMinutes(10);
+    private static final Duration LOSS_COUNTS = Duration.ofHours(1);
     private static final Comparator<DataVerdict> BEST_FIRST =
             Comparator.comparing((DataVerdict verdict) -> !verdict.allowsMove())
                     .thenComparing(DataVerdict.Behind.class::isInstance);
@@ -64,6 +67,8 @@ public final class Comparisons {
     private final Table<PartialReadings> partial;
     /** By {@code source@cluster}: each index as it was read last, or before it was lost. */
     private final Table<Side> held;
+    /** By {@code source@cluster}: since when it has lost an index. */
+    private final Table<Instant> lostAt;
     /** By cluster. */
     private final Table<Absences> absences;
     /** By cluster: when its last outage began or ended. It may have come back with other data. */
@@ -78,17 +83,22 @@ public final class Comparisons {
     /** By service. */
     private final Table<KnownDefinitions> definitions;
 
+    /** By {@code service/cluster}. */
+    private final Table<KnownReplication> replications;
+
     public Comparisons(Tables tables) {
         newest = tables.table("comparison", Reading.class);
         complete = tables.table("complete-comparison", Reading.class);
         bySide = tables.table("compared-side", Reading.class);
         partial = tables.table("partial-comparison", PartialReadings.class);
         held = tables.table("held-data", Side.class);
+        lostAt = tables.table("lost", Instant.class);
         absences = tables.table("absences", Absences.class);
         awayAt = tables.table("away", Instant.class);
         shrunkAt = tables.table("shrunk", Instant.class);
         queues = tables.table("queue", KnownQueue.class);
         definitions = tables.table("definitions", KnownDefinitions.class);
+        replications = tables.table("replication", KnownReplication.class);
     }
 
     /** @param vantage that has signed it; null if it is not signed */
@@ -119,7 +129,24 @@ public final class Comparisons {
         } else {
             partial.remove(key);
             bySide.put(key, reading);
-            held.put(key, side.keeping(Objects.requireNonNullElse(held.get(key), side), IndexData::isFractionOf));
+            hold(key, side, reading);
+        }
+    }
+
+    /** If both clusters have had much less for an hour, a person has deleted these documents on purpose. */
+    private void hold(String key, Side side, Reading reading) {
+        var other =
+                reading.comparison().sides().stream().filter(each -> !each.equals(side) && !each.partial()).findFirst();
+        var since = Objects.requireNonNullElse(lostAt.get(key), reading.at());
+        var kept = side.keeping(Objects.requireNonNullElse(held.get(key), side),
+                (now, before) -> now.isFractionOf(before)
+                        && (!now.exists() || since.plus(LOSS_COUNTS).isAfter(reading.at())
+                                || other.map(there -> now.isFractionOf(there.index(now.name()))).orElse(true)));
+        held.put(key, kept);
+        if (kept.indices().equals(side.indices())) {
+            lostAt.remove(key);
+        } else {
+            lostAt.put(key, since);
         }
     }
 
@@ -146,6 +173,27 @@ public final class Comparisons {
         definitions.put(key,
                 Objects.requireNonNullElse(definitions.get(key), new KnownDefinitions(List.of(), receivedAt, null))
                         .after(reading, receivedAt));
+    }
+
+    public void add(ReplicationReading reading, Instant receivedAt) {
+        String key = reading.service() + "/" + reading.cluster();
+        var known = replications.get(key);
+        replications.put(key,
+                known == null ? new KnownReplication(reading, receivedAt, null) : known.after(reading, receivedAt));
+    }
+
+    /** Into this cluster. Empty if it was never read, or the service has no replicated index. */
+    public Optional<KnownReplication> replication(Service service, ClusterId cluster) {
+        return Optional.ofNullable(replications.get(service.id() + "/" + cluster))
+                .filter(_ -> !service.replicated().isEmpty());
+    }
+
+    /** The writes that rewinds have saved, in both clusters. */
+    public long countUnreplicated(Service service) {
+        return Stream.of(service.primary(), service.standby())
+                .flatMap(cluster -> replication(service, cluster).stream())
+                .mapToLong(known -> known.reading().unreplicated())
+                .sum();
     }
 
     /** Empty if they were never read. */
@@ -193,21 +241,28 @@ public final class Comparisons {
      * @param upTo until when the other one took writes: now, or the beginning of its outage
      */
     public DataVerdict judge(Service service, ClusterId target, Instant upTo, Instant now) {
-        return judge(service, target, upTo, now, ExternalRules::judge);
+        return judge(service, target, upTo, now, DirectRules::judge);
     }
 
-    /** As {@link #judge}, for a failover from a cluster that has FAILED. It accepts more in external indices. */
+    /** As {@link #judge}, for a failover from a cluster that has FAILED. It accepts more in direct indices. */
     public DataVerdict judgeSurvivor(Service service, ClusterId target, Instant upTo, Instant now) {
-        return judge(service, target, upTo, now, ExternalRules::judgeSurvivor);
+        return judge(service, target, upTo, now, DirectRules::judgeSurvivor);
     }
 
     private DataVerdict judge(Service service, ClusterId target, Instant upTo, Instant now,
-            BiFunction<ExternalRules, Instant, DataVerdict> rule) {
+            BiFunction<DirectRules, Instant, DataVerdict> rule) {
         var verdicts = new ArrayList<DataVerdict>();
-        if (service.external() != null) {
+        if (service.direct() != null) {
             verdicts.add(median(service, source -> rule.apply(rules(source, service, target), upTo), BEST_FIRST)
                     .orElseGet(() -> new DataVerdict.Unknown("the data of " + target + " was never compared")));
         }
+        service.replicated()
+                .stream()
+                .map(DirectIndex::maxLag)
+                .min(Comparator.naturalOrder())
+                .ifPresent(maxLag -> verdicts.add(replication(service, target).map(known -> known.judge(maxLag, upTo))
+                        .orElseGet(() -> new DataVerdict.Unknown(
+                                "the replication into " + target + " was never checked"))));
         for (var queue : service.queues()) {
             verdicts.add(queue(target, queue.index())
                     .map(known -> known.judge(queue, awayAt.get(target.value()), upTo, now))
@@ -224,7 +279,7 @@ public final class Comparisons {
                 Comparator.comparing((Optional<Instant> at) -> at.orElse(null),
                         Comparator.nullsLast(Comparator.<Instant>reverseOrder())))
                 .flatMap(at -> at)
-                .filter(_ -> service.external() != null);
+                .filter(_ -> service.direct() != null);
         return Stream.concat(compared.stream(), queues(service, cluster).map(KnownQueue::at))
                 .min(Comparator.naturalOrder());
     }
@@ -233,24 +288,24 @@ public final class Comparisons {
     public Optional<String> describeLoss(Service service, ClusterId cluster) {
         return queues(service, cluster).flatMap(known -> known.describeLoss().stream())
                 .findFirst()
-                .or(() -> Optional.ofNullable(service.external())
-                        .flatMap(external -> median(service, source -> describeLoss(source, service, external, cluster),
+                .or(() -> Optional.ofNullable(service.direct())
+                        .flatMap(direct -> median(service, source -> describeLoss(source, service, direct, cluster),
                                 Comparator.comparing(Optional::isPresent)))
                         .flatMap(loss -> loss));
     }
 
-    private Optional<String> describeLoss(String source, Service service, ExternalIndices external, ClusterId cluster) {
+    private Optional<String> describeLoss(String source, Service service, DirectIndices direct, ClusterId cluster) {
         var original = side(source, service.other(cluster));
         return side(source, cluster).stream()
                 .flatMap(copy -> copy.indices().stream())
-                .filter(index -> external.names().contains(index.name()))
+                .filter(index -> direct.names().contains(index.name()))
                 .flatMap(index -> index.describeLossOfDue(original.map(side -> side.index(index.name())).orElse(index))
                         .stream())
                 .findFirst()
                 .map(loss -> cluster + " lacks data: " + loss);
     }
 
-    /** What the cluster had of the external indices and has lost. */
+    /** What the cluster had of the direct indices and has lost. */
     public Optional<String> describeOwnLoss(Service service, ClusterId cluster) {
         return median(service, source -> describeOwnLoss(source, service, cluster),
                 Comparator.comparing(Optional::isPresent)).flatMap(loss -> loss);
@@ -262,7 +317,8 @@ public final class Comparisons {
         }
         return Optional.ofNullable(held.get(source + "@" + cluster))
                 .flatMap(before -> side(source, cluster).flatMap(
-                        now -> now.describeLossSince(before, side(source, service.other(cluster)).orElse(before))));
+                        now -> now.describeLossSince(before, side(source, service.other(cluster)).orElse(before),
+                                service.replicated().stream().map(DirectIndex::name).toList())));
     }
 
     /** Whether the cluster had less at the newest comparison than at the one before. */
@@ -288,13 +344,13 @@ public final class Comparisons {
                         .allMatch(queue -> queue(cluster, queue.index())
                                 .filter(known -> known.reading().problem() == null && !known.at().isBefore(since))
                                 .isPresent())
-                && (service.external() == null
+                && (service.direct() == null
                         || median(service, source -> rules(source, service, cluster).hasAllShards(since, now),
                                 Comparator.<Boolean>reverseOrder()).orElse(false));
     }
 
-    /** What only {@link #judgeSurvivor} accepts in the external indices. */
-    Optional<String> describeExternalDoubt(Service service, ClusterId cluster) {
+    /** What only {@link #judgeSurvivor} accepts in the direct indices. */
+    Optional<String> describeDirectDoubt(Service service, ClusterId cluster) {
         return median(service, source -> rules(source, service, cluster).describeDoubt(),
                 Comparator.comparing(Optional::isPresent)).flatMap(doubt -> doubt);
     }
@@ -307,8 +363,8 @@ public final class Comparisons {
     private <T> Optional<T> median(Service service, Function<String, T> answer, Comparator<T> bestFirst) {
         // '0' is the character after '/'.
         var sources = newest.rows().subMap(service.id() + "/", service.id() + "0");
-        var external = service.external();
-        var silence = external == null ? SILENT_AFTER : SILENT_AFTER.plus(external.maxAge());
+        var direct = service.direct();
+        var silence = direct == null ? SILENT_AFTER : SILENT_AFTER.plus(direct.maxAge());
         var answers = sources.entrySet()
                 .stream()
                 .filter(source -> sources.values()
@@ -320,14 +376,14 @@ public final class Comparisons {
         return answers.stream().skip(answers.size() / 2).findFirst();
     }
 
-    private ExternalRules rules(String source, Service service, ClusterId target) {
+    private DirectRules rules(String source, Service service, ClusterId target) {
         var other = service.other(target);
-        return new ExternalRules(requireNonNull(service.external()), requireNonNull(newest.get(source)),
+        return new DirectRules(requireNonNull(service.direct()), requireNonNull(newest.get(source)),
                 complete.get(source), readings(source, other), readings(source, target));
     }
 
-    private ExternalRules.ClusterReadings readings(String source, ClusterId cluster) {
-        return new ExternalRules.ClusterReadings(cluster, bySide.get(source + "@" + cluster),
+    private DirectRules.ClusterReadings readings(String source, ClusterId cluster) {
+        return new DirectRules.ClusterReadings(cluster, bySide.get(source + "@" + cluster),
                 partial.get(source + "@" + cluster), awayAt.get(cluster.value()), absences(cluster));
     }
 
@@ -338,7 +394,7 @@ public final class Comparisons {
 
     /** If indices of the cluster are CCR followers: which ones, and how to promote them. */
     public Optional<String> describeFollowers(Service service, ClusterId cluster) {
-        if (service.external() == null) {
+        if (service.direct() == null) {
             return Optional.empty();
         }
         return median(service, source -> side(source, cluster).map(Side::followers).orElse(List.of()),

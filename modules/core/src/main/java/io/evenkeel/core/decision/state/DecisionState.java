@@ -46,6 +46,7 @@ public final class DecisionState {
     private final Table<MissingFacts> missingFacts = tables.table("missing-facts", MissingFacts.class);
     private final Table<KnownMark> marks = tables.table("mark", KnownMark.class);
     private final Table<MarkHistory> markHistories = tables.table("mark-history", MarkHistory.class);
+    private final Table<LastMove> lastMoves = tables.table("last-move", LastMove.class);
     private final Comparisons comparisons = new Comparisons(tables);
     private final HealthWatermarks watermarks;
     private final RuleClock clock;
@@ -125,6 +126,11 @@ public final class DecisionState {
     /** By {@code service/cluster}. */
     public Table<MarkHistory> markHistories() {
         return markHistories;
+    }
+
+    /** By service. */
+    public Table<LastMove> lastMoves() {
+        return lastMoves;
     }
 
     /** By {@link StandingOrder#key()}. */

@@ -23,7 +23,10 @@ public record Doubts(Comparisons comparisons, Service service, ClusterId cluster
     /** The verdict for a switch or a failback. */
     public DataVerdict strictly(DataVerdict verdict) {
         return blocking(verdict,
-                queues().flatMap(known -> known.describeWrong().map(wrong -> wrong + known.howToRepair()).stream()));
+                Stream.concat(
+                        queues().flatMap(
+                                known -> known.describeWrong().map(wrong -> wrong + known.howToRepair()).stream()),
+                        replication().flatMap(KnownReplication::describeRejected).stream()));
     }
 
     /** The verdict for a failover from a cluster that still serves some searches. */
@@ -43,6 +46,7 @@ public record Doubts(Comparisons comparisons, Service service, ClusterId cluster
     public Optional<String> describeDamage() {
         return queues().flatMap(known -> known.describeIncomplete().stream())
                 .findFirst()
+                .or(() -> replication().flatMap(KnownReplication::describeDivergence))
                 .or(this::describeBrokenSearches);
     }
 
@@ -65,11 +69,23 @@ public record Doubts(Comparisons comparisons, Service service, ClusterId cluster
                 .filter(this::breaks)
                 .limit(1)
                 .map(this::describe);
-        var external = Stream.ofNullable(service.external())
-                .flatMap(_ -> comparisons.describeExternalDoubt(service, cluster).stream());
-        return Stream.of(queues().flatMap(known -> known.describeWrong().stream()),
-                queues().flatMap(known -> known.describeOldComparison(now).stream()).limit(1), external, definitions)
+        var direct = Stream.ofNullable(service.direct())
+                .flatMap(_ -> comparisons.describeDirectDoubt(service, cluster).stream());
+        return Stream
+                .of(queues().flatMap(known -> known.describeWrong().stream()),
+                        queues().flatMap(known -> known.describeOldComparison(now).stream()).limit(1), direct,
+                        definitions, replication().flatMap(KnownReplication::describeRejected).stream())
                 .flatMap(part -> part);
+    }
+
+    /** For the same page. Replication is asynchronous, so the last writes are only in the other cluster. */
+    public Optional<String> describeUnreplicated(Instant failedAt) {
+        return replication().flatMap(known -> known.lag(failedAt))
+                .map(lag -> cluster + " may lack the last " + Math.max(1, lag.toSeconds()) + " s of direct writes");
+    }
+
+    private Optional<KnownReplication> replication() {
+        return comparisons.replication(service, cluster);
     }
 
     private boolean breaks(DefinitionDifference difference) {

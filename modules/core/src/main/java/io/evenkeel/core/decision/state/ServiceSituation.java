@@ -2,6 +2,7 @@ package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
 import java.time.Instant;
@@ -25,6 +26,10 @@ public record ServiceSituation(ServiceStatus status, ClusterId primary, @Nullabl
 
     public ServiceSituation with(Steering steering) {
         return new ServiceSituation(status.with(steering), primary, lastFailoverAt, coolDownWaived, incident);
+    }
+
+    public ServiceSituation with(@Nullable RewindPermit rewind) {
+        return new ServiceSituation(status.with(rewind), primary, lastFailoverAt, coolDownWaived, incident);
     }
 
     public ServiceSituation failedOver(Instant at, boolean waived) {

@@ -1,6 +1,5 @@
-package io.evenkeel.replication;
+package io.evenkeel.replication.cluster;
 
-import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Catalog;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
@@ -14,20 +13,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads what both clusters have at the start of a poll. For one thread. */
-final class CatalogReader {
+public final class CatalogReader {
 
     private final Clusters clusters;
     private final Selection selection;
+    private final Set<String> extra;
     private Set<String> names;
     private Registry last = Registry.EMPTY;
 
-    CatalogReader(Clusters clusters, Selection selection) {
+    /** @param extra names to read although they may not be selected */
+    public CatalogReader(Clusters clusters, Selection selection, Set<String> extra) {
+        this.extra = extra;
         this.clusters = clusters;
         this.selection = selection;
         names = selection.covering(Stream.empty());
     }
 
-    IndexRules read() throws ObstacleException {
+    public IndexRules read() throws ObstacleException {
         while (true) {
             var source = clusters.source().readCatalog(names);
             var target = clusters.target().readCatalog(names);
@@ -35,7 +37,7 @@ final class CatalogReader {
                 throw Obstacle.Kind.UNSAFE.exception("both URLs lead to the same cluster, " + source.clusterUuid());
             }
             var registry = clusters.store().readRegistry();
-            var needed = selection.covering(findNeeded(source, registry));
+            var needed = selection.covering(Stream.concat(extra.stream(), findNeeded(source, registry)));
             boolean isTooOld = lacksNewCopy(target, registry);
             last = registry;
             if (needed.equals(names) && !isTooOld) {

@@ -3,7 +3,7 @@ package io.evenkeel.core.decision.state;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.policy.ExternalIndices;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.state.Comparisons.PartialReadings;
 import io.evenkeel.core.decision.state.Comparisons.Reading;
 import io.evenkeel.core.facts.DataComparison.Side;
@@ -14,11 +14,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which readings of one vantage count for the external indices of a cluster. {@link CatchUpRules} judge them.
+ * Decides which readings of one vantage count for the direct indices of a cluster. {@link CatchUpRules} judge them.
  *
  * @param complete the newest reading of all shards of both clusters; null if there is none
  */
-record ExternalRules(ExternalIndices external, Reading newest, @Nullable Reading complete, ClusterReadings source,
+record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading complete, ClusterReadings source,
         ClusterReadings target) {
 
     /**
@@ -81,16 +81,16 @@ record ExternalRules(ExternalIndices external, Reading newest, @Nullable Reading
     boolean hasAllShards(Instant since, Instant now) {
         var own = target.whole();
         return target.partial() == null && own != null && !own.at().isBefore(since)
-                && !own.at().plus(external.maxAge()).isBefore(now);
+                && !own.at().plus(direct.maxAge()).isBefore(now);
     }
 
     private CatchUpRules catchUp(Instant upTo) {
-        return new CatchUpRules(external, source.cluster(), target.cluster(), upTo, source.absences().upTo(upTo));
+        return new CatchUpRules(direct, source.cluster(), target.cluster(), upTo, source.absences().upTo(upTo));
     }
 
     private boolean covers(Reading reading, ClusterReadings cluster) {
         return side(reading, cluster)
-                .filter(side -> side.indices().stream().map(IndexData::name).toList().containsAll(external.names()))
+                .filter(side -> side.indices().stream().map(IndexData::name).toList().containsAll(direct.names()))
                 .isPresent();
     }
 

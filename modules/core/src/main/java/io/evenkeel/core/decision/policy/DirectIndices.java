@@ -5,25 +5,25 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The external indices of a service, which agents compare in one round.
+ * The direct indices of a service, which agents compare in one round.
  *
  * @param entries at least one
  */
-public record ExternalIndices(List<ExternalIndex> entries) {
+public record DirectIndices(List<DirectIndex> entries) {
 
-    public ExternalIndices {
+    public DirectIndices {
         entries = List.copyOf(entries);
         if (entries.isEmpty()) {
             throw new IllegalArgumentException("entries must have at least one index");
         }
     }
 
-    public static ExternalIndices of(ExternalIndex... entries) {
-        return new ExternalIndices(List.of(entries));
+    public static DirectIndices of(DirectIndex... entries) {
+        return new DirectIndices(List.of(entries));
     }
 
     public List<String> names() {
-        return entries.stream().map(ExternalIndex::name).toList();
+        return entries.stream().map(DirectIndex::name).toList();
     }
 
     public Duration longestLag() {
@@ -41,6 +41,6 @@ public record ExternalIndices(List<ExternalIndex> entries) {
     }
 
     private List<Duration> lags() {
-        return entries.stream().map(ExternalIndex::maxLag).toList();
+        return entries.stream().map(DirectIndex::maxLag).toList();
     }
 }

@@ -1,0 +1,40 @@
+package io.evenkeel.admin.status;
+
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.whatif.DecisionSnapshot;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replication of a service into its inactive cluster.
+ *
+ * @param seconds the cluster has each write and delete that is older than this; null if it has not caught up
+ * @param unreplicated writes that rewinds have saved, in both clusters
+ * @param problem why it is stopped or waits; otherwise null
+ */
+public record ReplicationRow(String service, String cluster, ReplicationReading.State state, @Nullable Long seconds,
+        long unreplicated, @Nullable String problem) {
+
+    static List<ReplicationRow> list(DecisionSnapshot decision) {
+        return decision.policies()
+                .decision()
+                .services()
+                .stream()
+                .filter(service -> !service.replicated().isEmpty())
+                .map(service -> of(decision, service))
+                .toList();
+    }
+
+    private static ReplicationRow of(DecisionSnapshot decision, DecisionPolicy.Service service) {
+        var comparisons = decision.state().comparisons();
+        var cluster = service.other(decision.state().activeOrPrimary(service));
+        var known = comparisons.replication(service, cluster);
+        return new ReplicationRow(service.id().value(), cluster.value(),
+                known.map(each -> each.reading().state()).orElse(ReplicationReading.State.UNKNOWN),
+                known.flatMap(each -> each.lag(decision.asOf())).map(Duration::toSeconds).orElse(null),
+                comparisons.countUnreplicated(service),
+                known.isEmpty() ? "not checked yet" : known.get().problem().orElse(null));
+    }
+}

@@ -1,0 +1,119 @@
+package io.evenkeel.cli.replication;
+
+import io.evenkeel.cli.TextTable;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.RewindPermit;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.text.Counts;
+import io.evenkeel.replication.rewind.Rewind;
+import io.evenkeel.replication.rewind.RewindPlan;
+import io.evenkeel.replication.service.ReplicatedService;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(name = "rewind", header = "Make the inactive cluster a copy of the active one again", description = """
+        Shows its plan, and changes nothing without --yes. It saves each write that only the inactive cluster has. \
+        A running writer then undoes these writes, and copies what has changed. After most failovers, the writer does \
+        all that by itself. After Ctrl-C or a crash, type the same command again.""",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {" 0:done, or the plan can be carried out",
+                " 1:a hold or a write block stops it, or a request failed", " 2:wrong command line or configuration"},
+        footer = """
+                evenkeel rewind search
+                evenkeel rewind search --yes""")
+public final class RewindCommand implements Callable<Integer> {
+
+    /** @param stopped why it must not run now; otherwise null */
+    record Result(String active, String inactive, List<RewindPlan.Entry> indices, @Nullable String stopped,
+            boolean done) {}
+
+    @Mixin
+    private ServiceOptions options = new ServiceOptions();
+    @Option(names = "--refill", paramLabel = "NAME", split = ",",
+            description = "fill this index again. The inactive cluster keeps what it has as a hidden index")
+    private List<String> refill = new ArrayList<>();
+    @Option(names = "--yes", description = "carry out the plan")
+    private boolean confirmed;
+
+    @Override
+    public Integer call() throws InterruptedException, IOException {
+        return options.run(this::rewind);
+    }
+
+    private int rewind(ReplicatedService service, Supplier<ServiceStatus> status)
+            throws ObstacleException, InterruptedException, IOException {
+        var active = status.get().active();
+        var inactive = service.service().other(active);
+        var rewind = new Rewind(service.from(active, InstantSource.system()), service.id(), service.selection(),
+                options::print);
+        var plan = rewind.plan(refill, options.progress());
+        requirePlanned(plan);
+        // After a crash, only the old links may be left to remove.
+        boolean hasWork = rewind.isTurning() || !plan.indices().isEmpty();
+        options.print(hasWork
+                ? active + " is active. This changes only " + inactive + "."
+                : "Nothing to rewind: " + inactive
+                        + " has no writes of its own. To fill a stopped index again, add --refill NAME.");
+        print(plan, active);
+        var stop = findStop(status.get(), active).filter(_ -> hasWork);
+        boolean runs = confirmed && stop.isEmpty() && hasWork;
+        if (runs) {
+            rewind.run(() -> {
+                var late = findStop(status.get(), active);
+                if (late.isPresent()) {
+                    throw Obstacle.Kind.REFUSED.exception("the rewind has stopped, because " + late.get());
+                }
+            });
+            options.print("The writer now brings " + inactive + " up to date. To see the saved writes: "
+                    + CommandLine.of(new Remedy.ListUnreplicated(service.id())));
+        } else if (hasWork) {
+            options.print(stop.map("Nothing was changed, because "::concat)
+                    .orElse("Nothing was changed. To carry out this plan, add --yes."));
+        }
+        options.printJson(new Result(active.value(), inactive.value(), plan.indices(), stop.orElse(null), runs));
+        return stop.isPresent() ? 1 : 0;
+    }
+
+    private void requirePlanned(RewindPlan plan) {
+        for (String name : refill) {
+            if (plan.indices().stream().noneMatch(entry -> entry.index().equals(name))) {
+                throw options.wrongUse(
+                        "--refill must name an index that is copied, and no alias or pattern; was '" + name + "'");
+            }
+        }
+    }
+
+    private void print(RewindPlan plan, ClusterId active) {
+        var table = new TextTable("INDEX", "PLAN");
+        plan.indices().forEach(entry -> table.row(entry.index(), switch (entry.action()) {
+            case REWIND -> "save and undo " + Counts.exact(entry.undone(), "unreplicated write")
+                    + (entry.reason() == null ? "" : ": " + entry.reason());
+            case REFILL -> "keep " + Counts.exact(entry.undone(), "document") + " as a hidden index, and copy what "
+                    + active + " has: " + entry.reason();
+        }));
+        options.print(table);
+    }
+
+    private static Optional<String> findStop(ServiceStatus status, ClusterId active) {
+        if (!status.active().equals(active) || status.isSwitching()) {
+            return Optional.of("traffic is moving");
+        }
+        var permit = status.rewind();
+        return permit == null
+                ? Optional.of("the current policy has no replicated index")
+                : Optional.ofNullable(permit.reason()).filter(_ -> permit.mode() == RewindPermit.Mode.STOPPED);
+    }
+}

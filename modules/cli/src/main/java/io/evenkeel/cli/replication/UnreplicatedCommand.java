@@ -1,0 +1,174 @@
+package io.evenkeel.cli.replication;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.evenkeel.cli.TextTable;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.text.Counts;
+import io.evenkeel.replication.rewind.Recovery;
+import io.evenkeel.replication.rules.UnreplicatedWrite;
+import io.evenkeel.replication.service.ReplicatedService;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.bulk.BulkRequest;
+import io.evenkeel.writer.elasticsearch.DocumentId;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(name = "unreplicated", header = "List the writes that a rewind has saved, and apply them", description = """
+        Shows up to 100, without their documents. --apply takes those that are PENDING: the active cluster has not \
+        changed their document since. Otherwise the write is a CONFLICT, and is never applied. A document that is \
+        MISSING in the active cluster may have been deleted there, so only --create writes it.""",
+        exitCodeListHeading = "%nExit codes:%n", exitCodeList = {" 0:none is left",
+                " 1:some are left, or a cluster cannot be read", " 2:wrong command line or configuration"},
+        footer = """
+                evenkeel writes unreplicated search
+                evenkeel writes unreplicated search --apply --create
+                evenkeel writes unreplicated search --export saved.ndjson --discard""")
+public final class UnreplicatedCommand implements Callable<Integer> {
+
+    private static final int SHOWN = 100;
+
+    /** @param error why the active cluster has rejected it */
+    record Row(UnreplicatedWrite.State state, String index, String id, @Nullable String routing, boolean deletes,
+            Instant savedAt, @Nullable String error) {
+
+        Row(Recovery.Judged judged) {
+            this(judged.state(), judged.write().index(), judged.write().id(), judged.write().routing(),
+                    judged.write().source() == null, judged.write().savedAt(), judged.error());
+        }
+    }
+
+    /** @param writes the first ones that are not applied */
+    record Result(Map<UnreplicatedWrite.State, Long> counts, List<Row> writes, long left) {}
+
+    @Mixin
+    private ServiceOptions options = new ServiceOptions();
+    @Option(names = "--apply", description = "apply the pending ones")
+    private boolean applies;
+    @Option(names = "--create", description = "with --apply: also write the documents that the active cluster lacks")
+    private boolean creates;
+    @Option(names = "--export", paramLabel = "FILE",
+            description = "write all of them to a new file, one in each line, with their documents")
+    private @Nullable Path export;
+    @Option(names = "--discard", description = "delete all of them; needs --export or --yes")
+    private boolean discards;
+    @Option(names = "--yes", description = "discard without an export")
+    private boolean confirmed;
+
+    @Override
+    public Integer call() throws InterruptedException, IOException {
+        if (creates && !applies) {
+            throw options.wrongUse("--create needs --apply");
+        }
+        if (discards && (applies || (export == null && !confirmed))) {
+            throw options.wrongUse(applies
+                    ? "use either --apply or --discard"
+                    : "--discard deletes the only copy of these writes. Add --export FILE, or --yes");
+        }
+        if (export != null && Files.exists(export)) {
+            throw options.wrongUse(export + " exists already. Name a new file");
+        }
+        return options.run(this::recover);
+    }
+
+    private int recover(ReplicatedService service, Supplier<ServiceStatus> status)
+            throws ObstacleException, InterruptedException, IOException {
+        var active = status.get().active();
+        var recovery = new Recovery(service.id(), service.cluster(active),
+                service.cluster(service.service().other(active)), options.progress());
+        var mode = discards
+                ? Recovery.Mode.DISCARD
+                : creates ? Recovery.Mode.CREATE : applies ? Recovery.Mode.APPLY : Recovery.Mode.LIST;
+        var counts = new EnumMap<UnreplicatedWrite.State, Long>(UnreplicatedWrite.State.class);
+        var rows = new ArrayList<Row>();
+        try (var file = openExport()) {
+            recovery.run(mode, judged -> {
+                counts.merge(judged.state(), 1L, Long::sum);
+                if (judged.state() != UnreplicatedWrite.State.APPLIED && rows.size() < SHOWN) {
+                    rows.add(new Row(judged));
+                }
+                export(judged, file);
+            });
+        }
+        long left = discards
+                ? 0
+                : counts.entrySet()
+                        .stream()
+                        .filter(count -> !applies || count.getKey() != UnreplicatedWrite.State.APPLIED)
+                        .mapToLong(Map.Entry::getValue)
+                        .sum();
+        print(new Result(counts, rows, left));
+        return left == 0 ? 0 : 1;
+    }
+
+    /** Each line is on the disk before its write is discarded. Only its owner can read the file. */
+    private OutputStream openExport() throws IOException {
+        return export == null
+                ? OutputStream.nullOutputStream()
+                : Files.newOutputStream(
+                        Files.createFile(export,
+                                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
+                        StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
+    }
+
+    private static void export(Recovery.Judged judged, OutputStream file) {
+        var write = judged.write();
+        var line = JsonNodeFactory.instance.objectNode()
+                .put("state", judged.state().name())
+                .put("index", write.index())
+                .put("id", write.id())
+                .put("routing", write.routing())
+                .put("savedAt", write.savedAt().toString());
+        byte[] source = write.source();
+        line.putRawValue("source",
+                new RawValue(source == null ? "null" : new String(BulkRequest.onOneLine(source), UTF_8)));
+        try {
+            file.write((line + "\n").getBytes(UTF_8));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private void print(Result result) throws JsonProcessingException {
+        options.print(result.counts().isEmpty()
+                ? "No unreplicated writes are saved."
+                : result.counts()
+                        .entrySet()
+                        .stream()
+                        .map(count -> Counts.exact(count.getValue()) + " " + count.getKey())
+                        .collect(Collectors.joining(", ", discards ? "Discarded: " : "", "")));
+        var table = new TextTable("STATE", "INDEX", "ID", "WRITE", "ERROR");
+        result.writes()
+                .forEach(row -> table.row(row.state().name(), row.index(),
+                        new DocumentId(row.id(), row.routing()).toString(), row.deletes() ? "delete" : "index",
+                        Objects.requireNonNullElse(row.error(), "-")));
+        options.print(table);
+        if (result.left() > 0) {
+            options.print(applies
+                    ? "The others stay saved. To remove them, use --export FILE --discard."
+                    : "To apply the pending ones, add --apply. To see the documents, add --export FILE.");
+        }
+        options.printJson(result);
+    }
+}

@@ -1,0 +1,134 @@
+package io.evenkeel.cli.replication;
+
+import static io.evenkeel.writer.testing.TwoClusters.PRIMARY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.evenkeel.core.action.CallResult;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.event.RewindPermit;
+import io.evenkeel.core.decision.event.ServicePhase;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.replication.service.ReplicatedService;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.writer.WriterSetup;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.writer.testing.TwoClusters;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+
+/** A service whose indices are those of a {@link Shop}, with real writers. The test plays DECISION. */
+final class ShopService implements AutoCloseable {
+
+    private final Shop shop;
+    private final Path file;
+    private final ReplicatedService service;
+    private final EventSerdes serdes;
+    private final EventPublisher publisher;
+    private final Topics topics;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private volatile ServiceStatus status;
+
+    ShopService(Shop shop, TwoClusters clusters, String kafka, URI registry) throws IOException, InterruptedException {
+        this.shop = shop;
+        status = status(PRIMARY, RewindPermit.AUTOMATIC);
+        file = Files.writeString(clusters.processes().folder().resolve(shop.name + ".yaml"),
+                shop.expand(
+                        """
+                                kafka: {bootstrapServers: '%s', topicPrefix: @., replicationFactor: 1}
+                                schemaRegistry: {url: '%s', autoRegister: true}
+                                vantages: [{name: a, zone: a}]
+                                clusters: [{id: primary, seeds: ['%s'], %s}, {id: standby, seeds: ['%s'], %4$s}]
+                                services: [{name: @, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
+                                  indices: [{name: '@*', filledBy: replication, maxLag: 15s}]}]
+                                writer: {clusters: {primary: {%s}, standby: {%6$s}}, metrics: {port: 0}}
+                                """)
+                        .formatted(kafka, registry, shop.source, clusters.access(), shop.target, clusters.login()));
+        var config = ConfigFile.read(file);
+        service = WriterSetup.forReading(config, WriterSetup.replicated(config).getFirst());
+        var settings = new KafkaSettings(config.kafka().clientSettings());
+        topics = new Topics(config.kafka().topicPrefix());
+        try (var admin = Admin.create(settings.admin("test"))) {
+            TopicBootstrap.ensure(admin, List.of(topics.serviceStates()), (short) 1, TopicBootstrap.NO_LIMIT, _ -> {});
+        }
+        serdes = new EventSerdes(config.registry().settings());
+        publisher = new EventPublisher(settings, "test", serdes.serializer());
+        var _ = timer.scheduleWithFixedDelay(() -> {
+            var _ = publisher.send(topics.serviceStates(), status);
+        }, 0, 2, TimeUnit.SECONDS);
+    }
+
+    private ServiceStatus status(ClusterId active, RewindPermit permit) {
+        return new ServiceStatus(new ServiceId(shop.name), active, new ServicePhase.Stable(), Instant.now(), 1)
+                .with(permit);
+    }
+
+    void moveTo(ClusterId active, RewindPermit.Mode mode) {
+        status = status(active,
+                new RewindPermit(mode, mode == RewindPermit.Mode.AUTOMATIC ? null : "the test says so"));
+        publisher.send(topics.serviceStates(), status).toCompletableFuture().join();
+    }
+
+    ChildProcess startWriter() {
+        return shop.launch(List.of("writer", "--config", file.toString()));
+    }
+
+    ReplicationReading read(ClusterId cluster) {
+        return service.read(cluster, InstantSource.system());
+    }
+
+    void awaitState(ClusterId cluster, ReplicationReading.State state, String problem) {
+        await().atMost(Shop.LIMIT).untilAsserted(() -> {
+            var reading = read(cluster);
+            assertThat(reading.state() + ": " + reading.problem()).as(shop.log())
+                    .startsWith(state.name())
+                    .contains(problem);
+        });
+    }
+
+    /** As a planned switch waits, and until the report says the same. */
+    void awaitCaughtUp(ClusterId cluster) {
+        var began = Instant.now();
+        await().atMost(Shop.LIMIT).untilAsserted(() -> {
+            var reading = read(cluster);
+            assertThat(reading.lag()).as("%s%n%s", reading, shop.log())
+                    .isNotNull()
+                    .isLessThan(Duration.between(began, Instant.now()));
+            assertThat(readCaughtUp(cluster)).isInstanceOf(CallResult.Done.class);
+        });
+    }
+
+    CallResult readCaughtUp(ClusterId cluster) {
+        return service.readCaughtUp(service.service().other(cluster));
+    }
+
+    /** Runs it in this JVM. In the line and in the output, {@code @} is the name of the service and of its indices. */
+    String command(int exitCode, String line) {
+        return shop.execute(exitCode, List.of(shop.expand(line + " --config " + file).split(" ", -1)));
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        try (serdes; publisher) {
+            service.close();
+        }
+    }
+}

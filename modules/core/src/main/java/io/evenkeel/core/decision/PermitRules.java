@@ -1,0 +1,88 @@
+package io.evenkeel.core.decision;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.RewindPermit;
+import io.evenkeel.core.decision.gate.GateContext;
+import io.evenkeel.core.decision.gate.Gates;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.state.LastMove;
+import io.evenkeel.core.decision.state.WriteBlock;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Decides the {@link RewindPermit} of each service with replicated indices. The first line that holds decides:
+ *
+ * <pre>
+ * STOPPED    a hold names the service or the inactive cluster
+ * STOPPED    a switch has blocked its writes
+ * STOPPED    it is FAILED. A cluster with a new UUID stays so until a person accepts it
+ * MANUAL     failovers are not armed
+ * MANUAL     the active cluster was not known to be complete when it got the traffic
+ * AUTOMATIC  otherwise
+ * </pre>
+ */
+final class PermitRules {
+
+    private final DecisionStep step;
+
+    PermitRules(DecisionStep step) {
+        this.step = step;
+    }
+
+    void update() {
+        for (var service : step.policy().services()) {
+            var known = step.state().services().get(service.id().value());
+            if (known != null) {
+                var permit = service.replicated().isEmpty() ? null : decide(service, known.status().active());
+                if (!Objects.equals(permit, known.status().rewind())) {
+                    step.state().put(known.with(permit));
+                }
+            }
+        }
+    }
+
+    private RewindPermit decide(Service service, ClusterId active) {
+        var inactive = service.other(active);
+        var move = new GateContext.OrderedSwitch(step.state(), step.policy(), service, inactive, step.now());
+        var doubt = Optional.ofNullable(noteMove(move).doubt());
+        var manual = Gates.isArmed(move) ? doubt : Optional.of("the failover of " + service.id() + " is in dry run");
+        return findStop(move).map(reason -> new RewindPermit(RewindPermit.Mode.STOPPED, reason))
+                .or(() -> manual.map(reason -> new RewindPermit(RewindPermit.Mode.MANUAL, reason)))
+                .orElse(RewindPermit.AUTOMATIC);
+    }
+
+    /** The data is judged once, because later writes to the active cluster would hide what it has lacked. */
+    private LastMove noteMove(GateContext.OrderedSwitch move) {
+        String key = move.service().id().value();
+        var last = step.state().lastMoves().get(key);
+        if (last == null) {
+            last = new LastMove(move.to(), "Evenkeel has not seen the traffic move to " + move.to());
+            step.state().lastMoves().put(key, last);
+        } else if (!last.active().equals(move.to())) {
+            var data = Gates.data(move);
+            last = new LastMove(move.to(), data.allowsMove() ? null : "when the traffic moved, " + data.detail());
+            step.state().lastMoves().put(key, last);
+        }
+        return last;
+    }
+
+    private Optional<String> findStop(GateContext.OrderedSwitch move) {
+        var service = move.service().id();
+        var hold = move.orders().holding(List.of(service.value(), move.from().value())).stream().findFirst();
+        if (hold.isPresent()) {
+            return hold.map(held -> held.by() + " holds " + (held.coversEverything() ? "everything" : held.subject()));
+        }
+        if (step.state().writeBlocks().contains(WriteBlock.key(service, move.from()))) {
+            return Optional.of("a switch has blocked the writes of " + move.from() + ". When all clients have moved: "
+                    + CommandLine.of(new Remedy.Unblock(service)));
+        }
+        return step.state().cluster(move.from()).state() == ClusterState.FAILED
+                ? Optional.of(move.from() + " is FAILED")
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,41 @@
+package io.evenkeel.core.facts;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one cluster stores about the replication of a service into it.
+ *
+ * @param lag the cluster has each write and delete that is older than this; null if it has not caught up yet
+ * @param problem why it is stopped or waits; otherwise null
+ * @param rejected documents that the cluster has refused
+ * @param unreplicated writes that a rewind of this cluster has saved, and that nobody has applied or discarded
+ */
+public record ReplicationReading(ServiceId service, ClusterId cluster, State state, @Nullable Duration lag,
+        @Nullable String problem, long rejected, long unreplicated) {
+
+    /** Time between two readings by one process. */
+    public static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    /** Of the first five, a later one is more urgent. */
+    public enum State {
+        /** It is filled or follows, or waits for something that ends by itself. */
+        COPYING,
+        /** The other cluster has lost data, so nothing is copied. This one keeps what it had. */
+        SOURCE_LOST,
+        /** It was the active cluster, and may have writes that the other one lacks. */
+        REWINDING,
+        /** An index is not copied until a person acts. */
+        STOPPED,
+        /** Applications have written to it, although it is not the active cluster. */
+        WRITTEN,
+        /** The cluster could not be read. Only {@code problem} counts. */
+        UNKNOWN
+    }
+
+    public static ReplicationReading failed(ServiceId service, ClusterId cluster, String problem) {
+        return new ReplicationReading(service, cluster, State.UNKNOWN, null, problem, 0, 0);
+    }
+}

@@ -1,0 +1,111 @@
+package io.evenkeel.replication.rewind;
+
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Searchable;
+import io.evenkeel.replication.cluster.UnreplicatedStore;
+import io.evenkeel.replication.rules.Hit;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.UnreplicatedWrite;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.Progress;
+import io.evenkeel.writer.bulk.BulkRequest;
+import io.evenkeel.writer.bulk.Write;
+import io.evenkeel.writer.bulk.WriteOutcome;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges the unreplicated writes of a service against what the active cluster has now, and applies or discards them.
+ * Either cluster may have saved some. For one thread.
+ */
+public record Recovery(ServiceId service, Cluster active, Cluster inactive, Progress progress) {
+
+    public enum Mode {
+        LIST,
+        /** Applies those that are PENDING. */
+        APPLY,
+        /** Also those that are MISSING. */
+        CREATE,
+        DISCARD
+    }
+
+    /**
+     * @param state after the call
+     * @param error why the active cluster has rejected it; otherwise null
+     */
+    public record Judged(UnreplicatedWrite write, UnreplicatedWrite.State state, @Nullable String error) {}
+
+    /** A write is removed when it is discarded, or when {@code mode} applies writes and the active cluster has it. */
+    public void run(Mode mode, Consumer<Judged> listener) throws ObstacleException, InterruptedException {
+        long total = new UnreplicatedStore(inactive).count(service) + new UnreplicatedStore(active).count(service);
+        var done = new AtomicLong();
+        for (var saver : List.of(inactive, active)) {
+            var store = new UnreplicatedStore(saver);
+            store.forEach(service, (key, write) -> {
+                var judged = recover(write, saver.equals(active) ? inactive : active, mode);
+                listener.accept(judged);
+                if (mode == Mode.DISCARD || (mode != Mode.LIST && judged.state() == UnreplicatedWrite.State.APPLIED)) {
+                    store.remove(key);
+                }
+                progress.report("unreplicated writes", Math.min(done.incrementAndGet(), total), total);
+            });
+            store.refresh();
+        }
+    }
+
+    /** @param other the cluster that has not saved it */
+    private Judged recover(UnreplicatedWrite write, Cluster other, Mode mode) throws ObstacleException {
+        var known = other.readCatalog(Set.of(write.index())).find(write.index(), write.otherIndex());
+        var index = active.readCatalog(Set.of(write.index())).indices().get(write.index());
+        if (known == null || index == null || !index.aliases().containsAll(write.aliases())) {
+            return new Judged(write, UnreplicatedWrite.State.CONFLICT, null);
+        }
+        var inActive = get(active, write);
+        var state = write.judge(other.equals(active) ? inActive : get(other, write), inActive);
+        boolean applies = (state == UnreplicatedWrite.State.PENDING && (mode == Mode.APPLY || mode == Mode.CREATE))
+                || (state == UnreplicatedWrite.State.MISSING && mode == Mode.CREATE);
+        return applies ? apply(write, index, inActive, state) : new Judged(write, state, null);
+    }
+
+    private Judged apply(UnreplicatedWrite write, IndexMetadata index, @Nullable Hit replaced,
+            UnreplicatedWrite.State state) throws ObstacleException {
+        var request = new BulkRequest(List.of(new Write(write.id(), write.routing(), write.source(),
+                replaced == null ? new Write.Absent() : new Write.Unchanged(replaced.seqNo(), replaced.primaryTerm()))),
+                index.name(), false);
+        var answer = active.bulk(index, request.body());
+        return switch (request.evaluate(answer).getFirst()) {
+            case WriteOutcome.Applied _,
+                    WriteOutcome.Outdated _ ->
+                new Judged(write, UnreplicatedWrite.State.APPLIED, null);
+            case WriteOutcome.Refused(String reason) -> new Judged(write, state, reason);
+            case WriteOutcome.Deferred(var obstacle) -> {
+                if (answer.body().findPath("status").asInt() != 409) {
+                    throw new ObstacleException(obstacle);
+                }
+                yield new Judged(write, UnreplicatedWrite.State.CONFLICT, null);
+            }
+        };
+    }
+
+    /** In real time. Null if there is no such document. */
+    private static @Nullable Hit get(Cluster cluster, UnreplicatedWrite write) throws ObstacleException {
+        var wanted = write.routing() == null
+                ? Map.of("_id", write.id())
+                : Map.of("_id", write.id(), "routing", write.routing());
+        var found = cluster.client()
+                .post(Cluster.path(write.index()) + "/_mget", Map.of("docs", List.of(wanted)))
+                .orThrow()
+                .at("/docs/0");
+        if (!found.has("found")) {
+            throw Obstacle.Kind.UNAVAILABLE.exception(write.index() + " cannot be read in " + cluster.client().name()
+                    + ": " + found.at("/error/type").asText("no answer"));
+        }
+        return found.path("found").asBoolean() ? Searchable.hit(found) : null;
+    }
+}

@@ -1,0 +1,170 @@
+package io.evenkeel.replication.rewind;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.Pager;
+import io.evenkeel.replication.cluster.PointInTime;
+import io.evenkeel.replication.cluster.Primary;
+import io.evenkeel.replication.cluster.UnreplicatedStore;
+import io.evenkeel.replication.definition.Format;
+import io.evenkeel.replication.rules.Hit;
+import io.evenkeel.replication.rules.Listing;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.SeqNoRange;
+import io.evenkeel.replication.rules.UnreplicatedWrite;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.writer.bulk.Write;
+import io.evenkeel.writer.elasticsearch.DocumentId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the writes and deletes of one shard of the target that the source lacks. It changes nothing. For one use.
+ *
+ * @param source null if the source has deleted the index
+ */
+record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary source, Primary target, Format format,
+        Fork fork) {
+
+    private static final int IDS_AT_ONCE = 1_000;
+
+    /**
+     * Where the histories of both shards part.
+     *
+     * @param position in the wanted direction
+     * @param deletedUpTo the source has each delete of the target up to this sequence number
+     * @param differing the documents of the target below the position that the source may lack
+     * @param isExact false if the source was itself in the middle of a rewind. A difference may then be its own write
+     */
+    record Fork(Position position, long deletedUpTo, List<DocumentId> differing, boolean isExact) {
+
+        /** @param old the position of the former direction */
+        static Fork turning(Position old, long term) {
+            return new Fork(old.turned(term), old.source().deletedUpTo(), old.findDiffering(), !old.awaitsUndo());
+        }
+
+        static Fork resuming(Position position) {
+            return new Fork(position, position.target().ownUpTo(), List.of(), !position.awaitsUndo());
+        }
+    }
+
+    @FunctionalInterface
+    interface Visitor {
+        /** @param writes by a key that is the same if the search is repeated */
+        void visit(Map<String, UnreplicatedWrite> writes) throws ObstacleException, InterruptedException;
+    }
+
+    /** Returns the position from which the target follows, once each of the visited writes is saved. */
+    Position run(Visitor visitor) throws ObstacleException, InterruptedException {
+        long end = target.awaitDurable().stats().maxSeqNo();
+        var ids = new LinkedHashSet<DocumentId>();
+        Visitor keepingIds = writes -> {
+            writes.values()
+                    .stream()
+                    .takeWhile(_ -> !Position.isTooMany(ids.size()))
+                    .forEach(write -> ids.add(write.documentId()));
+            visitor.visit(writes);
+        };
+        try (var inTarget = open(target); var inSource = source == null ? null : open(source)) {
+            Listing.Visitor writes = page -> keepingIds.visit(findWrites(page, inSource));
+            inTarget.list(List.of(SeqNoRange.above(fork.position().target().ownUpTo())), Pager.forDocuments(),
+                    format.inTarget(), writes);
+            for (var part : fork.differing()
+                    .stream()
+                    .map(DocumentId::id)
+                    .gather(Gatherers.windowFixed(IDS_AT_ONCE))
+                    .toList()) {
+                inTarget.read(part, format.inTarget(),
+                        page -> writes.visit(page.stream().filter(this::isBelowFork).toList()));
+            }
+            if (inSource != null && mayHaveDeletes(inTarget, end)) {
+                inSource.list(List.of(SeqNoRange.upTo(fork.position().source().copiedUpTo())),
+                        page -> keepingIds.visit(findDeletes(page, inTarget)));
+            }
+            long documents = inTarget.count(List.of(SeqNoRange.upTo(end))).getFirst();
+            if (target.awaitDurable().stats().maxSeqNo() != end) {
+                throw Obstacle.Kind.UNAVAILABLE.exception(
+                        target.index().name() + " still gets writes in " + clusters.target().client().name());
+            }
+            return fork.position().rewound(end, documents, ids);
+        }
+    }
+
+    private boolean isBelowFork(Hit inTarget) {
+        return inTarget.seqNo() <= fork.position().target().ownUpTo();
+    }
+
+    private PointInTime open(Primary shard) throws ObstacleException {
+        shard.cluster().index(shard.index().name()).refresh();
+        return new PointInTime(shard, format.maxHits(), clusters.limits());
+    }
+
+    /** Counts cannot find them, because the deletes of both sides cancel out. But they can rule them out. */
+    private boolean mayHaveDeletes(PointInTime inTarget, long end) throws ObstacleException {
+        return !fork.isExact() || !fork.differing().isEmpty()
+                || inTarget.count(List.of(new SeqNoRange(fork.deletedUpTo(), end))).getFirst() != end
+                        - fork.deletedUpTo();
+    }
+
+    private Map<String, UnreplicatedWrite> findWrites(List<Hit> page, @Nullable PointInTime inSource)
+            throws ObstacleException, InterruptedException {
+        var others = new HashMap<String, Hit>();
+        if (inSource != null) {
+            inSource.read(page.stream().map(Hit::id).toList(), format.inSource(),
+                    hits -> hits.forEach(hit -> others.put(hit.id(), hit)));
+        }
+        var writes = new LinkedHashMap<String, UnreplicatedWrite>();
+        for (var hit : page) {
+            byte[] document = hit.source();
+            if (document == null || document.length > UnreplicatedStore.LARGEST_DOCUMENT) {
+                throw Obstacle.Kind.UNSAFE.exception("document " + hit.id() + " of " + target.index().name()
+                        + " is too large to save. Save a copy, then delete it in " + clusters.target().client().name());
+            }
+            var other = others.get(hit.id());
+            if (other == null || other.source() == null
+                    || format.digester().digest(other.source()).digest() != format.digester()
+                            .digest(document)
+                            .digest()) {
+                writes.put(key(hit), describe(hit, document, other));
+            }
+        }
+        return writes;
+    }
+
+    private Map<String, UnreplicatedWrite> findDeletes(List<Hit> page, PointInTime inTarget) throws ObstacleException {
+        var kept = new HashSet<>(inTarget.lookUp(page.stream().map(Hit::id).toList()).keySet());
+        // The target has never had these.
+        fork.position().findDiffering().forEach(id -> kept.add(id.id()));
+        var deletes = new LinkedHashMap<String, UnreplicatedWrite>();
+        page.stream()
+                .filter(hit -> !kept.contains(hit.id()))
+                .forEach(hit -> deletes.put(key(hit), describe(hit, null, hit)));
+        return deletes;
+    }
+
+    private UnreplicatedWrite describe(Hit hit, byte @Nullable [] document, @Nullable Hit other) {
+        var base = other != null && fork.isExact() && other.seqNo() <= fork.position().source().copiedUpTo()
+                ? new Write.Unchanged(other.seqNo(), other.primaryTerm())
+                : null;
+        return new UnreplicatedWrite(service.value(), target.index().name(), target.index().aliases(), hit.id(),
+                hit.routing(), document, source == null ? null : source.index().uuid(), base, other == null,
+                clusters.clock().instant());
+    }
+
+    /** So a later version of the document replaces one that an aborted rewind has saved. */
+    private String key(Hit hit) {
+        String name = target.index().uuid() + "/" + target.number() + "/" + fork.position().target().ownUpTo() + "/"
+                + hit.id();
+        return UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).toString();
+    }
+}

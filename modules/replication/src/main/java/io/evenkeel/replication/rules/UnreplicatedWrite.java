@@ -1,0 +1,73 @@
+package io.evenkeel.replication.rules;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.writer.bulk.Write;
+import io.evenkeel.writer.elasticsearch.Digester;
+import io.evenkeel.writer.elasticsearch.DocumentId;
+import java.time.Instant;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A write or a delete that one cluster has acknowledged, and that the other one never got. The first one stores it.
+ *
+ * @param aliases that the index had. If one has moved, applications may no longer read this index
+ * @param source the document; null for a delete
+ * @param otherIndex the UUID of the index in the other cluster; null if that had deleted it
+ * @param base the version of the document there, from before this write; null if it had none, or had changed it
+ * @param wasAbsent whether the other cluster had no such document
+ */
+@SuppressWarnings("ArrayRecordComponent") // They are never compared.
+public record UnreplicatedWrite(String service, String index, Set<String> aliases, String id, @Nullable String routing,
+        byte @Nullable [] source, @Nullable String otherIndex, Write.@Nullable Unchanged base, boolean wasAbsent,
+        Instant savedAt) {
+
+    /** Stands for all documents of an index that a rewind hides. */
+    public static UnreplicatedWrite ofIndex(ServiceId service, IndexMetadata index, long documents, Instant now) {
+        String keptAs = new RetiredCopy(index.name(), index.uuid(), now, null, false).keptAs();
+        var description = JsonNodeFactory.instance.objectNode().put("keptAs", keptAs).put("documents", documents);
+        return new UnreplicatedWrite(service.value(), index.name(), index.aliases(), "*", null,
+                description.toString().getBytes(UTF_8), null, null, true, now);
+    }
+
+    public enum State {
+        /** The active side has not changed the document since. */
+        PENDING,
+        /** The active side lacks the document. It may never have got it, or may have deleted it. */
+        MISSING,
+        /** The active side has changed or deleted the document, or its index. */
+        CONFLICT,
+        /** The active side has what this write would leave. */
+        APPLIED
+    }
+
+    /**
+     * Only the sequence number proves that a document is unchanged, and only in the other cluster. After a switch back,
+     * that cluster gets each change by replication.
+     *
+     * @param inOther the document in {@link #otherIndex}; null if there is none
+     * @param inActive the same, unless the traffic has moved again
+     */
+    public State judge(@Nullable Hit inOther, @Nullable Hit inActive) {
+        if (inActive == null) {
+            return source == null ? State.APPLIED : wasAbsent && inOther == null ? State.MISSING : State.CONFLICT;
+        }
+        if (isSame(source, inActive.source())) {
+            return State.APPLIED;
+        }
+        return inOther != null && new Write.Unchanged(inOther.seqNo(), inOther.primaryTerm()).equals(base)
+                && isSame(inOther.source(), inActive.source()) ? State.PENDING : State.CONFLICT;
+    }
+
+    private static boolean isSame(byte @Nullable [] one, byte @Nullable [] other) {
+        return one != null && other != null
+                && Digester.PLAIN.digest(one).digest() == Digester.PLAIN.digest(other).digest();
+    }
+
+    public DocumentId documentId() {
+        return new DocumentId(id, routing);
+    }
+}

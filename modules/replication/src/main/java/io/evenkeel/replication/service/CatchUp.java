@@ -1,0 +1,63 @@
+package io.evenkeel.replication.service;
+
+import io.evenkeel.replication.cluster.CatalogReader;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.Selection;
+import io.evenkeel.replication.rules.Step;
+import io.evenkeel.writer.ObstacleException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Whether the target has everything that the source has now. It changes nothing. */
+record CatchUp(Clusters clusters, Selection selection) {
+
+    /** The first thing that is missing. */
+    Optional<String> findMissing() throws ObstacleException {
+        var rules = new CatalogReader(clusters, selection, Set.of()).read();
+        for (String name : selection.findNames(rules.source(), rules.registry())) {
+            var missing = switch (rules.next(name, _ -> true)) {
+                case Step.Follow(var source, var copy) -> findMissing(source, copy);
+                case Step.Refuse(String reason) -> Optional.of(reason);
+                case Step.Stop(String reason) -> Optional.of(reason);
+                case Step.Wait(String reason) -> Optional.of(reason);
+                case Step.Create _ -> Optional.of("it is not copied yet");
+                case Step.AwaitSuccessor _,
+                        Step.Retire _,
+                        Step.FinishRetiring _ ->
+                    Optional.of("its deletion is not copied yet");
+            };
+            if (missing.isPresent()) {
+                return Optional.of(name + ": " + missing.get());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> findMissing(IndexMetadata source, IndexMetadata copy) throws ObstacleException {
+        var positions = new ArrayList<Position>();
+        for (int shard = 0; shard < copy.shards(); shard++) {
+            var stored = clusters.store().readPosition(copy.uuid(), shard, null);
+            if (stored == null) {
+                return Optional.of("it is not copied yet");
+            }
+            positions.add(stored.value());
+        }
+        var inSource = clusters.source().readStats(source);
+        var inTarget = clusters.target().readStats(copy);
+        for (int shard = 0; shard < copy.shards(); shard++) {
+            var missing = positions.get(shard)
+                    .findMissing(inSource.get(shard), source.primaryTerms().get(shard), inTarget.get(shard));
+            if (missing.isPresent()) {
+                return missing;
+            }
+        }
+        var names = List.of(source.name());
+        return clusters.source().readAliases(names).equals(clusters.target().readAliases(names))
+                ? Optional.empty()
+                : Optional.of("its aliases differ");
+    }
+}

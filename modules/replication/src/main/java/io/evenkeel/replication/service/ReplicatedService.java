@@ -1,0 +1,88 @@
+package io.evenkeel.replication.service;
+
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.action.CallResult;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.replication.Replicator;
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.StateStore;
+import io.evenkeel.replication.cluster.UnreplicatedStore;
+import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.Selection;
+import io.evenkeel.writer.ObstacleException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The entries of a service with {@code filledBy: replication}, and the clients of its two clusters.
+ *
+ * @param clusters by id
+ */
+public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, Cluster> clusters)
+        implements AutoCloseable {
+
+    private static final int PARALLEL = 4;
+
+    public ServiceId id() {
+        return service.id();
+    }
+
+    public Selection selection() {
+        return new Selection(service.replicated().stream().map(DirectIndex::name).toList(), Set.of());
+    }
+
+    public Cluster cluster(ClusterId id) {
+        return requireNonNull(clusters.get(id));
+    }
+
+    /** For the direction from this cluster to the other one. */
+    public Clusters from(ClusterId active, InstantSource clock) {
+        return new Clusters(cluster(active), cluster(service.other(active)), PARALLEL, clock);
+    }
+
+    Replicator replicator(ClusterId active, InstantSource clock, Consumer<String> events) {
+        return new Replicator(cluster(active), cluster(service.other(active)),
+                new Replicator.Settings(selection(), List.of(), PARALLEL), clock, events);
+    }
+
+    /** What the cluster stores about the replication into it. It changes nothing. */
+    public ReplicationReading read(ClusterId cluster, InstantSource clock) {
+        try {
+            long unreplicated = new UnreplicatedStore(cluster(cluster)).count(id());
+            var report = new StateStore(cluster(cluster).client()).readReport(id(), selection());
+            return Objects
+                    .requireNonNullElseGet(report,
+                            () -> Report.waiting(clock.instant(), ReplicationReading.State.COPYING,
+                                    "no 'evenkeel writer' has started to copy"))
+                    .toReading(id(), cluster, unreplicated, clock.instant());
+        } catch (ObstacleException failed) {
+            return ReplicationReading.failed(id(), cluster, failed.obstacle().text());
+        }
+    }
+
+    /** For a planned switch. It trusts no report: it reads the positions, from which the direction will turn. */
+    public CallResult readCaughtUp(ClusterId from) {
+        try {
+            return new CatchUp(from(from, InstantSource.system()), selection()).findMissing()
+                    .<CallResult>map(CallResult.Pending::new)
+                    .orElseGet(() -> new CallResult.Done(service.other(from) + " has all writes, deletes and aliases"));
+        } catch (ObstacleException failed) {
+            return new CallResult.TryLater(failed.obstacle().text());
+        }
+    }
+
+    @Override
+    public void close() {
+        clusters.values().forEach(cluster -> cluster.client().close());
+    }
+}

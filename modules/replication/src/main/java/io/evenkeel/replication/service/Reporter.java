@@ -1,0 +1,96 @@
+package io.evenkeel.replication.service;
+
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.replication.IndexStatus;
+import io.evenkeel.replication.ReplicationStatus;
+import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.Report;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the statuses of one replication into {@link Report}s. No I/O. For one thread. */
+final class Reporter {
+
+    /** By index, up to when it is known to be complete. */
+    private Map<String, Instant> known = Map.of();
+    /** The other indices of the last poll. */
+    private Set<String> unknown = Set.of();
+    /** An index that the last poll has not seen was complete then, because the service did not have it. */
+    private @Nullable Instant lastPoll;
+    private boolean hasCaughtUp;
+
+    /** @param earlier of the process that has copied in this direction before; null if there is none */
+    Reporter(@Nullable Report earlier) {
+        lastPoll = earlier == null ? null : earlier.completeAsOf();
+        hasCaughtUp = earlier != null && earlier.hasCaughtUp();
+    }
+
+    Report report(ReplicationStatus status, Instant now) {
+        var next = new HashMap<String, Instant>();
+        var never = new HashSet<String>();
+        for (var index : status.indices()) {
+            findComplete(index).ifPresentOrElse(time -> next.put(index.index(), time), () -> never.add(index.index()));
+        }
+        known = next;
+        unknown = never;
+        lastPoll = status.polledAt();
+        var complete = never.isEmpty()
+                ? next.values().stream().min(Comparator.naturalOrder()).orElse(status.polledAt())
+                : null;
+        hasCaughtUp |= complete != null;
+        var worst = status.indices()
+                .stream()
+                .max(Comparator.comparing(Reporter::state).thenComparing(index -> index.reason() != null));
+        var problem = worst.flatMap(Reporter::describe)
+                .or(() -> Optional.ofNullable(status.failure()))
+                .or(() -> status.problems().stream().findFirst());
+        return new Report(now, worst.map(Reporter::state).orElse(ReplicationReading.State.COPYING), complete,
+                hasCaughtUp, problem.orElse(null),
+                status.indices().stream().mapToLong(index -> index.progress().rejected()).sum());
+    }
+
+    private Optional<Instant> findComplete(IndexStatus index) {
+        var before = unknown.contains(index.index()) ? null : known.getOrDefault(index.index(), lastPoll);
+        return switch (state(index)) {
+            case COPYING -> Stream.of(index.progress().completeAsOf(), before)
+                    .filter(Objects::nonNull)
+                    .max(Comparator.naturalOrder());
+            case SOURCE_LOST -> Optional.ofNullable(before);
+            case REWINDING, STOPPED, WRITTEN, UNKNOWN -> Optional.empty();
+        };
+    }
+
+    private static ReplicationReading.State state(IndexStatus index) {
+        return switch (index.state()) {
+            case STOPPED -> {
+                String reason = requireNonNull(index.reason());
+                if (IndexRules.isLossOfSource(reason)) {
+                    yield ReplicationReading.State.SOURCE_LOST;
+                }
+                yield reason.startsWith(Position.FOREIGN)
+                        ? ReplicationReading.State.WRITTEN
+                        : ReplicationReading.State.STOPPED;
+            }
+            case REFUSED -> ReplicationReading.State.STOPPED;
+            case FILLING, FOLLOWING, DELETED, WAITING ->
+                index.hasFewRejected() ? ReplicationReading.State.COPYING : ReplicationReading.State.STOPPED;
+        };
+    }
+
+    private static Optional<String> describe(IndexStatus index) {
+        return Optional.ofNullable(index.reason())
+                .or(() -> index.progress().examples().stream().findFirst().map("the target rejects "::concat))
+                .map(reason -> index.index() + ": " + reason);
+    }
+}

@@ -1,0 +1,191 @@
+package io.evenkeel.replication.service;
+
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.RewindPermit;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaClients;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.RestartingWorker;
+import io.evenkeel.events.kafka.TopicReader;
+import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.writer.ObstacleException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replicates one service while this process owns it, away from its active cluster. The members of a consumer group
+ * choose the owner. That only saves work: two owners do no harm. So a copy that has caught up keeps following while
+ * Kafka is down.
+ */
+public final class ServiceReplication implements AutoCloseable {
+
+    /** A TTL of 10 s has passed by then, and clients that keep their connections have written. */
+    public static final Duration QUIET = Duration.ofSeconds(30);
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceReplication.class);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration READ_WITHIN = Duration.ofSeconds(30);
+    private static final Duration POLL_WITHIN = Duration.ofMinutes(1);
+
+    private final ReplicatedService service;
+    private final Duration quiet;
+    private final InstantSource clock = InstantSource.system();
+    private final TopicReader states;
+    private final RestartingWorker member;
+    private final Thread thread;
+
+    private volatile @Nullable Seen newest;
+    private volatile boolean isOwner;
+    private volatile boolean isClosed;
+    private @Nullable Direction direction;
+    private @Nullable String lastWarning;
+
+    /** @param at append time */
+    private record Seen(ServiceStatus status, Instant at) {}
+
+    /**
+     * Starts at once. The topic {@code service-states} must exist.
+     *
+     * @param quiet for how long a cluster must have got no write before it is rewound
+     */
+    public ServiceReplication(ReplicatedService service, KafkaSettings kafka, Topics topics, EventSerdes serdes,
+            Duration quiet) {
+        this.service = service;
+        this.quiet = quiet;
+        String group = topics.replicationGroup(service.id());
+        states = TopicReader.fromBeginning(kafka, group + "-states", serdes.deserializer())
+                .follow(topics.serviceStates(), entry -> {
+                    var status = entry.value();
+                    if (status != null && status.service().equals(service.id())) {
+                        newest = new Seen(status, entry.appendedAt());
+                    }
+                })
+                .start();
+        member = new RestartingWorker(group, () -> {
+            var consumer =
+                    new KafkaClients(kafka, "evenkeel").member(group, 1, POLL_WITHIN, KafkaClients.IDLE_FETCH_WAIT);
+            consumer.subscribe(List.of(topics.serviceStates().name()));
+            return new Membership(consumer);
+        });
+        member.start();
+        thread = Thread.ofPlatform().name("replication-" + service.id()).daemon().start(this::run);
+    }
+
+    /** The topic has one partition. Its member is the owner, and reads nothing. */
+    private final class Membership implements RestartingWorker.Task {
+
+        private final KafkaConsumer<byte[], byte[]> consumer;
+
+        Membership(KafkaConsumer<byte[], byte[]> consumer) {
+            this.consumer = consumer;
+        }
+
+        @Override
+        public void runOnce() {
+            var _ = consumer.poll(PAUSE);
+            consumer.pause(consumer.assignment());
+            isOwner = !consumer.assignment().isEmpty();
+        }
+
+        @Override
+        public void wakeup() {
+            consumer.wakeup();
+        }
+
+        @Override
+        public void close() {
+            KafkaClients.leave(consumer);
+        }
+    }
+
+    private void run() {
+        try {
+            while (!isClosed && !states.awaitCaughtUp(READ_WITHIN)) {
+                Thread.sleep(PAUSE);
+            }
+            while (!isClosed) {
+                advance();
+                Thread.sleep(PAUSE);
+            }
+        } catch (InterruptedException _) {
+            // Only close interrupts it.
+        } finally {
+            turnTo(null);
+        }
+    }
+
+    private void advance() throws InterruptedException {
+        var seen = newest;
+        turnTo(isOwner && seen != null && service.service().uses(seen.status().active())
+                ? seen.status().active()
+                : null);
+        try {
+            if (direction != null) {
+                direction.advance();
+            }
+        } catch (ObstacleException failed) {
+            // The lag grows meanwhile, and that raises an alert.
+            warn(failed.getMessage());
+        } catch (RuntimeException bug) {
+            LOG.atError().setCause(bug).addKeyValue("service", service.id()).log("replication failed");
+        }
+    }
+
+    private void warn(@Nullable String error) {
+        if (!Objects.equals(error, lastWarning) && !isClosed) {
+            LOG.atWarn()
+                    .addKeyValue("service", service.id())
+                    .addKeyValue("error", error)
+                    .log("failed to store the report of the replication");
+        }
+        lastWarning = error;
+    }
+
+    private void turnTo(@Nullable ClusterId active) {
+        if (direction != null && !direction.active().equals(active)) {
+            direction.close();
+            direction = null;
+        }
+        if (direction == null && active != null) {
+            direction = new Direction(service, active, () -> permit(active), quiet, clock);
+            LOG.atInfo()
+                    .addKeyValue("service", service.id())
+                    .addKeyValue("source", active)
+                    .log("replication has started");
+        }
+    }
+
+    /** Without a current state, the traffic may have moved again. */
+    private RewindPermit permit(ClusterId active) {
+        var seen = requireNonNull(newest);
+        var permit = seen.status().rewind();
+        if (permit == null || !seen.status().active().equals(active)
+                || seen.at().plus(ServiceStatus.MAX_AGE).isBefore(clock.instant())) {
+            return new RewindPermit(RewindPermit.Mode.STOPPED,
+                    "no 'evenkeel run' confirms that " + active + " is active, and that its indices are replicated");
+        }
+        return permit;
+    }
+
+    /** Leaves the group last, so that the next owner finds no batch in flight. */
+    @Override
+    public void close() {
+        isClosed = true;
+        thread.interrupt();
+        try (member; states) {
+            var _ = thread.join(READ_WITHIN);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.evenkeel.replication.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.replication.IndexStatus;
+import io.evenkeel.replication.IndexStatus.State;
+import io.evenkeel.replication.ReplicationStatus;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.Report;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+final class ReporterTest {
+
+    private static Instant at(int second) {
+        return Instant.EPOCH.plusSeconds(second);
+    }
+
+    private static IndexStatus index(String name, State state, @Nullable Instant complete, @Nullable String reason) {
+        return new IndexStatus(name, state, new IndexStatus.Progress(100, 0, 0, complete, 0, List.of()), reason);
+    }
+
+    private static Report report(Reporter reporter, int second, IndexStatus... indices) {
+        return reporter.report(
+                new ReplicationStatus(at(second), List.of(indices), List.of(), List.of(), List.of(), null, false),
+                at(second));
+    }
+
+    @Test
+    void theFirstFillIsNeverCompleteAndANewIndexLagsSinceItWasSeen() {
+        var reporter = new Reporter(null);
+        var filling = index("a", State.FILLING, null, null);
+        assertThat(report(reporter, 1, filling).completeAsOf()).isNull();
+        assertThat(report(reporter, 2, filling).completeAsOf()).isNull();
+        assertThat(report(reporter, 4, index("a", State.FOLLOWING, at(3), null)).completeAsOf()).isEqualTo(at(3));
+
+        var second = index("b", State.FILLING, null, null);
+        report(reporter, 5, index("a", State.FOLLOWING, at(5), null), second);
+        assertThat(report(reporter, 9, index("a", State.FOLLOWING, at(9), null), second).completeAsOf())
+                .isEqualTo(at(4));
+    }
+
+    @Test
+    void aWriterThatTakesOverKeepsTheKnownTime() {
+        var earlier = new Report(at(2), ReplicationReading.State.COPYING, at(1), true, null, 0);
+
+        assertThat(report(new Reporter(earlier), 9, index("a", State.FILLING, null, null)).completeAsOf())
+                .isEqualTo(at(1));
+    }
+
+    @Test
+    void aRefusedIndexIsNeverCompleteAndAForeignWriteIsMoreUrgent() {
+        var refused = index("a", State.REFUSED, null, "it has a final pipeline");
+        var written = index("b", State.STOPPED, at(1), Position.FOREIGN + "written");
+
+        assertThat(report(new Reporter(null), 2, refused, index("b", State.FOLLOWING, at(1), null))).isEqualTo(
+                new Report(at(2), ReplicationReading.State.STOPPED, null, false, "a: it has a final pipeline", 0));
+        assertThat(report(new Reporter(null), 2, written, refused).state()).isEqualTo(ReplicationReading.State.WRITTEN);
+    }
+
+    @Test
+    void aCopyWhoseSourceHasLostDataStaysAsCompleteAsItWas() {
+        var reporter = new Reporter(null);
+        report(reporter, 2, index("a", State.FOLLOWING, at(1), null));
+        var report = report(reporter, 60, index("a", State.STOPPED, at(59), Position.SOURCE_LOSS));
+
+        assertThat(report.state()).isEqualTo(ReplicationReading.State.SOURCE_LOST);
+        assertThat(report.completeAsOf()).isEqualTo(at(1));
+    }
+
+    @Test
+    void theLagOfADeadWriterGrows() {
+        var reading = new Report(at(2), ReplicationReading.State.COPYING, at(1), true, null, 0)
+                .toReading(new ServiceId("search"), new ClusterId("standby"), 0, at(61));
+
+        assertThat(reading.lag()).isEqualTo(Duration.ofMinutes(1));
+        assertThat(reading.problem()).contains("no 'evenkeel writer' has reported");
+    }
+}
