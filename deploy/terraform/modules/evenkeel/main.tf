@@ -29,8 +29,11 @@ locals {
 
   # Other consumers may apply an index to both clusters.
   written_indices = flatten([for service in local.services :
-    [for index in try(service.indices, []) : index.name if index.filledBy == "queue" && length(try(index.groups, {})) < 2]
+    [for index in try(service.indices, []) : index.name if index.filledBy != "external" && length(try(index.groups, {})) < 2]
   ])
+
+  # Replication creates and retires indices, so the writers need more rights for it.
+  replicates = contains(flatten([for service in local.services : [for index in try(service.indices, []) : index.filledBy]]), "replication")
 
   services        = lookup(var.configuration, "services", [])
   metric_services = [for service in local.services : service if try(service.dns.strategy, null) == "cloudwatch-alarm"]

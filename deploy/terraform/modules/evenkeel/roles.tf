@@ -16,7 +16,7 @@ locals {
   parts = { for name, machine in local.machines : name => jsonencode({
     run    = [var.configuration.clusters, local.services, local.alerts, local.signing_keys, local.given.writer, local.given.drills]
     agent  = [[for cluster in var.configuration.clusters : merge(cluster, { admin = null })], lookup(local.signing_keys, machine.zone, null)]
-    writer = [for login in lookup(local.given.writer, "clusters", {}) : merge(login, { manage = null })]
+    writer = [for login in lookup(local.given.writer, "clusters", {}) : merge(login, { for key in ["manage"] : key => null if !local.replicates })]
     serve  = local.given.api
   }[machine.process]) }
 
@@ -107,7 +107,7 @@ locals {
   by_process = {
     run    = concat(local.replace_nodes, local.move_traffic, local.notify, [{ Action = ["es:ESHttp*"], Resource = local.domains }])
     agent  = [{ Action = local.read_groups, Resource = ["*"] }, { Action = ["es:ESHttpGet"], Resource = local.domains }]
-    writer = [{ Action = ["es:ESHttpGet", "es:ESHttpPost"], Resource = local.domains }]
+    writer = [{ Action = local.replicates ? ["es:ESHttp*"] : ["es:ESHttpGet", "es:ESHttpPost"], Resource = local.domains }]
     serve  = []
   }
 

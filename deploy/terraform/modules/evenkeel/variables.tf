@@ -5,7 +5,7 @@ variable "name" {
 }
 
 variable "configuration" {
-  description = "The content of evenkeel.yaml, without vantages and without secret values. With api, there is a machine for serve. With a queued index, there are two for the writer."
+  description = "The content of evenkeel.yaml, without vantages and without secret values. With api, there is a machine for serve. With a queued or replicated index, there are two for the writer."
   type        = any
 
   validation {

@@ -228,3 +228,19 @@ run "a_queued_index_gets_two_writers_with_only_their_own_secrets" {
     error_message = "A writer must get the domain, its login and its files, and no other secret."
   }
 }
+
+run "a_replicated_index_gives_the_writers_the_login_manage" {
+  command = plan
+
+  variables {
+    configuration = merge(var.configuration, {
+      services = [{ name = "search", dns = { strategy = "health-check" }, indices = [{ name = "shop-*", filledBy = "replication" }] }]
+      writer   = { clusters = { primary = { apiKey = { secretsManager = "write" }, manage = { apiKey = { secretsManager = "manage" } } } } }
+    })
+  }
+
+  assert {
+    condition     = toset(flatten(regexall("secret:(\\w+)", module.machines.policies["writer-b"]))) == toset(["write", "manage"])
+    error_message = "A writer that replicates must get both logins."
+  }
+}
