@@ -213,7 +213,7 @@ public final class Lab implements AutoCloseable {
     private Path writeConfig(ClusterAccess access) throws IOException {
         return new LabConfig(kafka.clientSettings(), kafka.replicas(), registry.url(), ports.http(), options.strategy(),
                 options.layout(), options.size(), made, dns.address().getHostString() + ":" + dns.address().getPort(),
-                receiver, folder, access, dashboard, aws.uri(), options.realTimes()).write();
+                receiver, folder, access, dashboard, aws.uri(), options.realTimes(), options.replicates()).write();
     }
 
     private void awaitGreen(CompletableFuture<Void> instances) {
@@ -235,6 +235,10 @@ public final class Lab implements AutoCloseable {
                 .entrySet()
                 .parallelStream()
                 .forEach(cluster -> Indices.fill(cluster.getKey(), cluster.getValue()));
+        if (options.replicates()) {
+            Indices.call(primaryUrl(), "PUT", "/" + LabPlan.REPLICATED_INDEX,
+                    "{\"settings\": {\"number_of_shards\": 2, \"auto_expand_replicas\": \"0-1\"}}");
+        }
     }
 
     private void log(LabEvents.Seen seen) {

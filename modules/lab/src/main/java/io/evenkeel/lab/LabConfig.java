@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /** The configuration file that the lab writes for Evenkeel's processes. */
 record LabConfig(Map<String, String> kafka, int replicas, URI registry, int httpPort, LabDnsStrategy strategy,
         LabLayout layout, LabSize size, AwsProvision.Made aws, String resolver, LabReceiver receiver, Path folder,
-        ClusterAccess access, LabDashboard dashboard, URI awsEndpoint, boolean realTimes) {
+        ClusterAccess access, LabDashboard dashboard, URI awsEndpoint, boolean realTimes, boolean replicates) {
 
     Path write() throws IOException {
         secret(folder.resolve("pager.key"), LabPager.ROUTING_KEY);
@@ -78,7 +78,7 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                       - {name: %s, filledBy: external, %s}
                       - {name: %s, filledBy: external, %s}
                       - {name: products, filledBy: queue, partitions: 3%s}
-                      - {name: %s, filledBy: queue, partitions: 1%s}
+                      - {name: %s, filledBy: queue, partitions: 1%s}%s
                 writer:
                   clusters: %s
                   metrics: {port: 0}
@@ -124,7 +124,9 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                 PrimaryCluster.NAME, seeds(), masters(), LabPlan.DATA_GROUP, Indices.CANARY_INDEX, pace(),
                 awsRegion(LabPlan.STANDBY_REGION) + access.clusterSettings(LabPlan.STANDBY), Lab.STANDBY_NAME,
                 standbyUrl(), standbyUrl(), Indices.CANARY_INDEX, pace(), dns(), Indices.ORDERS_INDEX, external,
-                Indices.DRILL_INDEX, external, queueLag, Indices.QUEUED_DRILL_INDEX, queueLag, access.writerSettings(),
+                Indices.DRILL_INDEX, external, queueLag, Indices.QUEUED_DRILL_INDEX, queueLag,
+                replicates ? "\n      - {name: shop-*, filledBy: replication" + queueLag + "}" : "",
+                access.writerSettings(),
                 fast("\n  replaceAfter: " + Durations.text(LabPlan.REPLACE_AFTER)
                         + "\n  failOverAfter: 6s\n  standbyHealthyFor: 5s"),
                 folder, receiver.pagerUrl(), folder.resolve("pager.key"), folder.resolve("chat.url"),

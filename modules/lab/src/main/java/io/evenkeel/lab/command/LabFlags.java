@@ -38,6 +38,7 @@ final class LabFlags {
     private boolean verbose;
 
     private LabSize size = LabSize.FULL;
+    private boolean replicates;
 
     LabSize size() {
         return size;
@@ -64,6 +65,7 @@ final class LabFlags {
             throw new IllegalArgumentException("scenarios need the short times of the lab. Leave out --real-times");
         }
         size = Collections.max(scenarios.stream().map(Scenario::size).toList());
+        replicates = scenarios.contains(Scenario.THERE_AND_BACK);
         if (strategy == null && scenarios.stream().anyMatch(Scenario::needsAlarm)) {
             strategy = LabDnsStrategy.CLOUDWATCH_ALARM;
         }
@@ -92,7 +94,7 @@ final class LabFlags {
                 line -> progress.accept("[%3d s] %s".formatted((System.nanoTime() - begin) / 1_000_000_000L, line));
         timed.accept("logs go to " + LabProcesses.logs(folder));
         var lab = Lab.start(new LabOptions(folder, OwnCommandLine.words(), strategy(), layout(), size, engine, secured,
-                realTimes, timed, log));
+                realTimes, replicates, timed, log));
         timed.accept("the lab is up");
         return lab;
     }

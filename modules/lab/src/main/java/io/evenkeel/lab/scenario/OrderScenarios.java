@@ -207,7 +207,7 @@ final class OrderScenarios {
         requireSuccess(command, result.resultNow());
     }
 
-    private void move(ClusterId to) throws InterruptedException {
+    void move(ClusterId to) throws InterruptedException {
 
         run(switchTo(to));
         stage.require("the name leads to " + to,
@@ -215,7 +215,7 @@ final class OrderScenarios {
         search();
     }
 
-    private void unblock() throws InterruptedException {
+    void unblock() throws InterruptedException {
         run(List.of("switch", "search", "--unblock", "--reason", "lab"));
         stage.require("no cluster is blocked", () -> !isBlocked(lab.primaryUrl()) && !isBlocked(lab.standby().url()));
     }
@@ -243,7 +243,7 @@ final class OrderScenarios {
         stage.require("evenkeel " + command.getFirst() + " has worked", () -> result.exitCode() == 0);
     }
 
-    private void awaitSuccess(String name, List<String> command) throws InterruptedException {
+    void awaitSuccess(String name, List<String> command) throws InterruptedException {
         awaitResult(name, command, result -> result.exitCode() == 0);
     }
 
@@ -255,7 +255,7 @@ final class OrderScenarios {
         });
     }
 
-    private CommandResult awaitResult(String name, List<String> command, Predicate<CommandResult> wanted)
+    CommandResult awaitResult(String name, List<String> command, Predicate<CommandResult> wanted)
             throws InterruptedException {
         long deadline = System.nanoTime() + STEP_WITHIN.toNanos();
         var result = lab.command(command);
@@ -274,7 +274,7 @@ final class OrderScenarios {
         stage.reach("a search through the name works", NamedClient.search(lab));
     }
 
-    private URI resolve() {
+    URI resolve() {
         return URI.create(lab.engine().scheme() + "://" + stage.resolved().getFirst() + ":" + lab.httpPort());
     }
 

@@ -35,6 +35,8 @@ public enum Scenario {
     DNS_CHANGED_BACK("dns-changed-back", "a person moves traffic back to the dead primary: a page, no second failover"),
     AGENT_DEAD("agent-dead", "kill -9 an agent: an alert; then a data node: replaced"),
     FAILBACK("failback", "the primary dies and returns: traffic goes back once it has caught up, and fails over again"),
+    THERE_AND_BACK("there-and-back",
+            "the primary dies under direct writes, is rewound, and gets the traffic back: no write is lost unseen"),
     PLANNED_SWITCH("planned-switch", "a person switches while clients write: no acknowledged write is lost"),
     SWITCH_KILLED("switch-killed", "kill -9 run at each step of a switch: no block stays on the active cluster"),
     REPLACE_ON_PURPOSE("replace-on-purpose", "a person replaces a living node: its shards move away first"),
@@ -76,7 +78,7 @@ public enum Scenario {
 
     /** The size of the lab that it needs. */
     public LabSize size() {
-        if (this == KILL_PRIMARY) {
+        if (this == KILL_PRIMARY || this == THERE_AND_BACK) {
             return LabSize.SMALL;
         }
         return Set.of(HOLD, PLANNED_SWITCH, PIPELINE_KILLED).contains(this) ? LabSize.MEDIUM : LabSize.FULL;
@@ -132,6 +134,7 @@ public enum Scenario {
             case BALANCER_DEAD -> ClusterScenarios.balancerDead(stage);
             case AGENT_DEAD -> NodeScenarios.agentDead(stage);
             case FAILBACK -> new OrderScenarios(stage).failback();
+            case THERE_AND_BACK -> new ReplicationScenario(stage).thereAndBack();
             case PLANNED_SWITCH -> new OrderScenarios(stage).plannedSwitch();
             case SWITCH_KILLED -> new OrderScenarios(stage).switchKilled();
             case REPLACE_ON_PURPOSE -> new OrderScenarios(stage).replaceOnPurpose();

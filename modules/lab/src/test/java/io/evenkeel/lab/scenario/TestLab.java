@@ -17,9 +17,9 @@ public final class TestLab {
 
     /** @param evenkeel the command that starts Evenkeel */
     public static Lab start(List<String> evenkeel) {
-        var lab = Lab
-                .start(new LabOptions(LabFolder.create(), evenkeel, LabDnsStrategy.HEALTH_CHECK, LabLayout.ONE_REGION,
-                        LabSize.FULL, Engine.ELASTICSEARCH_9, false, false, System.out::println, System.out::println));
+        var lab = Lab.start(new LabOptions(LabFolder.create(), evenkeel, LabDnsStrategy.HEALTH_CHECK,
+                LabLayout.ONE_REGION, LabSize.FULL, Engine.ELASTICSEARCH_9, false, false, false, System.out::println,
+                System.out::println));
         lab.keepLogs();
         lab.startDashboard();
         return lab;

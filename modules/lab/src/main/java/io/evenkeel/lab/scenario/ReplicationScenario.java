@@ -1,0 +1,102 @@
+package io.evenkeel.lab.scenario;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.Labels;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.lab.Lab;
+import io.evenkeel.lab.LabPlan;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** An application that writes directly fails over, and comes back without a full copy. */
+final class ReplicationScenario {
+
+    private static final Duration WITHIN = Duration.ofMinutes(3);
+    private static final String SERVICE = LabPlan.SERVICE.value();
+
+    private final Stage stage;
+    private final Lab lab;
+    private final OrderScenarios orders;
+
+    ReplicationScenario(Stage stage) {
+        this.stage = stage;
+        lab = stage.lab();
+        orders = new OrderScenarios(stage);
+    }
+
+    void thereAndBack() throws InterruptedException {
+        stage.act("the primary gets 100,000 items", () -> ItemClient.fill(lab.primaryUrl()));
+        stage.await("the standby has them",
+                () -> read(lab.standby().url(), "/_count").path("count").asInt() == ItemClient.ITEMS, WITHIN);
+        orders.awaitSuccess("the service is protected", List.of("can-failover"));
+        var client = new ItemClient(orders::resolve);
+        try (client) {
+            failOver(client);
+        }
+        stage.act("the primary returns", lab::restartPrimary);
+        awaitAlert(AlertName.UNREPLICATED_WRITES);
+        stage.await("the primary is rewound", Alert.class, alert -> alert.title().contains("ready for a failback"),
+                Alert::title, WITHIN);
+        long copied = read(lab.primaryUrl(), "/_stats/indexing").at("/_all/primaries/indexing/index_total").asLong();
+        stage.require("only changed items were copied: " + copied, () -> copied <= client.acknowledged());
+
+        var listed = recover();
+        orders.move(LabPlan.PRIMARY);
+        stage.require("a blocked standby does not protect the service",
+                () -> lab.command(List.of("can-failover")).exitCode() == 1);
+        orders.unblock();
+        orders.awaitSuccess("the service is protected again", List.of("can-failover"));
+        orders.awaitSuccess("both clusters are equal",
+                List.of("compare", SERVICE, "--index", LabPlan.REPLICATED_INDEX, "--full"));
+        var lost = client.findLost(lab.primaryUrl(), listed, lab.standby().spec().host());
+        stage.require("no acknowledged write is lost unseen" + (lost.isEmpty() ? "" : ": " + lost), lost::isEmpty);
+        stage.command("writes", "unreplicated", SERVICE, "--discard", "--yes");
+    }
+
+    /** The writer hangs for the last writes, so that some are sure to be unreplicated. */
+    private void failOver(ItemClient client) throws InterruptedException {
+        awaitWrites("items are changed", client, 100);
+        lab.writer().pause();
+        awaitWrites("the writer hangs, and more are changed", client, 50);
+        stage.fault("kill -9 every primary node",
+                () -> lab.primaryNodes().parallelStream().forEach(ElasticsearchNode::kill9));
+        lab.writer().resume();
+        ClusterScenarios.awaitFailover(stage);
+        stage.await("the page says what the standby may lack", Alert.class, alert -> findLack(alert).isPresent(),
+                alert -> findLack(alert).orElseThrow(), WITHIN);
+        awaitWrites("the standby takes writes", client, 100);
+    }
+
+    private static Optional<String> findLack(Alert alert) {
+        return alert.lines().stream().filter(line -> line.contains("may lack the last")).findFirst();
+    }
+
+    private void awaitWrites(String name, ItemClient client, int count) throws InterruptedException {
+        int wanted = client.acknowledged() + count;
+        stage.await(name, () -> client.acknowledged() >= wanted, WITHIN);
+    }
+
+    private void awaitAlert(AlertName name) throws InterruptedException {
+        stage.await("alert " + name.label(), Alert.class, alert -> alert.label(Labels.NAME).equals(name.label()),
+                Alert::title, WITHIN);
+    }
+
+    /** Returns the ids of the writes that are left. */
+    private Set<String> recover() {
+        String output = lab.command(List.of("writes", "unreplicated", SERVICE, "--apply", "--output", "json")).output();
+        var result = Json.tree(output.substring(Math.max(0, output.indexOf('{'))));
+        stage.reach("the unreplicated writes are applied", result.required("counts").toString());
+        return Set.copyOf(result.path("writes").findValuesAsText("id"));
+    }
+
+    private static JsonNode read(URI cluster, String path) {
+        return Json.tree(Indices.send(cluster, "GET", "/" + LabPlan.REPLICATED_INDEX + path, "").body());
+    }
+}
