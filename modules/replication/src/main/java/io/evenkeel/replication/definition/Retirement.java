@@ -63,11 +63,25 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
     }
 
     public void finish(RetiredCopy copy) throws ObstacleException {
-        var target = clusters.target();
-        var index = target.readCatalog(copy.name()).find(copy.name(), copy.uuid());
-        if (index == null) {
-            return;
+        var index = findOriginal(copy);
+        try {
+            if (index != null) {
+                finish(copy, index);
+            }
+        } catch (ObstacleException failed) {
+            // Each running process helps, and another one may have been faster.
+            if (findOriginal(copy) != null) {
+                throw failed;
+            }
         }
+    }
+
+    private @Nullable IndexMetadata findOriginal(RetiredCopy copy) throws ObstacleException {
+        return clusters.target().readCatalog(copy.name()).find(copy.name(), copy.uuid());
+    }
+
+    private void finish(RetiredCopy copy, IndexMetadata index) throws ObstacleException {
+        var target = clusters.target();
         String path = Cluster.path(copy.name());
         if (!index.isOpen()) {
             throw Obstacle.Kind.REFUSED
