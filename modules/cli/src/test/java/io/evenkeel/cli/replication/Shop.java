@@ -82,13 +82,17 @@ final class Shop implements AutoCloseable {
     }
 
     private void logIn(ClusterId cluster, String prefix, String role, Path certificate) {
+        logins.addAll(List.of(prefix + "api-key-file", createKey(cluster, role).toString(), prefix + "ca-certificate",
+                certificate.toString()));
+    }
+
+    /** Returns the file that has it. */
+    Path createKey(ClusterId cluster, String role) {
         var key = call(cluster, "POST", "/_security/api_key",
                 "{'name': '@', 'role_descriptors': {'replicate': " + role + "}}");
         try {
-            var file = Files.writeString(processes.folder().resolve(name + cluster + ".key"),
+            return Files.writeString(Files.createTempFile(processes.folder(), name, ".key"),
                     key.path("encoded").asText());
-            logins.addAll(List.of(prefix + "api-key-file", file.toString(), prefix + "ca-certificate",
-                    certificate.toString()));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

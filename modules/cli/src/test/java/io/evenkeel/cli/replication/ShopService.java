@@ -1,6 +1,7 @@
 package io.evenkeel.cli.replication;
 
 import static io.evenkeel.writer.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.writer.testing.TwoClusters.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -37,6 +38,17 @@ import org.apache.kafka.clients.admin.Admin;
 /** A service whose indices are those of a {@link Shop}, with real writers. The test plays DECISION. */
 final class ShopService implements AutoCloseable {
 
+    /** From replication-failover.md. */
+    private static final String AGENTS =
+            """
+                    {'cluster': ['monitor'], 'indices': [{'names': ['shop-*'], 'privileges': ['read', 'monitor', 'view_index_metadata']},
+                      {'names': ['evenkeel-replication', 'evenkeel-unreplicated'], 'privileges': ['read']}]}""";
+    private static final String WRITER = "{'indices': [{'names': ['shop-*'], 'privileges': ['write']}]}";
+    private static final String MANAGE = """
+            {'cluster': ['monitor', 'manage_index_templates', 'manage_pipeline'],
+             'indices': [{'names': ['shop-*', 'evenkeel-replication', 'evenkeel-unreplicated', 'evenkeel-retired-*'],
+               'privileges': ['manage', 'read', 'write']}]}""";
+
     private final Shop shop;
     private final Path file;
     private final ReplicatedService service;
@@ -55,12 +67,13 @@ final class ShopService implements AutoCloseable {
                                 kafka: {bootstrapServers: '%s', topicPrefix: @., replicationFactor: 1}
                                 schemaRegistry: {url: '%s', autoRegister: true}
                                 vantages: [{name: a, zone: a}]
-                                clusters: [{id: primary, seeds: ['%s'], %s}, {id: standby, seeds: ['%s'], %4$s}]
+                                clusters: [{id: primary, seeds: ['%s'], %s}, {id: standby, seeds: ['%s'], %s}]
                                 services: [{name: @, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
                                   indices: [{name: '@*', filledBy: replication, maxLag: 15s}]}]
-                                writer: {clusters: {primary: {%s}, standby: {%6$s}}, metrics: {port: 0}}
+                                writer: {clusters: {primary: {%s}, standby: {%s}}, metrics: {port: 0}}
                                 """)
-                        .formatted(kafka, registry, shop.source, clusters.access(), shop.target, clusters.login()));
+                        .formatted(kafka, registry, shop.source, access(clusters, PRIMARY), shop.target,
+                                access(clusters, STANDBY), logins(clusters, PRIMARY), logins(clusters, STANDBY)));
         var config = ConfigFile.read(file);
         service = WriterSetup.forReading(config, WriterSetup.replicated(config).getFirst());
         var settings = new KafkaSettings(config.kafka().clientSettings());
@@ -73,6 +86,22 @@ final class ShopService implements AutoCloseable {
         var _ = timer.scheduleWithFixedDelay(() -> {
             var _ = publisher.send(topics.serviceStates(), status);
         }, 0, 2, TimeUnit.SECONDS);
+    }
+
+    private String access(TwoClusters clusters, ClusterId cluster) {
+        return clusters.certificate(cluster)
+                .map(file -> key(cluster, AGENTS) + ", caCertificate: " + file)
+                .orElse(clusters.login());
+    }
+
+    private String logins(TwoClusters clusters, ClusterId cluster) {
+        return clusters.certificate(cluster)
+                .map(_ -> key(cluster, WRITER) + ", manage: {" + key(cluster, MANAGE) + "}")
+                .orElse(clusters.login());
+    }
+
+    private String key(ClusterId cluster, String role) {
+        return "apiKey: {file: " + shop.createKey(cluster, role) + "}";
     }
 
     private ServiceStatus status(ClusterId active, RewindPermit permit) {
