@@ -11,7 +11,7 @@ public final class IndexNames {
 
     /** @throws ParameterException unless each is a name or a pattern */
     public static void require(CommandLine command, String option, List<String> names) {
-        // picocli turns "," into no name at all, and that may stand for each index.
+        // picocli turns "," into an empty list, which some commands read as all indices.
         boolean isBlank = names.isEmpty() && command.getParseResult().hasMatchedOption(option);
         for (String name : isBlank ? List.of("") : names) {
             if (!name.matches("[^-_+/\\\\?\"<>|#:\\s][^/\\\\?\"<>|#:\\s]*") || name.matches("\\.+")) {

@@ -170,7 +170,8 @@ final class ReplicateServiceFaultIT extends ShopFixture {
         change(PRIMARY, "3=2");
         assertThat(service.readCaughtUp(STANDBY)).isInstanceOf(CallResult.Pending.class);
         service.moveTo(PRIMARY, RewindPermit.Mode.STOPPED);
-        assertThat(service.command(1, "rewind @ --yes")).contains("Nothing was changed, because the test says so");
+        assertThat(service.command(1, "rewind @ --yes"))
+                .contains("Nothing was changed, because alex holds the service");
         assertThat(changes(STANDBY, 10)).isEqualTo("1=3 2= own=3");
 
         service.moveTo(PRIMARY, AUTOMATIC);
@@ -220,10 +221,10 @@ final class ReplicateServiceFaultIT extends ShopFixture {
     void theOldSideIsNotRewoundWhileItGetsWritesOrIsHeld() throws Exception {
         start(10);
         service.moveTo(STANDBY, RewindPermit.Mode.STOPPED);
-        service.awaitState(PRIMARY, State.REWINDING, "the test says so");
+        service.awaitState(PRIMARY, State.REWINDING, "alex holds the service");
         change(PRIMARY, "1=2");
         service.awaitState(PRIMARY, State.WRITTEN, "still gets writes");
-        service.awaitState(PRIMARY, State.REWINDING, "the test says so");
+        service.awaitState(PRIMARY, State.REWINDING, "alex holds the service");
         assertThat(changes(PRIMARY, 10)).isEqualTo("1=2");
 
         service.moveTo(STANDBY, AUTOMATIC);
@@ -297,9 +298,9 @@ final class ReplicateServiceFaultIT extends ShopFixture {
             shop.source = proxy.url();
             start(10);
             service.moveTo(STANDBY, RewindPermit.Mode.STOPPED);
-            service.awaitState(PRIMARY, State.REWINDING, "the test says so");
+            service.awaitState(PRIMARY, State.REWINDING, "alex holds the service");
             proxy.cluster = empty.url();
-            service.awaitState(PRIMARY, State.COPYING, "the test says so");
+            service.awaitState(PRIMARY, State.COPYING, "alex holds the service");
             assertThat(Indices.send(empty.url(), "GET", "/" + shop.name, "").statusCode()).isEqualTo(404);
 
             service.moveTo(STANDBY, AUTOMATIC);

@@ -111,7 +111,7 @@ final class ShopService implements AutoCloseable {
 
     void moveTo(ClusterId active, RewindPermit.Mode mode) {
         status = status(active,
-                new RewindPermit(mode, mode == RewindPermit.Mode.AUTOMATIC ? null : "the test says so"));
+                new RewindPermit(mode, mode == RewindPermit.Mode.AUTOMATIC ? null : "alex holds the service"));
         publisher.send(topics.serviceStates(), status).toCompletableFuture().join();
     }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param lag the cluster has each write and delete that is older than this; null if it has not caught up yet
  * @param problem why it is stopped or waits; otherwise null
  * @param rejected documents that the cluster has refused
- * @param unreplicated writes that a rewind of this cluster has saved, and that nobody has applied or discarded
+ * @param unreplicated how many saved writes in this cluster are not yet applied or discarded
  */
 public record ReplicationReading(ServiceId service, ClusterId cluster, State state, @Nullable Duration lag,
         @Nullable String problem, long rejected, long unreplicated) {

@@ -39,7 +39,7 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
     private static final int IDS_AT_ONCE = 1_000;
 
     /**
-     * Where the histories of both shards part.
+     * The last point that the histories of both shards have in common.
      *
      * @param position in the wanted direction
      * @param deletedUpTo the source has each delete of the target up to this sequence number
@@ -161,7 +161,7 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
                 clusters.clock().instant());
     }
 
-    /** So a later version of the document replaces one that an aborted rewind has saved. */
+    /** The same for each version of a document, so a new attempt overwrites what an aborted one has saved. */
     private String key(Hit hit) {
         String name = target.index().uuid() + "/" + target.number() + "/" + fork.position().target().ownUpTo() + "/"
                 + hit.id();
