@@ -1,5 +1,6 @@
 package io.evenkeel.cli.replication;
 
+import io.evenkeel.cli.ReportOptions;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.RewindPermit;
@@ -80,8 +81,7 @@ public final class RewindCommand implements Callable<Integer> {
             options.print("The writer now brings " + inactive + " up to date. To see the saved writes: "
                     + CommandLine.of(new Remedy.ListUnreplicated(service.id())));
         } else if (hasWork) {
-            options.print(stop.map("Nothing was changed, because "::concat)
-                    .orElse("Nothing was changed. To carry out this plan, add --yes."));
+            options.print(stop.map("Nothing was changed, because "::concat).orElse(ReportOptions.NO_CHANGE));
         }
         options.printJson(new Result(active.value(), inactive.value(), plan.indices(), stop.orElse(null), runs));
         return stop.isPresent() ? 1 : 0;

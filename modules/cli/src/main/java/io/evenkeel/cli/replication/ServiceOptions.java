@@ -1,29 +1,19 @@
 package io.evenkeel.cli.replication;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.admin.FleetView;
-import io.evenkeel.cli.ConfigOption;
-import io.evenkeel.cli.OutputOption;
-import io.evenkeel.cli.ProgressBar;
-import io.evenkeel.cli.TextTable;
+import io.evenkeel.cli.ReportOptions;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.ServiceStatus;
-import io.evenkeel.core.text.Printable;
 import io.evenkeel.replication.service.ReplicatedService;
 import io.evenkeel.server.writer.WriterSetup;
 import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.Progress;
 import java.io.IOException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** What the commands about a service with replicated indices have in common. */
-final class ServiceOptions {
+final class ServiceOptions extends ReportOptions {
 
     @FunctionalInterface
     interface Work {
@@ -34,12 +24,6 @@ final class ServiceOptions {
 
     @Parameters(paramLabel = "SERVICE", description = "a service with replicated indices")
     private String name = "";
-    @Mixin
-    private ConfigOption config = new ConfigOption();
-    @Mixin
-    private OutputOption output = new OutputOption();
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec;
 
     /** Returns the exit code. */
     int run(Work work) throws InterruptedException, IOException {
@@ -68,31 +52,4 @@ final class ServiceOptions {
                         + " is active now. Check that 'evenkeel run' works: evenkeel status"));
     }
 
-    ParameterException wrongUse(String message) {
-        return new ParameterException(spec.commandLine(), message);
-    }
-
-    Progress progress() {
-        return new ProgressBar(spec.commandLine());
-    }
-
-    /** Prints nothing with {@code --output json}. Ids may contain line breaks. */
-    void print(String line) {
-        if (!output.isJson()) {
-            spec.commandLine().getOut().println(Printable.line(line));
-        }
-    }
-
-    void print(TextTable table) {
-        if (!output.isJson() && !table.isEmpty()) {
-            table.print(spec.commandLine().getOut());
-        }
-    }
-
-    /** Prints only with {@code --output json}. */
-    void printJson(Object result) throws JsonProcessingException {
-        if (output.isJson()) {
-            output.printJson(result);
-        }
-    }
 }

@@ -1,17 +1,12 @@
 package io.evenkeel.cli.writer;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.evenkeel.cli.ConfigOption;
-import io.evenkeel.cli.OutputOption;
-import io.evenkeel.cli.ProgressBar;
-import io.evenkeel.cli.TextTable;
+import io.evenkeel.cli.ReportOptions;
 import io.evenkeel.core.text.Counts;
-import io.evenkeel.core.text.Printable;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.writer.WriterSetup;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.Progress;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.repair.Tally;
@@ -20,15 +15,9 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** What the commands below {@code writes} have in common. */
-final class WritesOptions {
-
-    static final String NO_CHANGE = "Nothing was changed. To carry out this plan, add --yes.";
+final class WritesOptions extends ReportOptions {
 
     /** @param error null unless the work on this index has ended early */
     record Row<T>(String service, String index, @Nullable T result, @Nullable String error) {}
@@ -37,15 +26,6 @@ final class WritesOptions {
     interface Work<T> {
         T on(WriterClients clients, QueuedIndex index) throws ObstacleException, InterruptedException;
     }
-
-    @Mixin
-    private ConfigOption config = new ConfigOption();
-
-    @Mixin
-    private OutputOption output = new OutputOption();
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec;
 
     /**
      * One index that fails does not stop the others.
@@ -63,9 +43,7 @@ final class WritesOptions {
                 rows.add(attempt(clients, index, work));
             }
         }
-        if (output.isJson()) {
-            output.printJson(rows);
-        }
+        printJson(rows);
         return rows.stream().allMatch(row -> row.result() != null && isGood.test(row.result())) ? 0 : 1;
     }
 
@@ -106,29 +84,8 @@ final class WritesOptions {
         return index.service() + "/" + index.name();
     }
 
-    ParameterException wrongUse(String message) {
-        return new ParameterException(spec.commandLine(), message);
-    }
-
-    Progress progress() {
-        return new ProgressBar(spec.commandLine());
-    }
-
-    /** Prints nothing with {@code --output json}. Ids may contain line breaks. */
-    void print(String line) {
-        if (!output.isJson()) {
-            spec.commandLine().getOut().println(Printable.line(line));
-        }
-    }
-
     void printList(List<String> items) {
         items.forEach(item -> print("- " + item));
-    }
-
-    void print(TextTable table) {
-        if (!output.isJson() && !table.isEmpty()) {
-            table.print(spec.commandLine().getOut());
-        }
     }
 
     void print(QueuedIndex index, Tally tally) {

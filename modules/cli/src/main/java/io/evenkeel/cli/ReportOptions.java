@@ -1,0 +1,50 @@
+package io.evenkeel.cli;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.core.text.Printable;
+import io.evenkeel.writer.Progress;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The options and the printing of a command that reads the configuration, and reports as text or as JSON. */
+public abstract class ReportOptions {
+
+    public static final String NO_CHANGE = "Nothing was changed. To carry out this plan, add --yes.";
+
+    @Mixin
+    protected ConfigOption config = new ConfigOption();
+    @Mixin
+    private OutputOption output = new OutputOption();
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    public ParameterException wrongUse(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    public Progress progress() {
+        return new ProgressBar(spec.commandLine());
+    }
+
+    /** Prints nothing with {@code --output json}. Ids may contain line breaks. */
+    public void print(String line) {
+        if (!output.isJson()) {
+            spec.commandLine().getOut().println(Printable.line(line));
+        }
+    }
+
+    public void print(TextTable table) {
+        if (!output.isJson() && !table.isEmpty()) {
+            table.print(spec.commandLine().getOut());
+        }
+    }
+
+    /** Prints only with {@code --output json}. */
+    public void printJson(Object result) throws JsonProcessingException {
+        if (output.isJson()) {
+            output.printJson(result);
+        }
+    }
+}
