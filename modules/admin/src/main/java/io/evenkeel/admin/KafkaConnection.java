@@ -1,5 +1,6 @@
 package io.evenkeel.admin;
 
+import java.util.Collections;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.KafkaEventLog;
 import io.evenkeel.admin.log.ReadFailedException;
@@ -31,11 +32,12 @@ import org.jspecify.annotations.Nullable;
 /** Each client is opened at its first use. */
 final class KafkaConnection implements Connection {
     private static final String CLIENT = "evenkeel-admin";
-    private static final Duration POLICIES_WITHIN = Duration.ofSeconds(15);
+    private static final Duration POLICIES_AT_LEAST = Duration.ofSeconds(15);
 
     private final Topics topics;
     private final KafkaSettings kafka;
     private final PolicySet configured;
+    private final Duration policiesWithin;
     private final EventSerdes serdes;
     private final Deserializer<Object> events;
     private final String results;
@@ -51,6 +53,7 @@ final class KafkaConnection implements Connection {
         this.topics = topics;
         this.kafka = kafka;
         this.configured = configured;
+        policiesWithin = Collections.max(List.of(timeout, POLICIES_AT_LEAST));
         serdes = new EventSerdes(registry);
         events = serdes.deserializer();
         readAdmission = admission;
@@ -114,7 +117,7 @@ final class KafkaConnection implements Connection {
     public PublishedPolicies policies() {
         var table = followPolicies();
         try {
-            if (!table.awaitCaughtUp(POLICIES_WITHIN)) {
+            if (!table.awaitCaughtUp(policiesWithin)) {
                 serdes.registry().outage().ifPresent(outage -> {
                     throw new ReadFailedException(new RegistryUnavailableException(outage));
                 });
@@ -130,7 +133,7 @@ final class KafkaConnection implements Connection {
     private String diagnosePolicies() throws InterruptedException {
         try (var admin = Admin.create(kafka.admin(CLIENT))) {
             admin.describeTopics(List.of(topics.policies().name())).allTopicNames().get();
-            return "it was not read within " + POLICIES_WITHIN.toSeconds() + " s";
+            return "it was not read within " + policiesWithin.toSeconds() + " s";
         } catch (ExecutionException failed) {
             return failed.getCause() instanceof UnknownTopicOrPartitionException
                     ? "it does not exist. Check kafka.topicPrefix, and that 'evenkeel run' has been started"

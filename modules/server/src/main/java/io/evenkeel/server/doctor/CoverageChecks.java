@@ -11,7 +11,6 @@ import io.evenkeel.probe.http.ProbeResponse;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.EvenkeelConfig.Cluster;
 import io.evenkeel.server.config.EvenkeelConfig.Service;
-import io.evenkeel.server.process.AdminSessions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,8 +50,8 @@ record CoverageChecks(EvenkeelConfig config) {
         return check(Service::primary);
     }
 
-    List<Finding> whileRunning() {
-        try (var session = AdminSessions.open(config)) {
+    List<Finding> whileRunning(KafkaAccess kafka) {
+        try (var session = kafka.openSession()) {
             return check(service -> session.fleet()
                     .service(service.id())
                     .map(ServiceStatus::active)

@@ -2,7 +2,6 @@ package io.evenkeel.server.doctor;
 
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.SecretCheck;
 import java.time.Duration;
@@ -42,7 +41,7 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
 
     private Map<String, Callable<List<Finding>>> groups() {
         var topics = new Topics(config.kafka().topicPrefix());
-        var kafka = new KafkaSettings(config.kafka().clientSettings());
+        var kafka = new KafkaAccess(config, timeout);
         var platform = new KafkaChecks(config, topics, kafka);
         var pipeline = new PipelineChecks(config, topics, kafka);
         // A request that hangs must leave time to report it: 4 s by default.
@@ -59,13 +58,13 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
             groups.put("replacements", pipeline::replacements);
             groups.put("orders", () -> pipeline.orders(Instant.now()));
             groups.put("deliveries", () -> pipeline.deliveries(Instant.now()));
-            groups.putAll(new WriterChecks(config).groups());
+            groups.putAll(new WriterChecks(config, kafka).groups());
         }
         groups.put("clusters", outside::clusters);
         if (!config.services().isEmpty()) {
             var coverage = new CoverageChecks(config);
             groups.put("protection", coverage::gaps);
-            groups.put("indices", isBeforeStart ? coverage::beforeStart : coverage::whileRunning);
+            groups.put("indices", isBeforeStart ? coverage::beforeStart : () -> coverage.whileRunning(kafka));
         }
         groups.put("auto scaling", outside::groups);
         groups.put("route 53", outside::traffic);

@@ -6,7 +6,6 @@ import io.evenkeel.core.text.Plural;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicReview;
 import io.evenkeel.events.registry.RegistryClient;
 import io.evenkeel.events.registry.RegistrySettings;
@@ -28,11 +27,11 @@ import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
 
 /** Whether Kafka and the schema registry are as Evenkeel needs them. */
-record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
+record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaAccess kafka) {
 
     List<Finding> brokers() throws InterruptedException {
         var findings = new ArrayList<Finding>();
-        try (var admin = Admin.create(kafka.admin("evenkeel-doctor"))) {
+        try (var admin = kafka.openAdmin()) {
             int brokers = admin.describeCluster().nodes().get().size();
             findings.add(Finding.OK);
             findings.add(Finding

@@ -14,9 +14,7 @@ import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Plural;
 import io.evenkeel.core.text.ReportTimes;
 import io.evenkeel.events.Topics;
-import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.server.config.EvenkeelConfig;
-import io.evenkeel.server.process.AdminSessions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,7 +31,7 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.jspecify.annotations.Nullable;
 
 /** Whether {@code run} and the agents are at work, and what people have stopped. */
-public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings kafka) {
+public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess kafka) {
 
     private static final Duration FRESH = Duration.ofSeconds(15);
     private static final Duration FORGOTTEN = Duration.ofDays(1);
@@ -45,7 +43,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
 
     List<Finding> pipeline(InstantSource clock) throws InterruptedException, ExecutionException {
         var findings = new ArrayList<Finding>();
-        try (var admin = Admin.create(kafka.admin("evenkeel-doctor")); var session = AdminSessions.open(config)) {
+        try (var admin = kafka.openAdmin(); var session = kafka.openSession()) {
             var firstTick = session.fleet().newestInputAt();
             // Each process has one stream thread, and so one member.
             var members = members(admin, topics.prefix() + "health");
@@ -109,7 +107,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
 
     /** The answer of {@code can-failover}, for the services of the policy in force. */
     List<Finding> failovers() {
-        try (var session = AdminSessions.open(config)) {
+        try (var session = kafka.openSession()) {
             return failovers(session.fleet());
         }
     }
@@ -139,7 +137,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
     /** The newest receipt of each channel. */
     List<Finding> deliveries(Instant now) {
         var channels = config.alerts().channels().keySet();
-        try (var session = AdminSessions.open(config)) {
+        try (var session = kafka.openSession()) {
             var newest = session.history().lastDeliveries(channels);
             return channels.stream().map(name -> delivery(name, newest.get(name), now)).toList();
         }
@@ -171,7 +169,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
     /** The data nodes that no failure would get replaced, in clusters that have Auto Scaling groups. */
     List<Finding> replacements() {
         var findings = new ArrayList<>(List.of(Finding.OK));
-        try (var session = AdminSessions.open(config)) {
+        try (var session = kafka.openSession()) {
             var targets = session.fleet().nodeTargets();
             for (var cluster : config.clusters()
                     .stream()
@@ -214,7 +212,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
 
     List<Finding> vantages() throws InterruptedException, ExecutionException {
         var findings = new ArrayList<Finding>();
-        try (var admin = Admin.create(kafka.admin("evenkeel-doctor"))) {
+        try (var admin = kafka.openAdmin()) {
             for (var vantage : config.vantages()) {
                 boolean silent = members(admin, topics.agentGroup(vantage.name())).isEmpty();
                 findings.add(Finding.failed("no agent of vantage " + vantage.name() + " is running",
@@ -249,7 +247,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaSettings
     }
 
     List<Finding> orders(Instant now) {
-        try (var session = AdminSessions.open(config)) {
+        try (var session = kafka.openSession()) {
             var findings = new ArrayList<>(List.of(Finding.OK));
             session.fleet()
                     .orders()

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** Whether each queued index is complete in both clusters, and a writer applies its topic. */
-record WriterChecks(EvenkeelConfig config) {
+record WriterChecks(EvenkeelConfig config, KafkaAccess kafka) {
 
     /** One group for each copy, so that a dead cluster hides nothing about the other one. */
     Map<String, Callable<List<Finding>>> groups() {
@@ -49,7 +49,7 @@ record WriterChecks(EvenkeelConfig config) {
 
     private List<Finding> inspect(IndexCopy copy) throws InterruptedException {
         var settings = copy.hasOwnGroup() ? WriterSetup.forWriter(config) : WriterSetup.forReading(config);
-        try (var clients = new WriterClients(settings)) {
+        try (var clients = kafka.openWriter(settings)) {
             if (!clients.exists(settings.topics().writeCheckpoints())) {
                 return List.of(noWriter(copy));
             }
@@ -100,7 +100,7 @@ record WriterChecks(EvenkeelConfig config) {
     private List<Finding> snapshots() throws InterruptedException {
         var settings = WriterSetup.forReading(config);
         var findings = new ArrayList<>(List.of(Finding.OK));
-        try (var clients = new WriterClients(settings)) {
+        try (var clients = kafka.openWriter(settings)) {
             if (clients.exists(settings.topics().writeCheckpoints())) {
                 new SnapshotAges(clients).check(settings.indices(), Instant.now())
                         .stream()
@@ -115,7 +115,7 @@ record WriterChecks(EvenkeelConfig config) {
 
     private List<Finding> deadLetters() throws InterruptedException {
         Map<IndexCopy, Long> counts;
-        try (var clients = new WriterClients(WriterSetup.forWriter(config))) {
+        try (var clients = kafka.openWriter(WriterSetup.forWriter(config))) {
             counts = new RejectedWrites(clients).countSince(Instant.now().minus(Duration.ofDays(1)));
         }
         var findings = new ArrayList<>(List.of(Finding.OK));

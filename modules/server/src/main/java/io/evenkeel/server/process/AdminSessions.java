@@ -22,8 +22,13 @@ public final class AdminSessions {
 
     /** @param timeout how long a read waits for Kafka */
     public static AdminSession open(EvenkeelConfig config, Duration timeout) {
-        return new AdminSession(fleet(config), new KafkaSettings(config.kafka().clientSettings()),
-                config.registry().settings(), config.policies(), () -> admission(config), timeout);
+        return open(config, new KafkaSettings(config.kafka().clientSettings()), timeout);
+    }
+
+    /** @param kafka is used instead of the settings in the configuration */
+    public static AdminSession open(EvenkeelConfig config, KafkaSettings kafka, Duration timeout) {
+        return new AdminSession(fleet(config), kafka, config.registry().settings(), config.policies(),
+                () -> admission(config), timeout);
     }
 
     /** An explanation helps a person who may not read the keys too. */

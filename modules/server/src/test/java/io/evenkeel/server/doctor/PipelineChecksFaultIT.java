@@ -1,5 +1,6 @@
 package io.evenkeel.server.doctor;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -53,7 +54,7 @@ final class PipelineChecksFaultIT {
         try (var admin = Admin.create(kafka.admin("test"))) {
             TopicBootstrap.ensure(admin, TOPICS.all(), (short) 1);
         }
-        checks = new PipelineChecks(ConfigFile.parse("test.yaml", """
+        var config = ConfigFile.parse("test.yaml", """
                 kafka: {bootstrapServers: "%s", topicPrefix: %s}
                 schemaRegistry: {url: "%s"}
                 vantages: [{name: a, zone: a}]
@@ -64,7 +65,8 @@ final class PipelineChecksFaultIT {
                     pager: {type: pagerduty, routingKey: {file: none}}
                     chat: {type: slack, url: {file: none}}
                     new: {type: slack, url: {file: none}}
-                """.formatted(kafka.bootstrapServers(), TOPICS.prefix(), registry.url())), TOPICS, kafka);
+                """.formatted(kafka.bootstrapServers(), TOPICS.prefix(), registry.url()));
+        checks = new PipelineChecks(config, TOPICS, new KafkaAccess(config, Duration.ZERO));
     }
 
     @AfterEach
@@ -113,6 +115,30 @@ final class PipelineChecksFaultIT {
                 assertThat(checks.pipeline(Instant::now)).noneMatch(PipelineChecksFaultIT::saysDead);
             }
         }
+    }
+
+    @Test
+    @Tag("long")
+    void noCheckGivesUpOnKafkaBeforeTheTimeout() throws Exception {
+        var config = ConfigFile.parse("test.yaml",
+                """
+                        kafka: {bootstrapServers: "127.0.0.1:1"}
+                        schemaRegistry: {url: "%s"}
+                        vantages: [{name: a, zone: a}]
+                        clusters: [{id: primary, seeds: ["http://127.0.0.1:1"]}, {id: standby, seeds: ["http://127.0.0.1:2"]}]
+                        services: [{name: search, primary: primary, standby: standby, indices: [{name: orders, filledBy: queue}],
+                          dns: {strategy: health-check, healthCheckId: none, checkRecords: false}}]
+                        alerts: {route: {channels: [chat]}, channels: {chat: {type: slack, url: {file: none}}}}
+                        """
+                        .formatted(registry.url()));
+
+        var results = new Doctor(config, false, Duration.ofSeconds(30)).check();
+
+        assertThat(List.of("kafka", "pipeline", "vantages", "failovers", "replacements", "orders", "deliveries",
+                "primary/orders", "dead letters", "snapshots", "indices"))
+                .allSatisfy(group -> assertThat(results.get(group)).as(group)
+                        .extracting(Finding::text)
+                        .allMatch(text -> text.endsWith("no answer within 30 s")));
     }
 
     private static boolean saysDead(Finding finding) {

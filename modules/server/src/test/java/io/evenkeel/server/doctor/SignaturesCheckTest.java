@@ -1,9 +1,9 @@
 package io.evenkeel.server.doctor;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.events.Topics;
-import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.server.config.ConfigFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ final class SignaturesCheckTest {
                 vantages: [{name: a, zone: a%s}]
                 clusters: [{id: primary, seeds: ["http://es-1:9200"]}]
                 """.formatted(key.replace("OWNER", "run"), key.replace("OWNER", "a"))));
-        return new KafkaChecks(config, new Topics(), new KafkaSettings(config.kafka().clientSettings())).signatures();
+        return new KafkaChecks(config, new Topics(), new KafkaAccess(config, Duration.ZERO)).signatures();
     }
 
     @Test
