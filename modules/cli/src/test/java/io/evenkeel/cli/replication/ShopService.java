@@ -1,5 +1,7 @@
 package io.evenkeel.cli.replication;
 
+import io.evenkeel.server.access.ClusterNeeds;
+import io.evenkeel.server.access.ClusterRole;
 import static io.evenkeel.writer.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.writer.testing.TwoClusters.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,18 +42,8 @@ import org.apache.kafka.clients.admin.Admin;
 /** A service whose indices are those of a {@link Shop}, with real writers. The test plays DECISION. */
 final class ShopService implements AutoCloseable {
 
-    /** From docs/operate/clusters.md. */
-    private static final String AGENTS =
-            """
-                    {'cluster': ['monitor'], 'indices': [{'names': ['shop-*'], 'privileges': ['read', 'monitor', 'view_index_metadata']},
-                      {'names': ['evenkeel-replication', 'evenkeel-unreplicated'], 'privileges': ['read']}]}""";
-    private static final String WRITER = "{'indices': [{'names': ['shop-*'], 'privileges': ['write']}]}";
-    private static final String MANAGE = """
-            {'cluster': ['monitor', 'manage_index_templates', 'manage_pipeline'],
-             'indices': [{'names': ['shop-*', 'evenkeel-replication', 'evenkeel-unreplicated', 'evenkeel-retired-*'],
-               'privileges': ['manage', 'read', 'write']}]}""";
-
     private final Shop shop;
+    private final Path folder;
     private final Path file;
     private final ReplicatedService service;
     private final EventSerdes serdes;
@@ -63,7 +55,8 @@ final class ShopService implements AutoCloseable {
     ShopService(Shop shop, TwoClusters clusters, String kafka, URI registry) throws IOException, InterruptedException {
         this.shop = shop;
         status = status(PRIMARY, RewindPermit.AUTOMATIC);
-        file = Files.writeString(clusters.processes().folder().resolve(shop.name + ".yaml"),
+        folder = clusters.processes().folder();
+        file = Files.writeString(folder.resolve(shop.name + ".yaml"),
                 shop.expand(
                         """
                                 kafka: {bootstrapServers: '%s', topicPrefix: @., replicationFactor: 1}
@@ -77,6 +70,11 @@ final class ShopService implements AutoCloseable {
                         .formatted(kafka, registry, shop.source, access(clusters, PRIMARY), shop.target,
                                 access(clusters, STANDBY), logins(clusters, PRIMARY), logins(clusters, STANDBY)));
         var config = ConfigFile.read(file);
+        for (var cluster : config.clusters()) {
+            if (clusters.certificate(cluster.id()).isPresent()) {
+                createKeys(new ClusterNeeds(config, cluster));
+            }
+        }
         service = WriterSetup.forReading(config, WriterSetup.replicated(config).getFirst());
         var settings = new KafkaSettings(config.kafka().clientSettings());
         topics = new Topics(config.kafka().topicPrefix());
@@ -92,18 +90,32 @@ final class ShopService implements AutoCloseable {
 
     private String access(TwoClusters clusters, ClusterId cluster) {
         return clusters.certificate(cluster)
-                .map(file -> key(cluster, AGENTS) + ", caCertificate: " + file)
+                .map(file -> key(cluster, ClusterRole.AGENT) + ", caCertificate: " + file)
                 .orElse(clusters.login());
     }
 
     private String logins(TwoClusters clusters, ClusterId cluster) {
         return clusters.certificate(cluster)
-                .map(_ -> key(cluster, WRITER) + ", manage: {" + key(cluster, MANAGE) + "}")
+                .map(_ -> key(cluster, ClusterRole.WRITER) + ", manage: {" + key(cluster, ClusterRole.MANAGE) + "}")
                 .orElse(clusters.login());
     }
 
-    private String key(ClusterId cluster, String role) {
-        return "apiKey: {file: " + shop.createKey(cluster, role) + "}";
+    private String key(ClusterId cluster, ClusterRole role) {
+        return "apiKey: {file: " + keyFile(cluster, role) + "}";
+    }
+
+    private Path keyFile(ClusterId cluster, ClusterRole role) {
+        return folder.resolve(shop.name + "-" + cluster + "-" + role + ".key");
+    }
+
+    /**
+     * With the privileges that {@code evenkeel prepare} would give them. Elasticsearch reads a question as a role too.
+     */
+    private void createKeys(ClusterNeeds needs) throws IOException {
+        var cluster = needs.cluster().id();
+        for (var role : List.of(ClusterRole.AGENT, ClusterRole.WRITER, ClusterRole.MANAGE)) {
+            Files.move(shop.createKey(cluster, needs.privileges(role).asQuestion()), keyFile(cluster, role));
+        }
     }
 
     private ServiceStatus status(ClusterId active, RewindPermit permit) {

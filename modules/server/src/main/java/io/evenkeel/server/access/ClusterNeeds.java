@@ -48,11 +48,16 @@ public record ClusterNeeds(EvenkeelConfig config, EvenkeelConfig.Cluster cluster
     }
 
     /** Whether {@code manage} is not set, so that the writer's login stands in for it. */
-    public boolean borrowsLogin(ClusterRole role) {
+    boolean borrowsLogin(ClusterRole role) {
         return role == ClusterRole.MANAGE && login(role).equals(login(ClusterRole.WRITER));
     }
 
-    public boolean isReplicated() {
+    /** Whether no process needs a login for this role. Without replication, only a person's commands use manage. */
+    public boolean isOptional(ClusterRole role) {
+        return borrowsLogin(role) && !isReplicated();
+    }
+
+    private boolean isReplicated() {
         return config.directIn(cluster.id()).stream().anyMatch(DirectIndex::isReplicated);
     }
 

@@ -9,7 +9,6 @@ import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.elasticsearch.ClusterClient;
 import io.evenkeel.events.login.Login;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Base64;
 
 /** The native realm of Elasticsearch, and its API keys. */
@@ -56,7 +55,7 @@ final class ElasticsearchSecurity extends SecurityApi {
 
     /** A key has no privilege that its owner lacks, whatever its descriptors say. */
     void requirePrivileges(Login key, Privileges wanted) throws ObstacleException {
-        var question = new ObjectMapper().valueToTree(wanted.asQuestion()).toString().getBytes(UTF_8);
+        var question = wanted.asQuestion().getBytes(UTF_8);
         if (!client.postOnce(USERS + "_has_privileges", question, key)
                 .orThrow()
                 .path("has_all_requested")

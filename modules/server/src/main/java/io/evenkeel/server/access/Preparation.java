@@ -182,7 +182,7 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
                     List.of("map its IAM role or its certificate to " + role.roleName() + " yourself"),
                     _ -> Outcome.SKIPPED);
         }
-        if (role == ClusterRole.MANAGE && !needs.isReplicated()) {
+        if (needs.isOptional(role)) {
             return new Step("login", role.setting(), List.of("is not set. Only restores and repairs need it"),
                     _ -> Outcome.SKIPPED);
         }

@@ -1,5 +1,6 @@
 package io.evenkeel.server.access;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toCollection;
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
 public record Privileges(Set<String> onCluster, Set<Map.Entry<String, String>> onIndices) {
 
     static final Privileges NONE = new Privileges(Set.of(), Set.of());
+
+    private static final RoleFormat QUESTION = new RoleFormat("cluster", "index", "names", "privileges");
 
     /** With the field names of Elasticsearch's API. */
     public record OnIndices(List<String> names, List<String> privileges) {}
@@ -54,8 +57,10 @@ public record Privileges(Set<String> onCluster, Set<Map.Entry<String, String>> o
     }
 
     /** The body of a request to Elasticsearch's {@code _has_privileges}. */
-    public Map<String, Object> asQuestion() {
-        return Map.of("cluster", onCluster, "index", entries());
+    public String asQuestion() {
+        var role = JsonNodeFactory.instance.objectNode();
+        QUESTION.extend(role, this);
+        return role.toString();
     }
 
     /** Names with the same privileges share an entry. */

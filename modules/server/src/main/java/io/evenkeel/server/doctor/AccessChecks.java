@@ -67,8 +67,7 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
         var needs = new ClusterNeeds(config, cluster);
         var findings = new ArrayList<Finding>();
         for (var role : needs.roles()) {
-            // Without replication, only a person's commands need the login manage.
-            if (role != ClusterRole.APPLICATION && (!needs.borrowsLogin(role) || needs.isReplicated())) {
+            if (role != ClusterRole.APPLICATION && !needs.isOptional(role)) {
                 findings.addAll(privileges(role, needs.login(role), needs.privileges(role)));
             }
         }
@@ -84,8 +83,7 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
         if (login instanceof SigV4Login) {
             return List.of(Finding.skipped(who + " is not checked: OpenSearch cannot list its privileges"));
         }
-        String query = "?source_content_type=application/json&source="
-                + URLEncoder.encode(new String(Json.bytes(needed.asQuestion()), UTF_8), UTF_8);
+        String query = "?source_content_type=application/json&source=" + URLEncoder.encode(needed.asQuestion(), UTF_8);
         try (var http = new ProbeHttp(cluster.credentials(login), 1)) {
             var answer = http.get(url, HAS_PRIVILEGES + query, timeout);
             if (answer instanceof ProbeResponse.Response(var status, var body) && status == 200) {
