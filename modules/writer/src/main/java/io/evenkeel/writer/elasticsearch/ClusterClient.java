@@ -1,5 +1,6 @@
 package io.evenkeel.writer.elasticsearch;
 
+import org.apache.hc.client5.http.impl.async.CloseableHttpAsyncClient;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import co.elastic.clients.transport.rest5_client.low_level.HttpAsyncResponseConsumerFactory.BasicAsyncResponseConsumerFactory;
@@ -29,7 +30,6 @@ import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.io.entity.EntityUtils;
 import org.apache.hc.core5.io.CloseMode;
-import org.apache.hc.core5.io.ModalCloseable;
 import org.apache.hc.core5.util.Timeout;
 
 /** Sends requests to one cluster, with Elastic's low-level client: the typed one refuses OpenSearch. Thread-safe. */
@@ -37,6 +37,8 @@ public final class ClusterClient implements AutoCloseable {
 
     private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(3);
     private static final Timeout RESPONSE_TIMEOUT = Timeout.ofSeconds(30);
+    /** A graceful close would wait 5 s for an OpenSearch with TLS. */
+    private static final Timeout CLOSE_WITHIN = Timeout.ofMilliseconds(200);
     /** Each index uses one at a time, and must not wait for another index. */
     private static final int MAX_CONNECTIONS = 1_000;
     /** The default, 100 MiB, does not fit into the heap of the writer while it is parsed. */
@@ -198,6 +200,13 @@ public final class ClusterClient implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        ((ModalCloseable) client.getHttpClient()).close(CloseMode.GRACEFUL);
+        var http = (CloseableHttpAsyncClient) client.getHttpClient();
+        http.initiateShutdown();
+        try {
+            http.awaitShutdown(CLOSE_WITHIN);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        http.close(CloseMode.IMMEDIATE);
     }
 }
