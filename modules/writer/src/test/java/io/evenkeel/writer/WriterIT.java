@@ -1,5 +1,6 @@
 package io.evenkeel.writer;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static io.evenkeel.core.alert.AlertName.RESTORE_NEEDED;
 import static io.evenkeel.core.alert.AlertName.WRITES_LAGGING;
 import static io.evenkeel.core.alert.AlertName.WRITES_STOPPED;
@@ -408,6 +409,21 @@ final class WriterIT {
         index.assertApplied(STANDBY);
         assertThat(index.lag(PRIMARY)).isEqualTo(10);
         assertThat(index.documents(PRIMARY)).isEqualTo(before);
+    }
+
+    @Test
+    void aTimeSeriesStopsTheWriter() throws Exception {
+        assumeTrue(clusters.engine(STANDBY).toString().startsWith("elasticsearch"));
+        index.create(PRIMARY);
+        index.call(STANDBY, "PUT", "", """
+                {"settings": {"number_of_replicas": 0, "mode": "time_series", "routing_path": "host"},
+                 "mappings": {"properties": {"host": {"type": "keyword", "time_series_dimension": true}}}}""");
+        index.startWriter();
+
+        index.change(10);
+
+        index.awaitAlert(STANDBY, WRITES_STOPPED, "is a time series");
+        index.assertApplied(PRIMARY);
     }
 
     @Test
