@@ -36,24 +36,25 @@ final class Applications implements AutoCloseable {
     private static final Duration WITHIN = Duration.ofMinutes(2);
 
     private final Stage stage;
+    private final String index;
     /** These waits are no stages of the scenario, so they print nothing. */
     private final StageRunner quietly = new StageRunner(_ -> {}, Duration.ofMillis(200), () -> {});
     private final DrillClient plain;
     private final DrillClient direct;
     private final DrillClient queued;
 
-    Applications(Stage stage) {
+    /** @param kind of the direct writes */
+    Applications(Stage stage, WriteKind kind) {
+        index = kind == WriteKind.EXTERNAL ? Indices.ORDERS_INDEX : Indices.DRILL_INDEX;
         this.stage = stage;
         var lab = stage.lab();
         lab.awaitReadableStandby();
         var access = access(lab.addresses());
         var url = lab.addresses().serviceUrl();
         long run = System.currentTimeMillis();
-        plain = new DrillClient(
-                new DrillClient.Plan("plain", url, false, WriteKind.REPLICATED, Indices.DRILL_INDEX, false), access,
-                "plain" + run, NamedClient.official(lab, DEADLINE));
-        direct = new DrillClient(
-                new DrillClient.Plan("Evenkeel's", url, true, WriteKind.REPLICATED, Indices.DRILL_INDEX, true), access,
+        plain = new DrillClient(new DrillClient.Plan("plain", url, false, kind, index, false), access, "plain" + run,
+                NamedClient.official(lab, DEADLINE));
+        direct = new DrillClient(new DrillClient.Plan("Evenkeel's", url, true, kind, index, true), access,
                 "direct" + run);
         queued = withQueue(lab.addresses());
     }
@@ -88,7 +89,7 @@ final class Applications implements AutoCloseable {
     void judge() throws InterruptedException {
         awaitServed();
         all().forEach(DrillClient::stop);
-        Indices.call(stage.lab().standby().url(), "POST", "/" + Indices.DRILL_INDEX + "/_refresh", "");
+        Indices.call(stage.lab().standby().url(), "POST", "/" + index + "/_refresh", "");
         readBack(plain, Duration.ZERO);
         readBack(direct, Duration.ZERO);
         readBack(queued, WITHIN.dividedBy(2));

@@ -1,5 +1,6 @@
 package io.evenkeel.lab.scenario;
 
+import io.evenkeel.drills.load.WriteKind;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
@@ -40,16 +41,22 @@ final class ClusterScenarios {
     private ClusterScenarios() {}
 
     static void killPrimary(Stage stage) throws InterruptedException {
-        losePrimary(stage, "kill -9 every primary node", ElasticsearchNode::kill9);
+        losePrimary(stage, WriteKind.REPLICATED, "kill -9 every primary node", ElasticsearchNode::kill9);
+    }
+
+    static void killPrimaryExternal(Stage stage) throws InterruptedException {
+        try (var _ = new PollingCopy(stage.lab().primaryUrl(), stage.lab().standby().url())) {
+            losePrimary(stage, WriteKind.EXTERNAL, "kill -9 every primary node", ElasticsearchNode::kill9);
+        }
     }
 
     static void freezePrimary(Stage stage) throws InterruptedException {
-        losePrimary(stage, "every primary node hangs", ElasticsearchNode::pause);
+        losePrimary(stage, WriteKind.REPLICATED, "every primary node hangs", ElasticsearchNode::pause);
     }
 
-    private static void losePrimary(Stage stage, String name, Consumer<ElasticsearchNode> fault)
+    private static void losePrimary(Stage stage, WriteKind kind, String name, Consumer<ElasticsearchNode> fault)
             throws InterruptedException {
-        try (var applications = new Applications(stage)) {
+        try (var applications = new Applications(stage, kind)) {
             applications.awaitServed();
             stage.require("no failover before the fault. On a busy machine, set EVENKEEL_LAB_SLOW=true",
                     () -> stage.noneSinceFault(ActionVerdict.class, verdict -> verdict.actsOnFault(Action.FAIL_OVER))

@@ -66,6 +66,16 @@ final class OrderScenarios {
         ClusterScenarios.failOver(stage);
     }
 
+    /** The way back after {@link ClusterScenarios#killPrimaryExternal}. */
+    void refillPrimary() throws InterruptedException {
+        stage.act("the primary returns", lab::restartPrimary);
+        stage.act("another program copies the orders back", this::copyOrdersBack);
+        // The copy has the default of one replica, which a small lab cannot hold.
+        Indices.call(lab.primaryUrl(), "PUT", "/" + Indices.ORDERS_INDEX + "/_settings",
+                "{\"index.auto_expand_replicas\": \"0-1\"}");
+        ClusterScenarios.goBack(stage);
+    }
+
     /** As the replication of both vendors does, it replaces the index of the old primary. */
     private void copyOrdersBack() {
         stage.command("replicate", lab.standby().url().toString(), lab.primaryUrl().toString(), "--index",

@@ -13,6 +13,7 @@ import java.util.Set;
 public enum Scenario {
     KILL_DATA_NODE("kill-data-node", "kill -9 a data node: detected, replaced, green again"),
     KILL_PRIMARY("kill-primary", "kill -9 every primary node: no search fails, and traffic moves to the standby"),
+    KILL_PRIMARY_EXTERNAL("kill-primary-external", "the same, but a script fills the standby every 5 s"),
     FREEZE_PRIMARY("freeze-primary", "every primary node hangs: no search fails, and traffic moves to the standby"),
     GRAY_PRIMARY("gray-primary",
             "some searches fail, then a shard is lost, then all nodes hang: three true pages, one failover"),
@@ -78,12 +79,12 @@ public enum Scenario {
 
     /** Whether it needs an index that Evenkeel only checks. */
     public boolean needsExternalIndex() {
-        return Set.of(GRAY_PRIMARY, STANDBY_RETURNS, BALANCER_DEAD, FAILBACK).contains(this);
+        return Set.of(KILL_PRIMARY_EXTERNAL, GRAY_PRIMARY, STANDBY_RETURNS, BALANCER_DEAD, FAILBACK).contains(this);
     }
 
     /** The size of the lab that it needs. */
     public LabSize size() {
-        if (this == KILL_PRIMARY || this == THERE_AND_BACK) {
+        if (Set.of(KILL_PRIMARY, KILL_PRIMARY_EXTERNAL, THERE_AND_BACK).contains(this)) {
             return LabSize.SMALL;
         }
         return Set.of(HOLD, PLANNED_SWITCH, PIPELINE_KILLED).contains(this) ? LabSize.MEDIUM : LabSize.FULL;
@@ -121,6 +122,7 @@ public enum Scenario {
         switch (this) {
             case KILL_DATA_NODE -> NodeScenarios.killDataNode(stage);
             case KILL_PRIMARY -> ClusterScenarios.killPrimary(stage);
+            case KILL_PRIMARY_EXTERNAL -> ClusterScenarios.killPrimaryExternal(stage);
             case FREEZE_PRIMARY -> ClusterScenarios.freezePrimary(stage);
             case KILL_PRIMARY_UNDER_LOAD -> new DrillScenarios(stage).killPrimaryUnderLoad();
             case GRAY_PRIMARY -> new GrayScenarios(stage).grayPrimary();
@@ -166,6 +168,8 @@ public enum Scenario {
     public void playWayBack(Stage stage) throws InterruptedException {
         if (this == KILL_PRIMARY) {
             ClusterScenarios.primaryReturns(stage);
+        } else if (this == KILL_PRIMARY_EXTERNAL) {
+            new OrderScenarios(stage).refillPrimary();
         } else {
             stage.act("the lab is restored", stage.lab()::restore);
         }

@@ -40,7 +40,7 @@ final class LabFaultIT {
             entry("clusters",
                     new Plan("kill-data-node,kill-master,kill-quorum,standby-dead,standby-returns,dns-changed-back")),
             entry("orders", new Plan("balancer-dead,switch-killed,replace-on-purpose,replace-killed,failback")),
-            entry("replication", new Plan("there-and-back")),
+            entry("replication", new Plan("kill-primary-external,there-and-back")),
             entry("writes", new Plan("freeze-primary,kill-primary-under-load,quorum-restored")),
             entry("node-drills", new Plan("node-drills,drill-real-failure,drill-refused")),
             entry("traffic-drills", new Plan("traffic-drills,drill-interrupted")),
