@@ -15,11 +15,17 @@ x-evenkeel: &evenkeel
     AWS_ACCESS_KEY_ID: any
     AWS_SECRET_ACCESS_KEY: any
     DASHBOARD_TOKEN: only-for-trying-evenkeel
+  # The name of a dead container has no address. Evenkeel would take that for a fault of DNS, and would not fail over.
+  extra_hosts: ["elasticsearch-primary:172.29.77.201", "elasticsearch-standby:172.29.77.202"]
   depends_on: [kafka, schema-registry, aws]
   restart: always
 
 x-elasticsearch: &elasticsearch
   image: docker.elastic.co/elasticsearch/elasticsearch:9.2.0
+
+networks:
+  default:
+    ipam: {config: [{subnet: 172.29.77.0/24}]}
 
 services:
   run:
@@ -119,6 +125,7 @@ services:
       xpack.security.enabled: "false"
       http.publish_host: elasticsearch-primary
       ES_JAVA_OPTS: -Xms512m -Xmx512m
+    networks: {default: {ipv4_address: 172.29.77.201}}
     ports: ["127.0.0.1:9200:9200"]
 
   elasticsearch-standby:
@@ -131,6 +138,7 @@ services:
       xpack.security.enabled: "false"
       http.publish_host: elasticsearch-standby
       ES_JAVA_OPTS: -Xms512m -Xmx512m
+    networks: {default: {ipv4_address: 172.29.77.202}}
     ports: ["127.0.0.1:9201:9200"]
 
   # Creates the index that agents search to check a cluster, and the index of the writer. Then it ends.

@@ -81,6 +81,8 @@ put() { curl -fsS -m 20 -X PUT --json "{\"name\": \"$1\"}" "http://127.0.0.1:800
 has() { curl -fsS "http://127.0.0.1:$1/products/_doc/$2"; }
 writes_to_both() { within 60 put anchor && within 60 has 9200 anchor && within 60 has 9201 anchor; }
 finds() { curl -fsS "http://127.0.0.1:8000/products?q=$1" | grep "$1"; }
+# Otherwise a failover depends on how long Java has cached the name.
+keeps_name() { podman exec evenkeel_agent-a_1 getent hosts elasticsearch-primary; }
 falls_back() {
   within 90 curl -fsS http://127.0.0.1:9201/evenkeel-readable-search/_count && within 30 finds anchor &&
     podman kill evenkeel_elasticsearch-primary_1 && finds anchor | grep standby
@@ -101,6 +103,7 @@ compose() {
   point 'Prometheus reads run, the writer and three agents' within 30 scraped
   point 'the writer applies a write of the example to both clusters' writes_to_both
   point 'the primary is killed, and the next search of the example works' falls_back
+  point 'the name of the dead primary still has an address' keeps_name
   point 'a write during the outage is found' writes_in_outage
   point 'search leads to the standby' within 90 has_moved
   down
@@ -149,6 +152,7 @@ check_tools() {
 
 [[ $parts == packages ]] || check_tools
 if [[ $parts != packages ]] && ! podman pull -q docker.io/apache/kafka:4.2.2 >/dev/null 2>&1; then
+  echo 'Images cannot be pulled, so stand-ins are made. The first time takes about 5 minutes.'
   deploy/verify/stand-ins.sh "$work" >"$work/log" 2>&1 || { tail "$work/log"; exit 1; }
   stand_ins=1
 fi

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Images with the names that Dockerfile and docker-compose.yml use, for a machine that cannot pull them. They are made from
-# Debian's packages and from the parts of the lab: stand-ins.sh FOLDER. Needs debootstrap, a JDK 25, Maven and a built checkout.
+# Debian's packages and from the parts of the lab: stand-ins.sh FOLDER. Needs debootstrap, a JDK 25 and Maven.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 lib=$here/../../modules/lab/target/lib
@@ -23,6 +23,8 @@ fi
 
 # One image with everything. The others only differ in what they start.
 if ! has localhost/stand-in; then
+  # The launcher builds the lab if it must.
+  "$here/../../evenkeel" --version
   root=$work/bookworm
   mkdir -p "$root"/{opt/java,opt/maven,opt/lab,etc/kafka/docker,usr/share/elasticsearch}
   cp -aL "$jdk/." "$root/opt/java/"
