@@ -39,7 +39,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - if: startsWith(matrix.part, 'terraform') || startsWith(matrix.part, 'replicate-') || matrix.part == 'writer-pipelines' || matrix.part == 'workflows'
+      - if: startsWith(matrix.part, 'terraform') || startsWith(matrix.part, 'replicate-') || contains(fromJSON('["writer-pipelines", "libraries", "workflows"]'), matrix.part)
         uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
       - run: .ci/full "$PART"
         env:
