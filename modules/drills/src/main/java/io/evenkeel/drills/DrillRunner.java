@@ -1,5 +1,7 @@
 package io.evenkeel.drills;
 
+import java.util.Collections;
+import org.jspecify.annotations.Nullable;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
@@ -33,7 +35,7 @@ import org.apache.kafka.common.KafkaException;
  *
  * <pre>
  * clients are served -> gates -> undo is stored -> fault -> recovery -> writes are read back
- *                    -> undo -> healthy -> switch back -> alerts end -> writes are read back
+ *                    -> undo -> healthy -> switch back -> protected -> alerts end -> writes are read back
  * </pre>
  */
 public final class DrillRunner {
@@ -42,6 +44,8 @@ public final class DrillRunner {
     private static final Duration FIRST_WRITE_WITHIN = Duration.ofMinutes(1);
     /** After the undo. A node that restarts is down for much longer than its fault has lasted. */
     private static final Duration DETECTED_WITHIN = Duration.ofMinutes(2);
+    /** An application may see a move this much later than the drill's clients. It is the default of Java. */
+    private static final Duration DNS_CACHED_FOR = Duration.ofSeconds(30);
 
     private final DrillGates gates;
     private final Drill drill;
@@ -57,6 +61,8 @@ public final class DrillRunner {
     private final RunRecord record;
     private final Instant abortAt;
     private Situation now;
+    /** When the drill's clients have last followed a move. */
+    private @Nullable Instant followedAt;
     private String waitsFor = "";
     private boolean detected;
 
@@ -218,6 +224,7 @@ public final class DrillRunner {
         } else {
             await(other() + " is active", () -> whyNotOn(other()));
             await("the clients have followed", () -> clients.whyNotUsing(other()));
+            followedAt = Instant.now();
         }
         measurement.observeFromNow();
     }
@@ -237,16 +244,39 @@ public final class DrillRunner {
         return Optional.empty();
     }
 
+    /** An application that still ignored the way back would write to the wrong cluster as soon as its block is gone. */
     private void goBack() throws InterruptedException {
         if (target.scope() == DrillRun.Scope.SWITCH) {
-            moves.unblock();
+            unblock();
         }
+        waitAfterMove("applications accept a way back", site.staleDnsWindow());
         moves.switchTo(target.cluster());
         await("the clients are back", () -> clients.whyNotUsing(target.cluster())
                 .or(() -> DrillClients.whyNotServed(clients.judged(), POLL)));
-        moves.unblock();
+        followedAt = Instant.now();
+        unblock();
         if (target.scope() != DrillRun.Scope.SWITCH) {
             await("its unreplicated writes are discarded", site.discardUnreplicated());
+        }
+        if (!site.service().replicated().isEmpty()) {
+            await(other() + " could take over again", () -> DrillGates.whyNoSwitch(gates.draftSwitch(other())));
+        }
+    }
+
+    /** A blocked cluster takes no replication either. */
+    private void unblock() throws InterruptedException {
+        if (site.service().direct() != null) {
+            waitAfterMove("applications have seen the move",
+                    Collections.min(List.of(DNS_CACHED_FOR, site.staleDnsWindow())));
+            moves.unblock();
+        }
+    }
+
+    private void waitAfterMove(String name, Duration time) throws InterruptedException {
+        var end = Objects.requireNonNullElseGet(followedAt, Instant::now).plus(time);
+        if (Instant.now().isBefore(end)) {
+            await(name, () -> Optional.of("for " + time.toSeconds() + " s after the move")
+                    .filter(_ -> Instant.now().isBefore(end)));
         }
     }
 

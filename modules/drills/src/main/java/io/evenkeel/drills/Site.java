@@ -22,14 +22,16 @@ import java.util.function.Supplier;
  * @param queue the topic of the drill's queued index; empty if the service has none
  * @param allowed the clusters that the configuration opens for drills
  * @param isLab whether AWS is simulated
+ * @param staleDnsWindow how long after a move the applications' clients ignore a way back
  * @param probeInterval of a cluster
  * @param terminate terminates an instance of a cluster
  * @param discardUnreplicated removes what a rewind has saved of the drill's own index; returns why that has failed
  */
 public record Site(DecisionPolicy.Service service, ServiceAccess access, List<DrillClient.Plan> clients,
         Optional<String> unmeasured, Optional<TopicSpec<?>> queue, Set<ClusterId> allowed, boolean isLab,
-        Function<ClusterId, Duration> probeInterval, BiFunction<ClusterId, String, Optional<CallFailure>> terminate,
-        Supplier<TrafficSwitch> traffic, Supplier<Optional<String>> discardUnreplicated) {
+        Duration staleDnsWindow, Function<ClusterId, Duration> probeInterval,
+        BiFunction<ClusterId, String, Optional<CallFailure>> terminate, Supplier<TrafficSwitch> traffic,
+        Supplier<Optional<String>> discardUnreplicated) {
 
     /** Whether applications write to Elasticsearch itself, as far as the configuration shows. */
     public static boolean hasDirectWrites(DecisionPolicy.Service service) {

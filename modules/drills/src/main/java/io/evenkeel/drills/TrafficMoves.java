@@ -41,12 +41,9 @@ final class TrafficMoves {
         operate("switched to " + to, () -> gates.draftSwitch(to));
     }
 
-    /** A blocked cluster takes no replication either. */
     void unblock() throws InterruptedException {
-        if (service.direct() != null) {
-            operate("the write block is removed",
-                    () -> gates.session().orders().draftUnblock(service.id().value(), gates.attribution()));
-        }
+        operate("the write block is removed",
+                () -> gates.session().orders().draftUnblock(service.id().value(), gates.attribution()));
     }
 
     /** Calls AWS without Evenkeel. A metric must be repeated until Evenkeel has adopted the move. */

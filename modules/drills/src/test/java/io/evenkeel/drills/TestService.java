@@ -110,7 +110,8 @@ final class TestService implements Connection, PublishedPolicies {
                 new KafkaService("search", Map.of("bootstrap.servers", "unused:1")), "at");
         var client = new DrillClient.Plan("DNS", url, false, WriteKind.EXTERNAL, "drill", true);
         var site = new Site(service, access, List.of(client), Optional.empty(), Optional.empty(), allowed, isLab,
-                _ -> Duration.ofSeconds(30), (_, _) -> Optional.of(new CallFailure.Denied("AccessDenied")), () -> {
+                Duration.ZERO, _ -> Duration.ofSeconds(30),
+                (_, _) -> Optional.of(new CallFailure.Denied("AccessDenied")), () -> {
                     throw new UnsupportedOperationException("there is no Route 53");
                 }, Optional::empty);
         var config = new FleetConfig(TOPICS, List.of(PRIMARY, STANDBY), List.of(service.id()),

@@ -106,6 +106,7 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                 api: {port: %d, tokens: [{name: lab, token: {file: %s}, access: act}]}
                 drills:
                   clusters: [primary, standby]
+                  staleDnsWindow: 0s
                   simulatedAws: %s
                   user: %s
                   password: {file: %s}

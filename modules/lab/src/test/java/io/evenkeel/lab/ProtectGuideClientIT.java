@@ -49,7 +49,7 @@ final class ProtectGuideClientIT {
     private static final String APPLICATION_PASSWORD = "Password-of-the-application-1";
     /** One machine stands in for three. */
     private static final String SHELL = """
-            sudo() { "$@"; }
+            sudo() { while [[ $1 == *=* ]]; do export "$1" && shift; done; "$@"; }
             apt-get() { :; }
             install() { cp "${@:3}"; }
             ssh() { cat >/dev/null; }
@@ -61,8 +61,20 @@ final class ProtectGuideClientIT {
             django.setup()
             from elasticsearch.dsl import Search
             from evenkeel_client import source_of
-            found = Search(index="shop-items").execute()
+            found = Search(index="shop-items").query("match", name="anchor").execute()
             print(len(found), "hits from", source_of(found).cluster)
+            """;
+    /** Prints each write that is acknowledged. */
+    private static final String WRITES = """
+            import itertools, time, elasticsearch, elasticsearch.dsl
+            for number in itertools.count():
+                try:
+                    elasticsearch.dsl.connections.get_connection().index(
+                        index="shop-items", id=f"new-{number}", document={"name": "new"})
+                    print(f"new-{number}", flush=True)
+                except elasticsearch.AuthorizationException:
+                    pass
+                time.sleep(1)
             """;
 
     @AutoClose
@@ -89,8 +101,14 @@ final class ProtectGuideClientIT {
         startWhatTheReaderHas(engine);
         String copy = "";
         String printed = "";
+        ChildProcess writing = null;
         for (var block : BLOCK.matcher(Files.readString(PAGE)).results().toList()) {
             String text = adapted(block.group(2));
+            // Elastic's client refuses OpenSearch.
+            if (text.contains("evenkeel drill") && !engine.isOpenSearch()) {
+                writing = start("application",
+                        "exec " + PYTHON + " -B " + Files.writeString(home.resolve("writes.py"), application + WRITES));
+            }
             switch (block.group(1)) {
                 case "yaml" -> writeConfig(text);
                 case "python" -> application = "INSTALLED_APPS = []\n" + text + DJANGO;
@@ -103,8 +121,13 @@ final class ProtectGuideClientIT {
 
         assertThat(printed).contains("PASSED");
         assertThat(uuidOfTheCopy()).as("the pipeline has continued the copy of replicate").isEqualTo(copy);
-        // Elastic's client refuses OpenSearch.
-        if (!engine.isOpenSearch()) {
+        if (writing != null) {
+            assertThat(writing.isAlive()).as(Files.readString(writing.log())).isTrue();
+            writing.kill9();
+            assertThat(Files.readAllLines(writing.log())).filteredOn(line -> line.startsWith("new-"))
+                    .as("the application's writes during the drill")
+                    .isNotEmpty()
+                    .allSatisfy(id -> Indices.call(clusters.primary().url(), "GET", "/shop-items/_doc/" + id, ""));
             assertThat(search()).contains("1 hits from primary");
             await().atMost(LIMIT)
                     .until(() -> Indices.send(clusters.standby().url(), "GET", "/evenkeel-readable-search/_count", "")
@@ -132,8 +155,6 @@ final class ProtectGuideClientIT {
                 "AWS_SECRET_ACCESS_KEY", "lab", "AWS_DEFAULT_REGION", "us-east-1", "EVENKEEL_PASSWORD",
                 NodeLogin.PASSWORD, "EVENKEEL_DNS", resolver(), "EVENKEEL_LOG_LEVEL", "WARN", "SEARCH_PASSWORD",
                 APPLICATION_PASSWORD));
-        // On EC2, the SDK finds the Region by itself.
-        environment.put("AWS_REGION", "us-east-1");
         // Older versions of the AWS CLI do not read the variable.
         replacements.put("aws route53", "aws --endpoint-url " + aws.uri() + " route53");
         replacements.put("Z0123456789EXAMPLE",

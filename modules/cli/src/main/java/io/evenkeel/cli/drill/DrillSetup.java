@@ -95,7 +95,7 @@ final class DrillSetup implements AutoCloseable {
                 .filter(_ -> hasExternal() && !indices.containsKey(WriteKind.EXTERNAL));
         return new Site(policy, access(), clients, unmeasured, queue.map(QueuedIndex::topic),
                 config.drills().clusters(), config.drills().simulatedAws().isPresent(),
-                id -> cluster(id).pace().interval(),
+                config.drills().staleDnsWindow(), id -> cluster(id).pace().interval(),
                 (id, instance) -> aws().adapters().in(cluster(id).aws()).terminate(instance),
                 () -> aws().of(service).traffic(), () -> discardUnreplicated(policy));
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.server.config;
 
+import java.time.Duration;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.drills.Fault;
@@ -18,10 +19,11 @@ import java.util.stream.Collectors;
  * @param clusters those that a drill may break; empty if drills are off
  * @param faults by name, with those that are built in
  * @param login of the drill's clients, for both clusters. Like all our clients, they do not sign
+ * @param staleDnsWindow that of the applications' clients
  * @param simulatedAws only the lab sets it
  */
 public record Drills(Set<ClusterId> clusters, SortedMap<String, Fault> faults, Optional<ClusterLogin> login,
-        Optional<URI> simulatedAws) {
+        Duration staleDnsWindow, Optional<URI> simulatedAws) {
 
     static Drills read(Section section, List<ClusterId> known) {
         var names = section.texts("clusters");
@@ -37,7 +39,9 @@ public record Drills(Set<ClusterId> clusters, SortedMap<String, Fault> faults, O
                 section.section("faults").complain(name, "is built in. Choose another name");
             }
         });
-        return new Drills(clusters, faults, ClusterLogin.readWithSecret(section), section.optionalUrl("simulatedAws"));
+        return new Drills(clusters, faults, ClusterLogin.readWithSecret(section),
+                section.duration("staleDnsWindow", Duration.ofMinutes(2), Duration.ZERO, Duration.ofMinutes(10)),
+                section.optionalUrl("simulatedAws"));
     }
 
     /** In the lab, sends this process's calls to the simulated AWS, whatever credentials its shell has. */
