@@ -53,14 +53,16 @@ public final class Replicator implements AutoCloseable {
     /**
      * @param refill patterns of the indices to fill again if they are stopped
      * @param parallel see {@link Limits}
+     * @param isByHand whether it must leave out what the pipeline replicates
      */
-    public record Settings(Selection selection, List<String> refill, int parallel) {}
+    public record Settings(Selection selection, List<String> refill, int parallel, boolean isByHand) {}
 
     private final Clusters clusters;
     private final Settings settings;
     private final Consumer<String> events;
     private final CatalogReader catalogs;
     private final Upkeep upkeep;
+    private final OwnerCheck owners;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, IndexWorker> workers = new TreeMap<>();
     private volatile ReplicationStatus status =
@@ -74,12 +76,13 @@ public final class Replicator implements AutoCloseable {
         this.events = events;
         clusters = new Clusters(source, target, settings.parallel(), clock);
         catalogs = new CatalogReader(clusters, settings.selection(), Set.of());
+        owners = new OwnerCheck(clusters);
         upkeep = new Upkeep(clusters, events);
     }
 
     /** Only without {@link #start}. */
     public Plan plan() throws ObstacleException {
-        var rules = catalogs.read();
+        var rules = readRules();
         return Plan.read(clusters, rules, name -> mayRefill(name, rules));
     }
 
@@ -139,10 +142,18 @@ public final class Replicator implements AutoCloseable {
         return !threads.isShutdown();
     }
 
+    private IndexRules readRules() throws ObstacleException {
+        var rules = catalogs.read();
+        if (settings.isByHand()) {
+            owners.require(rules);
+        }
+        return rules;
+    }
+
     private void poll() throws ObstacleException {
         var now = clusters.clock().instant();
         workers.values().forEach(IndexWorker::beforePoll);
-        var rules = catalogs.read();
+        var rules = readRules();
         var names = settings.selection().findNames(rules.source(), rules.registry());
         workers.keySet().retainAll(names);
         names.forEach(name -> workers.computeIfAbsent(name,

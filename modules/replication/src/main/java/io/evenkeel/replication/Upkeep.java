@@ -110,7 +110,8 @@ final class Upkeep {
         warnings = new DefinitionComparison(clusters.source().client(), clusters.target().client()).compare(List.of())
                 .differences()
                 .stream()
-                .map(difference -> difference.describe(SOURCE, TARGET) + ". Replication only compares it")
+                .map(difference -> difference.describe(SOURCE, TARGET)
+                        + ". Replication does not copy this. If the target needs it, change it there")
                 .toList();
     }
 

@@ -115,7 +115,8 @@ public final class ReplicateCommand implements Callable<Integer> {
                 .stream()
                 .flatMap(read -> read.writes().indices().stream())
                 .map(index -> index.name());
-        return new Replicator.Settings(new Selection(indices, queued.collect(Collectors.toSet())), refill, parallel);
+        return new Replicator.Settings(new Selection(indices, queued.collect(Collectors.toSet())), refill, parallel,
+                true);
     }
 
     private int run(Replicator replicator, ReplicationDisplay display, ShutdownSignal signal)

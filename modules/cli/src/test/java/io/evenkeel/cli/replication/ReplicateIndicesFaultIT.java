@@ -161,7 +161,7 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
     }
 
     private void expireAfter(Duration time) {
-        var settings = new Replicator.Settings(new Selection(List.of(shop.name), Set.of()), List.of(), 1);
+        var settings = new Replicator.Settings(new Selection(List.of(shop.name), Set.of()), List.of(), 1, true);
         try (var source = connect(PRIMARY);
                 var target = connect(STANDBY);
                 var replicator = new Replicator(new Cluster(source), new Cluster(target), settings,

@@ -70,6 +70,24 @@ final class ReplicateServiceFaultIT extends ShopServiceFixture {
     }
 
     @Test
+    void aCommandByHandLeavesTheIndicesOfThePipelineAlone() throws Exception {
+        shop.create("@", 2, "");
+        shop.write("@", IntStream.range(0, 10), 1);
+        shop.once(0);
+        shop.start();
+        startService();
+        shop.awaitLog("the pipeline replicates @");
+
+        service.moveTo(STANDBY, AUTOMATIC);
+        shop.call(STANDBY, "PUT", "/@/_alias/@-new", "");
+        service.awaitCaughtUp(PRIMARY);
+
+        assertThat(shop.once(2, "--refill", "@")).contains("evenkeel rewind @ --refill @");
+        assertThat(shop.alias("@-new")).containsExactly(shop.name);
+        assertThat(shop.documents(STANDBY, "@")).hasSize(10);
+    }
+
+    @Test
     void eachAcknowledgedWriteIsBackAfterAFailoverOrIsListedAsAConflict() throws Exception {
         var writer = start(100_000);
         writer.pause();

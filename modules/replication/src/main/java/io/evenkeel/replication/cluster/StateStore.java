@@ -1,5 +1,6 @@
 package io.evenkeel.replication.cluster;
 
+import io.evenkeel.replication.rules.Owners;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -29,6 +30,8 @@ public final class StateStore {
     private static final String NO_FIELDS = "{\"enabled\": false}";
 
     private static final String REGISTRY = "registry";
+    private static final String OWNERS = "services";
+    public static final String OWNERS_PATH = PATH + "/_doc/" + OWNERS;
     private static final String SETTINGS = """
             {"index.hidden": true, "number_of_shards": 1, "auto_expand_replicas": "0-1",
              "index.translog.durability": "request"}""";
@@ -69,6 +72,26 @@ public final class StateStore {
             if (written != null) {
                 registry = written;
                 return next;
+            }
+        }
+    }
+
+    public Owners readOwners() throws ObstacleException {
+        var found = read(OWNERS, Owners.class, null);
+        return found == null ? Owners.NONE : found.value();
+    }
+
+    /** Records that the writers of this service copy these indices. */
+    public void addOwner(ServiceId service, Selection selection) throws ObstacleException {
+        while (true) {
+            var found = read(OWNERS, Owners.class, null);
+            var current = found == null ? Owners.NONE : found.value();
+            var next = current.with(service.value(), selection.patterns());
+            if (found == null) {
+                create();
+            }
+            if (next.equals(current) || write(OWNERS, next, found) != null) {
+                return;
             }
         }
     }

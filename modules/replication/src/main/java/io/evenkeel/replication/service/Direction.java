@@ -126,6 +126,7 @@ final class Direction implements AutoCloseable {
         if (!earlier.hasCaughtUp() && now.mode() == RewindPermit.Mode.STOPPED) {
             return waiting(ReplicationReading.State.COPYING, String.valueOf(now.reason()));
         }
+        clusters.store().addOwner(service.id(), service.selection());
         replicator = service.replicator(active, clock, this::log);
         try {
             replicator.start();
@@ -147,7 +148,7 @@ final class Direction implements AutoCloseable {
         }
         if (!quietAt.hasPassed()) {
             return waiting(ReplicationReading.State.REWINDING,
-                    "the rewind starts after " + Durations.text(quiet) + " without writes");
+                    "the rewind starts after " + Durations.text(quiet) + " without writes to the inactive cluster");
         }
         String reason = now.mode() == RewindPermit.Mode.MANUAL ? now.reason() : doubt;
         if (reason == null) {

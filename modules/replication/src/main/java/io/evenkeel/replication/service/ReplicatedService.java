@@ -52,7 +52,7 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, C
 
     Replicator replicator(ClusterId active, InstantSource clock, Consumer<String> events) {
         return new Replicator(cluster(active), cluster(service.other(active)),
-                new Replicator.Settings(selection(), List.of(), PARALLEL), clock, events);
+                new Replicator.Settings(selection(), List.of(), PARALLEL, false), clock, events);
     }
 
     /** What the cluster stores about the replication into it. It changes nothing. */

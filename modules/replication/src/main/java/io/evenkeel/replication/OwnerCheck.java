@@ -1,0 +1,60 @@
+package io.evenkeel.replication;
+
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.StateStore;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.Owners;
+import io.evenkeel.writer.Obstacle;
+import io.evenkeel.writer.ObstacleException;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps {@code evenkeel replicate} away from the indices that the pipeline replicates. The command does not know where
+ * the traffic is, so it could change the active cluster. For one thread.
+ */
+final class OwnerCheck {
+
+    private final Clusters clusters;
+    /** The target lacked them at the start. A person may copy those, for example to get a deleted index back. */
+    private final Set<String> allowed = new HashSet<>();
+    private @Nullable Owners inSource;
+
+    OwnerCheck(Clusters clusters) {
+        this.clusters = clusters;
+    }
+
+    /** @throws ObstacleException if a service owns a selected index */
+    void require(IndexRules rules) throws ObstacleException {
+        boolean isFirst = inSource == null;
+        var ofSource = inSource == null ? readSource() : inSource;
+        var ofTarget = clusters.store().readOwners();
+        for (String name : rules.selection().findNames(rules.source(), rules.registry())) {
+            var copy = rules.target().indices().get(name);
+            IndexMetadata index = rules.source().indices().getOrDefault(name, copy);
+            String service = index == null ? null : ofTarget.find(index).or(() -> ofSource.find(index)).orElse(null);
+            if (service != null && isFirst && copy == null) {
+                allowed.add(name);
+            } else if (service != null && !allowed.contains(name)) {
+                throw Obstacle.Kind.UNSAFE.exception("the pipeline replicates " + name + " for the service " + service
+                        + ", so this command must not. To fill it again, run: evenkeel rewind " + service + " --refill "
+                        + name + ". If that service is gone, delete " + StateStore.OWNERS_PATH + " in both clusters");
+            }
+        }
+        inSource = ofSource;
+    }
+
+    private Owners readSource() throws ObstacleException {
+        try {
+            return new StateStore(clusters.source().client()).readOwners();
+        } catch (ObstacleException failed) {
+            // The login of the source need not read that index.
+            if (failed.obstacle().kind() == Obstacle.Kind.REFUSED) {
+                return Owners.NONE;
+            }
+            throw failed;
+        }
+    }
+}
