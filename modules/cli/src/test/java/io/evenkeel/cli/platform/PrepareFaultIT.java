@@ -193,6 +193,12 @@ final class PrepareFaultIT {
     }
 
     @Test
+    void aUserThatCannotLogInFails() {
+        assertThat(prepare(FILE.replace("<agent>", "user: \"a:b\", password: {file: " + folder.resolve("a") + "}")))
+                .anyMatch(change -> change.startsWith("primary login a:b FAILED"));
+    }
+
+    @Test
     void aWrongAdministratorChangesNothing() {
         administrator = new ClusterLogin(NodeLogin.USER, Secrets.known("the test", "wrong")).authorization();
 

@@ -61,6 +61,12 @@ public record ClusterNeeds(EvenkeelConfig config, EvenkeelConfig.Cluster cluster
         return config.directIn(cluster.id()).stream().anyMatch(DirectIndex::isReplicated);
     }
 
+    /** Whether the roles let replication use the index under this name. The rights on its alias are not enough. */
+    public boolean allowsReplicationOf(String index) {
+        return names(ClusterRole.Scope.REPLICATED, ClusterRole.MANAGE)
+                .anyMatch(pattern -> DirectIndex.matches(pattern, index));
+    }
+
     /** Those that the services list. Replication creates the copy in the standby. */
     List<String> drillIndices() {
         boolean replicates = services().filter(service -> service.primary().equals(cluster.id()))

@@ -1,5 +1,6 @@
 package io.evenkeel.server.access;
 
+import java.nio.file.LinkOption;
 import static io.evenkeel.writer.Obstacle.Kind.REFUSED;
 
 import io.evenkeel.channels.Secret;
@@ -24,7 +25,7 @@ record LoginSetup(SecurityApi api, ClusterLogin login, String role) {
 
     /** The file that the secret must be in; empty if it exists, or the secret is not in a file. */
     static Optional<Path> missingFile(Secret secret) {
-        return Optional.ofNullable(secret.file()).filter(Files::notExists);
+        return Optional.ofNullable(secret.file()).filter(file -> Files.notExists(file, LinkOption.NOFOLLOW_LINKS));
     }
 
     Outcome ensureUser(String user) throws ObstacleException {
@@ -41,12 +42,16 @@ record LoginSetup(SecurityApi api, ClusterLogin login, String role) {
         }
         api.createUser(user, login.secret().value());
         api.assign(user, role);
+        if (api.findRolesOf(login).isEmpty()) {
+            throw REFUSED.exception(
+                    "the cluster has created " + user + ", but refuses its login. Its name must have no colon");
+        }
         return Outcome.CREATED;
     }
 
     ObstacleException withoutPassword(String user) {
         return REFUSED.exception("the user " + user + " exists, but its password is not in " + login.secret().source()
-                + ". Put the right one there, or delete the user");
+                + ". Put the right one there, or delete the user. It may also be disabled");
     }
 
     Outcome ensureKey(Privileges wanted) throws ObstacleException {
@@ -60,8 +65,9 @@ record LoginSetup(SecurityApi api, ClusterLogin login, String role) {
             return Outcome.CREATED;
         }
         if (api.findRolesOf(login).isEmpty()) {
-            throw REFUSED.exception("the cluster refuses this key. Each cluster needs its own. To get a new one, "
-                    + "name a file that does not exist yet");
+            throw REFUSED.exception(
+                    "the cluster refuses this key. Each cluster needs its own, so drills need a user. To get a new one, "
+                            + "name a file that does not exist yet");
         }
         boolean hasChanged = keys.extendKey(login.secret().value(), role, wanted);
         keys.requirePrivileges(login, wanted);

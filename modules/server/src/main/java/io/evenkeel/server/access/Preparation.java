@@ -1,5 +1,6 @@
 package io.evenkeel.server.access;
 
+import java.io.IOException;
 import static io.evenkeel.writer.Obstacle.Kind.REFUSED;
 
 import static io.evenkeel.writer.elasticsearch.TargetIndex.encode;
@@ -68,7 +69,7 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
             clusters.forEach(cluster -> sessions.put(cluster.id(), connect(cluster, administrator.apply(cluster))));
             for (var cluster : clusters) {
                 var session = requireNonNull(sessions.get(cluster.id()));
-                steps(cluster, sessions).forEach(step -> out.accept(run(step, cluster, session)));
+                run(steps(cluster, sessions), cluster, session, out);
             }
         } finally {
             sessions.values().forEach(session -> session.client().close());
@@ -90,15 +91,28 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
         }
     }
 
-    private static Item run(Step step, Cluster cluster, Session session) {
+    /** Each further step would wait as long for a cluster that hangs. */
+    private static void run(List<Step> steps, Cluster cluster, Session session, Consumer<Item> out) {
+        boolean isGone = false;
+        for (var step : steps) {
+            try {
+                out.accept(isGone
+                        ? step.toItem(cluster, Outcome.SKIPPED, List.of("the cluster does not answer"))
+                        : run(step, cluster, session));
+            } catch (ObstacleException failed) {
+                isGone = failed.getCause() instanceof IOException;
+                out.accept(step.toItem(cluster, Outcome.FAILED, List.of(failed.obstacle().text())));
+            }
+        }
+    }
+
+    private static Item run(Step step, Cluster cluster, Session session) throws ObstacleException {
         if (!step.kind().equals("index") && session.security().isEmpty()) {
             return step.toItem(cluster, Outcome.SKIPPED, List.of("the cluster has no security"));
         }
         try {
             var outcome = step.action().run(session);
             return step.toItem(cluster, outcome, outcome == Outcome.SKIPPED ? step.details() : List.of());
-        } catch (ObstacleException failed) {
-            return step.toItem(cluster, Outcome.FAILED, List.of(failed.obstacle().text()));
         } catch (IllegalStateException unreadableSecret) {
             return step.toItem(cluster, Outcome.FAILED, List.of(String.valueOf(unreadableSecret.getMessage())));
         }

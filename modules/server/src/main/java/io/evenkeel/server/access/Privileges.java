@@ -1,5 +1,6 @@
 package io.evenkeel.server.access;
 
+import java.util.stream.Gatherers;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
@@ -54,6 +55,18 @@ public record Privileges(Set<String> onCluster, Set<Map.Entry<String, String>> o
 
     public boolean isEmpty() {
         return onCluster.isEmpty() && onIndices.isEmpty();
+    }
+
+    /** In parts with at most this many names each. */
+    public List<Privileges> split(int names) {
+        var parts = onIndices.stream()
+                .map(Map.Entry::getKey)
+                .distinct()
+                .gather(Gatherers.windowFixed(names))
+                .map(part -> new Privileges(onCluster,
+                        setOf(onIndices.stream().filter(each -> part.contains(each.getKey())))))
+                .toList();
+        return parts.isEmpty() ? List.of(this) : parts;
     }
 
     /** The body of a request to Elasticsearch's {@code _has_privileges}. */

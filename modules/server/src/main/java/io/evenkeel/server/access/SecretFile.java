@@ -1,5 +1,6 @@
 package io.evenkeel.server.access;
 
+import java.nio.file.FileAlreadyExistsException;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
 import java.io.IOException;
@@ -27,25 +28,36 @@ final class SecretFile {
         var folder = file.toAbsolutePath().resolveSibling(".").normalize();
         try {
             // Only its owner can read a temporary file.
-            var draft = Files.createTempFile(Files.createDirectories(folder), ".evenkeel", ".new");
+            var draft = Files.createTempFile(createFolder(folder), ".evenkeel", ".new");
             try {
-                shareWithServices(draft, folder);
+                shareWithServices(draft, folder, "rw-r-----");
                 Files.move(Files.writeString(draft, source.create() + "\n"), file);
             } finally {
                 Files.deleteIfExists(draft);
             }
+        } catch (FileAlreadyExistsException _) {
+            throw Obstacle.Kind.REFUSED.exception("another program has just written " + file + ". Run this again");
         } catch (IOException failed) {
             throw Obstacle.Kind.REFUSED.exception("failed to write " + file + " (" + failed.getClass().getSimpleName()
                     + "). Run this command as a user who may write to " + folder);
         }
     }
 
-    private static void shareWithServices(Path file, Path folder) throws IOException {
+    private static Path createFolder(Path folder) throws IOException {
+        var parent = folder.getParent();
+        if (parent != null && Files.notExists(folder)) {
+            createFolder(parent);
+            shareWithServices(Files.createDirectories(folder), parent, "rwxr-x---");
+        }
+        return folder;
+    }
+
+    private static void shareWithServices(Path file, Path folder, String permissions) throws IOException {
         var group = Files.readAttributes(folder, PosixFileAttributes.class).group();
         if (group.getName().equals(SERVICE_GROUP)) {
             var view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
             view.setGroup(group);
-            view.setPermissions(PosixFilePermissions.fromString("rw-r-----"));
+            view.setPermissions(PosixFilePermissions.fromString(permissions));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.server.doctor;
 
+import io.evenkeel.channels.secret.EmptySecretException;
 import io.evenkeel.server.access.ClusterNeeds;
 import io.evenkeel.server.access.ClusterRole;
 import io.evenkeel.server.access.Privileges;
@@ -37,6 +38,8 @@ import java.util.List;
  */
 record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration timeout) {
 
+    /** Elasticsearch accepts URLs of 4 KiB. */
+    private static final int NAMES_IN_A_URL = 10;
     static final String PREPARE = "evenkeel prepare --yes --user ADMINISTRATOR";
     private static final String HAS_PRIVILEGES = "/_security/user/_has_privileges";
 
@@ -83,24 +86,36 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
         if (login instanceof SigV4Login) {
             return List.of(Finding.skipped(who + " is not checked: OpenSearch cannot list its privileges"));
         }
-        String query = "?source_content_type=application/json&source=" + URLEncoder.encode(needed.asQuestion(), UTF_8);
         try (var http = new ProbeHttp(cluster.credentials(login), 1)) {
-            var answer = http.get(url, HAS_PRIVILEGES + query, timeout);
-            if (answer instanceof ProbeResponse.Response(var status, var body) && status == 200) {
-                return granted(who, Json.tree(body));
+            var findings = new ArrayList<Finding>();
+            for (var part : needed.split(NAMES_IN_A_URL)) {
+                var answer = http.get(url, HAS_PRIVILEGES + "?source_content_type=application/json&source="
+                        + URLEncoder.encode(part.asQuestion(), UTF_8), timeout);
+                if (!(answer instanceof ProbeResponse.Response(var status, var body) && status == 200)) {
+                    return List.of(unanswered(who, login, answer));
+                }
+                granted(who, Json.tree(body)).stream()
+                        .filter(finding -> finding.level() == Finding.Level.OK || !findings.contains(finding))
+                        .forEach(findings::add);
             }
-            if (answer instanceof ProbeResponse.Failed) {
-                return List.of(Finding.unknown(who + " is not checked: " + Elasticsearch.problem(answer)));
-            }
-            // OpenSearch does not have this API.
-            return List.of(answer instanceof ProbeResponse.Response(var status, var body) && status == 401
-                    && AwsRefusal.in(status, Json.tree(body)).isEmpty()
-                            ? Finding.failed(who + " is refused", fixForRefused(login))
-                            : Finding.skipped(who + " is not checked: " + Elasticsearch.problem(answer)));
+            return findings;
+        } catch (EmptySecretException empty) {
+            return List.of(Finding.failed(who + ": " + empty.getMessage(), "copy the secret from another machine"));
         } catch (IllegalArgumentException | IllegalStateException unreadable) {
             // Its secret may only be on the machines that use it.
             return List.of(Finding.skipped(who + " is not checked: " + unreadable.getMessage()));
         }
+    }
+
+    private static Finding unanswered(String who, Login login, ProbeResponse answer) {
+        String text = who + " is not checked: " + Elasticsearch.problem(answer);
+        if (!(answer instanceof ProbeResponse.Response(var status, var body)) || status == 429 || status > 500) {
+            return Finding.unknown(text);
+        }
+        // OpenSearch does not have this API, and neither has a cluster without security.
+        return status == 401 && AwsRefusal.in(status, Json.tree(body)).isEmpty()
+                ? Finding.failed(who + " is refused", fixForRefused(login))
+                : Finding.skipped(text);
     }
 
     static String fixForRefused(Login login) {

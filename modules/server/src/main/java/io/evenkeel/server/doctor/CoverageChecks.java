@@ -1,5 +1,8 @@
 package io.evenkeel.server.doctor;
 
+import io.evenkeel.server.access.ClusterNeeds;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.events.login.Login;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.FailoverCheck;
@@ -61,23 +64,42 @@ record CoverageChecks(EvenkeelConfig config) {
 
     List<Finding> check(Function<Service, ClusterId> activeOf) {
         var active = config.services().stream().map(activeOf).toList();
-        return config.clusters().stream().filter(cluster -> active.contains(cluster.id())).map(this::check).toList();
+        return config.clusters()
+                .stream()
+                .filter(cluster -> active.contains(cluster.id()))
+                .flatMap(cluster -> check(cluster).stream())
+                .toList();
     }
 
-    private Finding check(Cluster cluster) {
+    private List<Finding> check(Cluster cluster) {
         try (var http = new ProbeHttp(cluster.credentials(cluster.login()), 1)) {
             var answer = http.get(cluster.urls().getFirst().toString(), METADATA, TIMEOUT);
             var metadata = answer instanceof ProbeResponse.Response(var status, var body) && status == 200
                     ? Json.tree(body).get("metadata")
                     : null;
-            return metadata == null ? notListed(cluster, Elasticsearch.problem(answer)) : finding(cluster, metadata);
+            return metadata == null
+                    ? notListed(cluster, Elasticsearch.problem(answer))
+                    : Stream.concat(Stream.of(finding(cluster, metadata)), findOutsideRoles(cluster, metadata))
+                            .toList();
         } catch (IllegalArgumentException | IllegalStateException unusable) {
             return notListed(cluster, String.valueOf(unusable.getMessage()));
         }
     }
 
-    private static Finding notListed(Cluster cluster, String problem) {
-        return Finding.unknown("the indices of " + cluster.id() + " cannot be listed: " + problem);
+    private static List<Finding> notListed(Cluster cluster, String problem) {
+        return List.of(Finding.unknown("the indices of " + cluster.id() + " cannot be listed: " + problem));
+    }
+
+    private Stream<Finding> findOutsideRoles(Cluster cluster, JsonNode metadata) {
+        var needs = new ClusterNeeds(config, cluster);
+        var replicated = config.directIn(cluster.id()).stream().filter(DirectIndex::isReplicated).toList();
+        return indices(metadata).filter(_ -> !cluster.login().equals(Login.NONE))
+                .filter(index -> !needs.allowsReplicationOf(index.name()) && index.aliases()
+                        .stream()
+                        .anyMatch(alias -> replicated.stream().anyMatch(entry -> entry.covers(alias))))
+                .map(index -> Finding.warning(cluster.id() + ": " + index.name()
+                        + " is listed only by its alias, so the roles of 'prepare' do not allow its replication",
+                        "add a pattern that matches it to the indices of the service. Then: " + AccessChecks.PREPARE));
     }
 
     private Finding finding(Cluster cluster, JsonNode metadata) {

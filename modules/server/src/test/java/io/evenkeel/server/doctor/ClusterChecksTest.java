@@ -1,5 +1,7 @@
 package io.evenkeel.server.doctor;
 
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import io.evenkeel.server.config.ClusterLogin;
 import io.evenkeel.channels.secret.Secrets;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -204,6 +206,38 @@ class ClusterChecksTest {
             assertThat(finding.level()).isEqualTo(Finding.Level.WARNING);
             assertThat(finding.text()).startsWith("a has indices that no check covers: " + uncovered + ". ");
         });
+    }
+
+    @Test
+    void thePrivilegesOnManyIndicesAreChecked() throws Exception {
+        lacking = "admin index-79 manage";
+        String names = IntStream.range(0, 80).mapToObj(number -> "index-" + number).collect(Collectors.joining(", "));
+        cluster.createContext("/_security", exchange -> {
+            refusedPath = exchange.getRequestURI().toString().length() > 4096 ? "/_security" : "none";
+            answer(exchange);
+        });
+
+        assertThat(problems(withExternal(names))).extracting(Finding::text)
+                .containsExactly("a: the admin login lacks manage on index-79");
+    }
+
+    @Test
+    void privilegesThatABusyClusterDoesNotTellAreUnknown() throws Exception {
+        refusedPath = "/_security";
+        refusal = 503;
+
+        assertThat(problems(FILE)).isNotEmpty().allMatch(finding -> finding.level() == Finding.Level.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"ratings | true", "ratings, rev* | false"})
+    void aReplicatedIndexNeedsMoreThanItsAlias(String listed, boolean isNamed) {
+        String file = withExternal(listed).replace("external, timeField: time", "replication");
+
+        assertThat(new CoverageChecks(config(file)).beforeStart()
+                .stream()
+                .anyMatch(finding -> String.valueOf(finding.text()).contains("reviews is listed only by its alias")))
+                .isEqualTo(isNamed);
     }
 
     private static String withExternal(String names) {
