@@ -1,5 +1,6 @@
 package io.evenkeel.cli.orders;
 
+import io.evenkeel.core.text.ReportTimes;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.actions.DirectSwitch;
 import io.evenkeel.actions.FailoverRehearsal;
@@ -124,7 +125,11 @@ final class OperationRun {
     }
 
     private static String explain(GateAnswer gate, OrderDraft draft) {
+        var changesAt = gate.nextCheckAt();
         return ": " + gate.detail() + "."
+                + (changesAt == null
+                        ? ""
+                        : " Try again " + ReportTimes.relative(changesAt, draft.order().givenAt()) + ".")
                 + (draft.plan().canForce(gate.gate())
                         ? " To override this gate once, add: --force " + gate.gate()
                         : "");

@@ -167,6 +167,10 @@ public final class UnreplicatedCommand implements Callable<Integer> {
                         new DocumentId(row.id(), row.routing()).toString(), row.deletes() ? "delete" : "index",
                         Objects.requireNonNullElse(row.error(), "-")));
         options.print(table);
+        if (result.counts().containsKey(UnreplicatedWrite.State.MISSING) && !discards) {
+            options.print(
+                    "To create the missing ones, use --apply --create. An application may have deleted some on purpose.");
+        }
         if (result.left() > 0) {
             options.print(applies
                     ? "The others stay saved. To remove them, use --export FILE --discard."

@@ -365,9 +365,9 @@ class GatesTest {
         var dry = new DecisionWorld(false);
         dry.node("d1", NodeState.DOWN).later(60).hold("primary").release("primary").later(60);
         assertThat(dry.last().verdict()).isEqualTo(Verdict.DRY_RUN);
-        assertThat(dry.last().reason()).contains("would have acted 1 times here");
+        assertThat(dry.last().reason()).endsWith("is in dry run");
         dry.node("d1", NodeState.UP).node("d2", NodeState.DOWN).later(60);
-        assertThat(dry.last().reason()).contains("would have acted 2 times here");
+        assertThat(dry.last().reason()).contains("would have acted here 1 time before");
         dry.set(StandingOrder.Kind.ARM, "primary/failover").later(1);
         assertThat(dry.requests).as("armed for something else").isEmpty();
         dry.set(StandingOrder.Kind.ARM, "primary/replace");

@@ -116,7 +116,7 @@ class OrdersInForceTest {
                 .containsSubsequence("evenkeel release primary --disarm", "evenkeel arm primary");
 
         world.apply(new DecisionInput.StandingOrderReleased("disarm/primary#ann")).later(1);
-        assertThat(world.last().reason()).contains("would have acted 1 times");
+        assertThat(world.last().reason()).endsWith("is in dry run");
     }
 
     @Test

@@ -128,6 +128,10 @@ public final class TopicBootstrap {
             try {
                 create(admin, made);
                 return;
+            } catch (InvalidReplicationFactorException tooFewBrokers) {
+                throw new InvalidReplicationFactorException(
+                        tooFewBrokers.getMessage() + " Start more brokers, or lower kafka.replicationFactor",
+                        tooFewBrokers);
             } catch (PolicyViolationException | InvalidConfigurationException | InvalidRequestException refused) {
                 LOG.atWarn()
                         .addKeyValue("without", optional)

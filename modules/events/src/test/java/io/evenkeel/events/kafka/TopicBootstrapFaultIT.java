@@ -167,6 +167,14 @@ final class TopicBootstrapFaultIT {
     }
 
     @Test
+    void tooFewBrokersNameTheSetting() {
+        try (var admin = Admin.create(kafka.admin("test"))) {
+            assertThatThrownBy(() -> TopicBootstrap.ensure(admin, List.of(new Topics("too-few.").drills()), (short) 3,
+                    Duration.ZERO, _ -> {})).hasMessageContaining("lower kafka.replicationFactor");
+        }
+    }
+
+    @Test
     void noBrokerByTheDeadlineIsSaidInOneLine() {
         var nobody = new KafkaSettings(Map.of("bootstrap.servers", "127.0.0.1:1", "admin.request.timeout.ms", "500",
                 "admin.default.api.timeout.ms", "1000"));

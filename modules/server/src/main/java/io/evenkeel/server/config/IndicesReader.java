@@ -134,11 +134,7 @@ final class IndicesReader {
 
     private static DirectIndex externalIndex(Section entry, List<DirectIndex> earlier) {
         String name = directName(entry, earlier);
-        String timeField = entry.text("timeField");
-        if (timeField.isBlank()) {
-            entry.complain("timeField", "must name a date field, such as updated_at, but is empty");
-        }
-        return new DirectIndex(name, timeField, maxLag(entry));
+        return new DirectIndex(name, entry.text("timeField"), maxLag(entry));
     }
 
     private QueuedIndex queuedIndex(Section entry, ServiceId service, ClusterId primary, ClusterId standby) {

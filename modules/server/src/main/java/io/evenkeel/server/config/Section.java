@@ -77,7 +77,7 @@ final class Section {
     }
 
     String text(String key) {
-        return optionalText(key).orElseGet(() -> {
+        return optionalText(key).filter(text -> !text.isBlank()).orElseGet(() -> {
             complaints.add(node, at(key), "is missing");
             return "missing";
         });

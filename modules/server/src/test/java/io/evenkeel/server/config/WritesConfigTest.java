@@ -107,7 +107,7 @@ final class WritesConfigTest {
             {name: "p,q", filledBy: external, timeField: at}       | must be a name or a pattern
             {name: .., filledBy: external, timeField: at}          | must be a name or a pattern
             {name: p, filledBy: ccr}                               | was 'ccr'
-            {name: p, filledBy: external, timeField: ""}           | timeField: must name a date field
+            {name: p, filledBy: external, timeField: ""}           | timeField: is missing
             {name: p, filledBy: external}                          | timeField: is missing
             {name: p, filledBy: external, timeField: at, epoch: 2} | epoch: is not a key here
             {name: "order*", filledBy: external, timeField: at}    | must be listed once

@@ -1,5 +1,6 @@
 package io.evenkeel.core.decision.gate;
 
+import io.evenkeel.core.text.Plural;
 import static io.evenkeel.core.decision.event.GateAnswer.no;
 import static io.evenkeel.core.decision.event.GateAnswer.notYet;
 import static io.evenkeel.core.decision.event.GateAnswer.yes;
@@ -53,7 +54,10 @@ final class ModeGates {
     static GateAnswer armed(GateContext.Automatic context) {
         return armed(context, () -> {
             var runs = context.state().dryRunsIncluding(context.fault(), context.now());
-            return "dry run: would have acted " + runs.times() + " times here since " + runs.since();
+            return "Evenkeel is in dry run" + (runs.times() == 1
+                    ? ""
+                    : ", and would have acted here " + Plural.of(runs.times() - 1, "time") + " before, since "
+                            + runs.since());
         });
     }
 
