@@ -2,7 +2,6 @@ package io.evenkeel.replication;
 
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.StateStore;
-import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Owners;
 import io.evenkeel.writer.Obstacle;
@@ -33,7 +32,7 @@ final class OwnerCheck {
         var ofTarget = clusters.store().readOwners();
         for (String name : rules.selection().findNames(rules.source(), rules.registry())) {
             var copy = rules.target().indices().get(name);
-            IndexMetadata index = rules.source().indices().getOrDefault(name, copy);
+            var index = rules.source().indices().containsKey(name) ? rules.source().indices().get(name) : copy;
             String service = index == null ? null : ofTarget.find(index).or(() -> ofSource.find(index)).orElse(null);
             if (service != null && isFirst && copy == null) {
                 allowed.add(name);
