@@ -59,7 +59,10 @@ passed "three machines run all processes, and the standby has the document"
 
 eventually stack evenkeel doctor --timeout 1m
 quietly stack evenkeel arm search failover --reason test
-stack confirm --yes || { cp aws-report.md "$log" && fail "stack confirm"; }
+if ! stack confirm --yes; then
+  { cat aws-report.md && stack evenkeel why primary || true; tail -n 20 "$work"/{primary,standby}.log; } >"$log" 2>&1
+  fail "stack confirm"
+fi
 passed "stack confirm has passed"
 [ ! -e "$work/denied" ] || ! grep -v signing-key/ "$work/denied" >"$log" || fail "a role does not allow these calls"
 passed "AWS has denied only the signing keys of other machines"
