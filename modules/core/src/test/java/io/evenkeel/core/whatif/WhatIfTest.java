@@ -118,7 +118,7 @@ class WhatIfTest {
         assertThat(outlook(Fleet.inThreeZones().dryRun().without("primary/d1"), "primary/d1")).satisfies(line -> {
             assertThat(line.verdict()).isEqualTo("DRY_RUN");
             assertThat(line.after()).isEqualTo(Duration.ofMinutes(5));
-            assertThat(line.stoppedBy()).startsWith("armed: dry run");
+            assertThat(line.stoppedBy()).startsWith("armed: Evenkeel is in dry run");
         });
     }
 
