@@ -7,6 +7,7 @@ import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /** An order for an operation that is not given yet, and what it would do now. */
@@ -14,6 +15,10 @@ public record OrderDraft(OneTimeOrder order, OperationPlan plan) {
 
     /** By then DECISION has answered the order, or it has expired. An answer needs some time to arrive. */
     public static final Duration ANSWERED_WITHIN = OneTimeOrder.STARTS_WITHIN.plusSeconds(15);
+
+    public Instant draftedAt() {
+        return order.givenAt();
+    }
 
     public String incident() {
         return plan.start().incident();

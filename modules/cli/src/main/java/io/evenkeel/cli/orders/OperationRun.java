@@ -129,7 +129,7 @@ final class OperationRun {
         return ": " + gate.detail() + "."
                 + (changesAt == null
                         ? ""
-                        : " Try again " + ReportTimes.relative(changesAt, draft.order().givenAt()) + ".")
+                        : " Try again " + ReportTimes.relative(changesAt, draft.draftedAt()) + ".")
                 + (draft.plan().canForce(gate.gate())
                         ? " To override this gate once, add: --force " + gate.gate()
                         : "");
