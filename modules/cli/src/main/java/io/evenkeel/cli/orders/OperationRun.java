@@ -127,9 +127,7 @@ final class OperationRun {
     private static String explain(GateAnswer gate, OrderDraft draft) {
         var changesAt = gate.nextCheckAt();
         return ": " + gate.detail() + "."
-                + (changesAt == null
-                        ? ""
-                        : " Try again " + ReportTimes.relative(changesAt, draft.draftedAt()) + ".")
+                + (changesAt == null ? "" : " Try again " + ReportTimes.relative(changesAt, draft.draftedAt()) + ".")
                 + (draft.plan().canForce(gate.gate())
                         ? " To override this gate once, add: --force " + gate.gate()
                         : "");
