@@ -79,11 +79,12 @@ final class ReplicateServiceFaultIT extends ShopServiceFixture {
         shop.awaitLog("the pipeline replicates @");
 
         service.moveTo(STANDBY, AUTOMATIC);
+        shop.awaitLog("source=\"standby\"");
         shop.call(STANDBY, "PUT", "/@/_alias/@-new", "");
         service.awaitCaughtUp(PRIMARY);
 
         assertThat(shop.once(2, "--refill", "@")).contains("evenkeel rewind @ --refill @");
-        assertThat(shop.alias("@-new")).containsExactly(shop.name);
+        assertThat(shop.alias("@-new")).containsExactly("@");
         assertThat(shop.documents(STANDBY, "@")).hasSize(10);
     }
 
