@@ -1,5 +1,6 @@
 package io.evenkeel.cli.platform;
 
+import io.evenkeel.server.access.ClusterNeeds;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.LoginOptions;
 import io.evenkeel.cli.OutputOption;
@@ -51,6 +52,10 @@ public final class PrepareCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         var read = config.read();
         var preparation = new Preparation(read, chosenIn(read), applicationUsers);
+        preparation.clusters()
+                .stream()
+                .flatMap(cluster -> new ClusterNeeds(read, cluster).describeSharedLogins().stream())
+                .forEach(text -> spec.commandLine().getErr().println("warning: " + text));
         if (confirmed) {
             preparation.create(cluster -> login.credentials(cluster, isStandby(read, cluster)), this::add);
         } else {

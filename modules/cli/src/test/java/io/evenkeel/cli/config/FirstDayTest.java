@@ -81,6 +81,14 @@ class FirstDayTest {
     }
 
     @Test
+    void anEmptySecretIsAnError() throws IOException {
+        Files.writeString(folder.resolve("empty"), "\n");
+
+        assertThat(call(2, FILE + "api: {tokens: [{name: ann, token: {file: DIR/empty}}]}", "config check"))
+                .contains(folder.resolve("empty") + " is empty");
+    }
+
+    @Test
     void noTokenHasTheNameOfEvenkeel() throws IOException {
         assertThat(call(2, FILE + "api: {tokens: [{name: Evenkeel, token: {env: A}}]}", "config check"))
                 .contains("api.tokens[0].name: must not be 'Evenkeel'");

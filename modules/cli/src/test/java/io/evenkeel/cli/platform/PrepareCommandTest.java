@@ -1,5 +1,10 @@
 package io.evenkeel.cli.platform;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.net.InetSocketAddress;
+import java.net.InetAddress;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.cli.Evenkeel;
@@ -18,6 +23,8 @@ final class PrepareCommandTest {
 
     @TempDir
     private Path folder;
+    private String primary = "http://127.0.0.1:1";
+    private String adminOfPrimary = "";
 
     private String prepare(int exitCode, String... arguments) throws IOException {
         var config = Files.writeString(folder.resolve("evenkeel.yaml"), """
@@ -25,15 +32,15 @@ final class PrepareCommandTest {
                 schemaRegistry: {url: "http://127.0.0.1:1"}
                 vantages: [{name: a, zone: a}]
                 clusters:
-                  - {id: primary, seeds: ["http://127.0.0.1:1"], user: agent, password: {file: %s}}
-                  - {id: standby, seeds: ["http://127.0.0.1:1"]}
+                  - {id: primary, seeds: ["%s"], user: agent, password: {file: %s}%s}
+                  - {id: standby, seeds: ["http://127.0.0.1:2"]}
                 services:
                   - name: search
                     primary: primary
                     standby: standby
                     dns: {strategy: health-check, healthCheckId: h, checkRecords: false}
                     indices: [{name: shop, filledBy: replication}, {name: evenkeel-drill, filledBy: replication}]
-                """.formatted(folder.resolve("agent.password")));
+                """.formatted(primary, folder.resolve("agent.password"), adminOfPrimary));
         var printed = new StringWriter();
         var out = new PrintWriter(printed, true);
         var words = Stream.concat(Stream.of("prepare", "--config", config.toString()), Stream.of(arguments));
@@ -58,6 +65,32 @@ final class PrepareCommandTest {
         assertThat(Json.tree(prepare(0, "standby", "--output", "json")).findValuesAsText("name"))
                 .contains("evenkeel-canary")
                 .doesNotContain("evenkeel-drill");
+    }
+
+    @Test
+    void aLoginForTwoRolesGetsAWarning() throws IOException {
+        assertThat(prepare(0)).doesNotContain("warning");
+        adminOfPrimary = ", admin: {user: agent, password: {file: %s}}".formatted(folder.resolve("agent.password"));
+
+        assertThat(prepare(0)).contains("the user agent gets the privileges of evenkeel-agent and evenkeel-admin");
+    }
+
+    @Test
+    void aClusterThatStopsAnsweringIsNotAskedForEachItem() throws IOException {
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", HttpExchange::close);
+        server.createContext("/_", exchange -> {
+            exchange.sendResponseHeaders(200, 2);
+            exchange.getResponseBody().write("{}".getBytes(UTF_8));
+            exchange.close();
+        });
+        server.start();
+        primary = "http://127.0.0.1:" + server.getAddress().getPort();
+        try {
+            assertThat(prepare(1, "primary", "--yes")).contains("the cluster does not answer", ", 1 failed.");
+        } finally {
+            server.stop(0);
+        }
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.evenkeel.server.access;
 
+import io.evenkeel.server.config.ClusterLogin;
+import java.util.ArrayList;
+import java.util.TreeMap;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.event.Mark;
@@ -45,6 +48,23 @@ public record ClusterNeeds(EvenkeelConfig config, EvenkeelConfig.Cluster cluster
             case DRILL -> config.drills().login().map(Login.class::cast).orElse(Login.NONE);
             case APPLICATION -> Login.NONE;
         };
+    }
+
+    /** A sentence for each user or API key that stands for several roles. */
+    public List<String> describeSharedLogins() {
+        var byLogin = new TreeMap<String, List<String>>();
+        for (var role : roles()) {
+            if (!borrowsLogin(role) && login(role) instanceof ClusterLogin(var user, var secret)) {
+                byLogin.computeIfAbsent(user == null ? "the API key in " + secret.source() : "the user " + user,
+                        _ -> new ArrayList<>()).add(role.roleName());
+            }
+        }
+        return byLogin.entrySet()
+                .stream()
+                .filter(login -> login.getValue().size() > 1)
+                .map(login -> "in " + cluster.id() + ", " + login.getKey() + " gets the privileges of "
+                        + String.join(" and ", login.getValue()) + ". Give each role its own login")
+                .toList();
     }
 
     /** Whether {@code manage} is not set, so that the writer's login stands in for it. */

@@ -1,0 +1,32 @@
+package io.evenkeel.server.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SecretFileTest {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void missingFoldersAreCreated() throws Exception {
+        var file = folder.resolve("secrets/primary/agent");
+        SecretFile.write(file, () -> "new");
+
+        assertThat(file).hasContent("new");
+    }
+
+    @Test
+    void aFileThatAppearsMeanwhileStays() throws Exception {
+        var file = Files.writeString(folder.resolve("agent"), "old");
+
+        assertThatThrownBy(() -> SecretFile.write(file, () -> "new")).hasMessageContaining("Run this again");
+        assertThat(file).hasContent("old");
+        assertThat(folder.toFile().list()).containsExactly("agent");
+    }
+}
