@@ -236,12 +236,12 @@ class DataAlertsTest {
     }
 
     @Test
-    void theOpenAlertSaysWhenThePrimaryIsReady() {
+    void theOpenAlertSaysWhenThePrimaryHasCaughtUp() {
         moveTo(STANDBY);
         compareForAMinute(5, 9, null);
         assertThat(named(AlertName.SERVICE_UNPROTECTED).getLast().title()).contains("has not caught up");
         compareForAMinute(9, 9, null);
-        assertThat(named(AlertName.SERVICE_UNPROTECTED).getLast().title()).contains("ready for a failback");
+        assertThat(named(AlertName.SERVICE_UNPROTECTED).getLast().title()).contains("primary has caught up");
         tickFor(60);
         assertThat(named(AlertName.SERVICE_UNPROTECTED).getLast().title()).contains("may lack data");
     }

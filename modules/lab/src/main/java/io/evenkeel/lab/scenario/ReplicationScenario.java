@@ -78,7 +78,7 @@ final class ReplicationScenario {
     void awaitRewound() throws InterruptedException {
         stage.act("the primary returns", lab::restartPrimary);
         awaitAlert(AlertName.UNREPLICATED_WRITES);
-        stage.await("the primary is rewound", Alert.class, alert -> alert.title().contains("ready for a failback"),
+        stage.await("the primary is rewound", Alert.class, alert -> alert.title().contains("has caught up"),
                 Alert::title, WITHIN);
     }
 
