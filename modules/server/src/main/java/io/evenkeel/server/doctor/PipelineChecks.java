@@ -129,7 +129,8 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
                 .stream()
                 .filter(gate -> !gate.isYes())
                 .map(gate -> new Finding(gate.gate().isDryRun() ? Finding.Level.WARNING : Finding.Level.FAILED,
-                        no + gate.gate() + ": " + gate.detail(), fix));
+                        no + gate.gate() + ": " + gate.detail(),
+                        gate.blocks() ? fix : "this ends by itself. Check again with: " + fix));
         var all = Stream.concat(check.problems().stream().map(text -> Finding.failed(no + text, fix)), gates).toList();
         return all.isEmpty() && !check.isYes() ? List.of(Finding.failed(no + check.decision().reason(), fix)) : all;
     }
