@@ -28,7 +28,9 @@ final class OwnerCheck {
     /** @throws ObstacleException if a service owns a selected index */
     void require(IndexRules rules) throws ObstacleException {
         boolean isFirst = inSource == null;
-        var ofSource = inSource == null ? readSource() : inSource;
+        var ofSource = inSource == null
+                ? StateStore.readIfAllowed(clusters.source(), StateStore::readOwners).orElse(Owners.NONE)
+                : inSource;
         var ofTarget = clusters.store().readOwners();
         for (String name : rules.selection().findNames(rules.source(), rules.registry())) {
             var copy = rules.target().indices().get(name);
@@ -45,15 +47,4 @@ final class OwnerCheck {
         inSource = ofSource;
     }
 
-    private Owners readSource() throws ObstacleException {
-        try {
-            return new StateStore(clusters.source().client()).readOwners();
-        } catch (ObstacleException failed) {
-            // The login of the source need not read that index.
-            if (failed.obstacle().kind() == Obstacle.Kind.REFUSED) {
-                return Owners.NONE;
-            }
-            throw failed;
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.cluster;
 
+import java.util.Optional;
 import io.evenkeel.replication.rules.Owners;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -58,21 +59,46 @@ public final class StateStore {
 
     /** Returns the new registry. The change runs again if another process has written meanwhile. */
     public synchronized Registry update(UnaryOperator<Registry> change) throws ObstacleException {
+        var stored = update(REGISTRY, Registry.class, Registry.EMPTY, registry, change);
+        registry = stored;
+        return stored == null ? Registry.EMPTY : stored.value();
+    }
+
+    /** Returns null if there was no such document, and the change has left it {@code empty}. */
+    private <T> @Nullable Stored<T> update(String id, Class<T> type, T empty, @Nullable Stored<T> known,
+            UnaryOperator<T> change) throws ObstacleException {
         while (true) {
-            var found = read(REGISTRY, Registry.class, registry);
-            var current = found == null ? Registry.EMPTY : found.value();
+            var found = read(id, type, known);
+            var current = found == null ? empty : found.value();
             var next = change.apply(current);
             if (next.equals(current)) {
-                return next;
+                return found;
             }
             if (found == null) {
                 create();
             }
-            var written = write(REGISTRY, next, found);
+            var written = write(id, next, found);
             if (written != null) {
-                registry = written;
-                return next;
+                return written;
             }
+        }
+    }
+
+    /** Reads from the store of a cluster. */
+    @FunctionalInterface
+    public interface Reader<T> {
+        T read(StateStore store) throws ObstacleException;
+    }
+
+    /** For the source, whose login need not read this index. Empty if it may not. */
+    public static <T> Optional<T> readIfAllowed(Cluster cluster, Reader<T> reader) throws ObstacleException {
+        try {
+            return Optional.of(reader.read(new StateStore(cluster.client())));
+        } catch (ObstacleException failed) {
+            if (failed.obstacle().kind() == Obstacle.Kind.REFUSED) {
+                return Optional.empty();
+            }
+            throw failed;
         }
     }
 
@@ -83,17 +109,7 @@ public final class StateStore {
 
     /** Records that the writers of this service copy these indices. */
     public void addOwner(ServiceId service, Selection selection) throws ObstacleException {
-        while (true) {
-            var found = read(OWNERS, Owners.class, null);
-            var current = found == null ? Owners.NONE : found.value();
-            var next = current.with(service.value(), selection.patterns());
-            if (found == null) {
-                create();
-            }
-            if (next.equals(current) || write(OWNERS, next, found) != null) {
-                return;
-            }
-        }
+        update(OWNERS, Owners.class, Owners.NONE, null, owners -> owners.with(service.value(), selection.patterns()));
     }
 
     static void createIndex(ClusterClient cluster, String name, String mapping) throws ObstacleException {

@@ -48,17 +48,12 @@ public record Creation(Clusters clusters, Consumer<String> events) {
         return definition;
     }
 
+    /** If the login may not read that, swapped URLs still meet other data. */
     private boolean isCopyOf(Catalog target, String name) throws ObstacleException {
-        try {
-            var link = new StateStore(clusters.source().client()).readRegistry().links().get(name);
-            return link != null && link.sourceCluster().equals(target.clusterUuid());
-        } catch (ObstacleException failed) {
-            // The login of the source need not read that index. Swapped URLs then still meet other data.
-            if (failed.obstacle().kind() == Obstacle.Kind.REFUSED) {
-                return false;
-            }
-            throw failed;
-        }
+        return StateStore.readIfAllowed(clusters.source(), StateStore::readRegistry)
+                .map(registry -> registry.links().get(name))
+                .filter(link -> link.sourceCluster().equals(target.clusterUuid()))
+                .isPresent();
     }
 
     private static ObstacleException otherData() {

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 /** Is Evenkeel armed here, and must a person approve first? */
 final class ModeGates {
 
+    private static final String DRY_RUN = "Evenkeel is in dry run";
+
     private ModeGates() {}
 
     /** A dry run asks nobody to approve. */
@@ -54,7 +56,7 @@ final class ModeGates {
     static GateAnswer armed(GateContext.Automatic context) {
         return armed(context, () -> {
             var runs = context.state().dryRunsIncluding(context.fault(), context.now());
-            return "Evenkeel is in dry run" + (runs.times() == 1
+            return DRY_RUN + (runs.times() == 1
                     ? ""
                     : ", and would have acted here " + Plural.of(runs.times() - 1, "time") + " before, since "
                             + runs.since());
@@ -63,7 +65,7 @@ final class ModeGates {
 
     /** An order in dry run does not count among the actions that Evenkeel would have taken. */
     static GateAnswer armedForOrder(GateContext context) {
-        return armed(context, () -> "Evenkeel is in dry run");
+        return armed(context, () -> DRY_RUN);
     }
 
     private static GateAnswer armed(GateContext context, Supplier<String> dryRun) {
