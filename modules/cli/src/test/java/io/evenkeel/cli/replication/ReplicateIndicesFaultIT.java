@@ -120,6 +120,9 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
 
         assertThat(shop.alias("@")).containsExactly("@-2");
         assertThat(shop.retired()).hasSize(1);
+        assertThat(shop.get(STANDBY, "/_cluster/health/" + shop.retired().getFirst() + "?wait_for_status=green")
+                .path("status")
+                .asText()).as("the old copy needs no second node").isEqualTo("green");
     }
 
     @Test

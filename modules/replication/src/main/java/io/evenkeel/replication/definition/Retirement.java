@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Retirement(Clusters clusters, Consumer<String> events) {
 
+    /** A clone gets the default of one replica, with which a single node would stay yellow. */
+    private static final String CLONE = """
+            {"settings": {"index.hidden": true, "index.blocks.write": true, "index.auto_expand_replicas": "0-1"}}""";
+
     /** After the source has deleted an index, or has created it again. */
     public void afterDeletion(String name, Step.Retire step) throws ObstacleException {
         var link = step.link();
@@ -123,8 +127,7 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
     private void cloneIndex(IndexMetadata index, String name) throws ObstacleException {
         var target = clusters.target();
         var answer = target.client()
-                .send("POST", Cluster.path(index.name()) + "/_clone" + Cluster.path(name) + "?timeout=20s",
-                        "{\"settings\": {\"index.hidden\": true, \"index.blocks.write\": true}}");
+                .send("POST", Cluster.path(index.name()) + "/_clone" + Cluster.path(name) + "?timeout=20s", CLONE);
         if (!answer.errorType().equals("resource_already_exists_exception")) {
             answer.orThrow();
         }
