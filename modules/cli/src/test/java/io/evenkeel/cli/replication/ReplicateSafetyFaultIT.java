@@ -47,7 +47,7 @@ final class ReplicateSafetyFaultIT extends ShopFixture {
         shop.target = shop.url(PRIMARY);
         shop.call(PRIMARY, "DELETE", "/@", "");
 
-        assertThat(shop.once(1)).contains("Check the order of the two URLs");
+        assertThat(shop.once(1)).contains("the order of the two URLs");
 
         assertThat(shop.get(PRIMARY, "/@*")).isEmpty();
         shop.target = shop.source;

@@ -57,8 +57,8 @@ public record Creation(Clusters clusters, Consumer<String> events) {
     }
 
     private static ObstacleException otherData() {
-        return Obstacle.Kind.NEEDS_RESTORE
-                .exception("the target has other data under this name. Check the order of the two URLs");
+        return Obstacle.Kind.NEEDS_RESTORE.exception(
+                "the target has other data under this name. Unless it was restored, check the order of the two URLs");
     }
 
     public void create(Step.Create step, IndexRules rules) throws ObstacleException {
