@@ -279,7 +279,7 @@ def the_report_of_a_drill_needs_no_other_file(page):
     page.on("request", lambda request: requests.append(request.url))
     page.goto((TOKENS / "report.html").as_uri())
     expect(page.locator("header")).to_contain_text("PASSED")
-    expect(page.get_by_role("img")).to_have_count(2)
+    expect(page.get_by_role("img")).to_have_count(3)
     for device, size in SIZES.items():
         page.set_viewport_size(size)
         page.screenshot(path=SHOTS / f"report-{device}.png", full_page=True, caret="initial")

@@ -324,10 +324,13 @@ public final class Lab implements AutoCloseable {
                 .anyMatch(address -> address.getHostAddress().equals(LabPlan.standbyHost()));
     }
 
-    /** Repeats the command while a gate refuses it. */
+    /** Repeats the command while a gate refuses it. A failover in doubt leaves a rewind that a person must confirm. */
     private void awaitCommand(String... words) {
         await("evenkeel " + String.join(" ", words) + " did not succeed", HEALTHY_WITHIN, () -> {
             var result = own.run(List.of(words));
+            if (result.output().contains("a person must confirm the rewind")) {
+                log("rewind", own.run(List.of("rewind", LabPlan.SERVICE.value(), "--yes")).output().strip());
+            }
             return result.exitCode() == 0 ? List.of() : List.of(result.output());
         });
     }

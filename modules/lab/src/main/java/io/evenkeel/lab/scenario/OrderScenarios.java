@@ -102,7 +102,7 @@ final class OrderScenarios {
             stage.await("the primary has every product", () -> products.isApplied(lab.primaryUrl()), STEP_WITHIN);
         }
         awaitSuccess("the new cluster is accepted", List.of("target", "accept", LabPlan.PRIMARY.value()));
-
+        awaitSuccess("the restored copies are filled again", List.of("rewind", "search", "--yes"));
         move(LabPlan.PRIMARY);
         unblock();
         awaitSuccess("the service is protected again", List.of("can-failover"));
@@ -150,12 +150,12 @@ final class OrderScenarios {
         }
     }
 
-    /** The way back has all steps of a switch, because the primary is still blocked. */
+    /** The primary must be unblocked before the way back, because its replicated indices cannot catch up otherwise. */
     void switchKilled() throws InterruptedException {
         move(LabPlan.STANDBY);
-        killRunAtEachStep(switchTo(LabPlan.PRIMARY, "--within", "5m"), OperationStep.UNBLOCKING_TARGET,
-                OperationStep.BLOCKING_WRITES, OperationStep.CATCHING_UP, OperationStep.MOVING_TRAFFIC,
-                OperationStep.AWAITING_CLIENTS);
+        unblock();
+        killRunAtEachStep(switchTo(LabPlan.PRIMARY, "--within", "5m"), OperationStep.BLOCKING_WRITES,
+                OperationStep.CATCHING_UP, OperationStep.MOVING_TRAFFIC, OperationStep.AWAITING_CLIENTS);
         stage.require("Route 53 was changed once", () -> stage.calls(lab.failoverCall()) == 1);
         stage.require("only the standby is blocked",
                 () -> !isBlocked(lab.primaryUrl()) && isBlocked(lab.standby().url()));

@@ -80,8 +80,10 @@ public final class Indices {
 
     /** Puts a copy of each shard on every data node. */
     public static void spread(URI node) {
-        ALL.forEach(
-                index -> call(node, "PUT", "/" + index + "/_settings", "{\"index.auto_expand_replicas\": \"0-all\"}"));
+        call(node, "PUT",
+                "/" + String.join(",", ALL) + "," + REPLICATED_INDICES
+                        + ",evenkeel-*/_settings?expand_wildcards=open,hidden",
+                "{\"index.auto_expand_replicas\": \"0-all\"}");
     }
 
     /** Creates an index whose shard can't be allocated. The cluster turns red, but everything else works. */
