@@ -66,8 +66,8 @@ final class RefusedCommandsFaultIT {
                         List.of("alerts acknowledge", "alerts silence", "target retire", "config publish", "doctor",
                                 "kafka topics", "replay"))
                 .flatMap(List::stream)
-                // It needs its cluster first, and Kafka only for queued indices.
-                .filter(name -> !name.equals("restore"))
+                // They need their clusters first.
+                .filter(name -> !List.of("restore", "compare").contains(name))
                 .map(RefusedCommandsFaultIT::command)
                 .map(command -> HelpLayout.examples(command.getCommandSpec()).getFirst())
                 .map(example -> PrintedCommands.words(PrintedCommands.in(example).findFirst().orElseThrow()))
@@ -95,7 +95,7 @@ final class RefusedCommandsFaultIT {
                     primary: primary
                     standby: standby
                     dns: {strategy: health-check, healthCheckId: ID, hostedZoneId: ID, recordName: search.example.com}
-                    indices: [{name: products, filledBy: queue}]
+                    indices: [{name: products, filledBy: queue}, {name: orders, filledBy: replication}]
                 """.formatted(kafka.listener().bootstrapServers(),
                 SecuredListener.properties(kafka.listener()
                         .clientSettings("ann", cause == Cause.PASSWORD ? "wrong" : "secret",

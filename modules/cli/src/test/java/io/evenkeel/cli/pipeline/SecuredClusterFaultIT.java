@@ -282,8 +282,16 @@ final class SecuredClusterFaultIT {
                                 .stream()
                                 // It counts only while a topic is missing.
                                 .filter(operation -> operation != AclOperation.CREATE)
+                                .filter(operation -> isUsedWhileIdle(role, operation))
                                 .map(operation -> Arguments.of(role, new Right(right.resource(), right.names(),
                                         right.prefixed(), Set.of(operation))))));
+    }
+
+    /** A running process checks its rights only after Kafka has refused it something. */
+    private static boolean isUsedWhileIdle(Role role, AclOperation operation) {
+        return role == Role.SERVE
+                ? operation == AclOperation.READ
+                : role != Role.AGENT || operation != AclOperation.DESCRIBE_CONFIGS;
     }
 
     @ParameterizedTest
