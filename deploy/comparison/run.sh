@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Runs drills in labs with the default times, and draws docs/images/comparison.svg. Takes about 22 minutes. Needs Python 3.
-# Usage: deploy/comparison/run.sh [dead] [old-data] [restart]
+# Runs drills in labs with the default times, and draws docs/images/comparison.svg. Takes about 18 minutes. Needs Python 3.
+# Usage: deploy/comparison/run.sh [dead] [old-data] [restart]    default: the first two
 # The reports stay in deploy/comparison/target. The chart shows all that are there, so one drill can be repeated alone.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 reports=deploy/comparison/target
 mkdir -p "$reports"
-[ $# -gt 0 ] || set -- dead old-data restart
+[ $# -gt 0 ] || set -- dead old-data
 
 # Each drill has a new lab, which is faster than the way back, and depends on no earlier drill.
 measure() (
