@@ -42,6 +42,7 @@ public final class DrillClient implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("drill-client").factory());
     private final ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
     private volatile String lastError = "no call has ended yet";
+    private volatile @Nullable String lastFailedSearch;
 
     /**
      * @param isEvenkeel whether it follows {@code service-states} and lets searches fall back, or only follows DNS
@@ -118,9 +119,19 @@ public final class DrillClient implements AutoCloseable {
     }
 
     private DrillIndex.Hits search(List<Integer> wanted) throws IOException {
-        var hits = index.search(wanted);
-        ledger.see(hits.numbers(), Instant.now());
-        return hits;
+        try {
+            var hits = index.search(wanted);
+            ledger.see(hits.numbers(), Instant.now());
+            return hits;
+        } catch (IOException | RuntimeException failed) {
+            lastFailedSearch = Instant.now() + ": " + failed;
+            throw failed;
+        }
+    }
+
+    /** Its time and its error; empty if no search has failed. */
+    public Optional<String> describeLastFailedSearch() {
+        return Optional.ofNullable(lastFailedSearch);
     }
 
     /** Only the active cluster can show which writes are lost. */

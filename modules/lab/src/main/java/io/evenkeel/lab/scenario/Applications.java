@@ -93,7 +93,10 @@ final class Applications implements AutoCloseable {
         readBack(plain, Duration.ZERO);
         readBack(direct, Duration.ZERO);
         readBack(queued, WITHIN.dividedBy(2));
-        stage.summarize(table());
+        var failures = Stream.of(direct, queued)
+                .flatMap(client -> client.describeLastFailedSearch().stream())
+                .map("Last failed search of Evenkeel's client, at "::concat);
+        stage.summarize(Stream.concat(table().stream(), failures).toList());
         stage.require("no search of Evenkeel's client failed", () -> Stream.of(direct, queued)
                 .allMatch(client -> ClientFigures.Reads.of(client.rounds()).failed() == 0));
         stage.require("no queued write failed or was lost",
