@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.testkit.process.FreePorts;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -115,6 +116,8 @@ final class ApplicationsClientIT {
                     with pytest.raises(ConnectionError):
                         asyncio.run(connect_async(url, deadline=60).bulk(index="async", operations=operations))
                     """);
+            // As a probe of HAProxy that times out before its request is read.
+            new Socket(TwoClusters.PROXY, clusters.port).close();
             String proxy = clusters.startHaproxy(Map.of());
             awaitAnswer(proxy, "502 ");
             assertThat(put(proxy + "/haproxy/_bulk", "{\"index\":{}}\n{}\n")).startsWith("50");

@@ -16,14 +16,19 @@ final class ResettingProxy implements AutoCloseable {
         listener = new ServerSocket(port, 50, InetAddress.ofLiteral(TwoClusters.PROXY));
         var _ = threads.submit(() -> {
             while (true) {
-                try (var client = listener.accept();
-                        var server = new Socket(InetAddress.ofLiteral(TwoClusters.STANDBY), port)) {
-                    client.setSoLinger(true, 0);
-                    var _ = threads.submit(() -> client.getInputStream().transferTo(server.getOutputStream()));
-                    server.getInputStream().read();
-                }
+                var client = listener.accept();
+                var _ = threads.submit(() -> pass(client, port));
             }
         });
+    }
+
+    /** Runs in a thread of its own, because a client that sends nothing never gets an answer. */
+    private int pass(Socket client, int port) throws IOException {
+        try (client; var server = new Socket(InetAddress.ofLiteral(TwoClusters.STANDBY), port)) {
+            client.setSoLinger(true, 0);
+            var _ = threads.submit(() -> client.getInputStream().transferTo(server.getOutputStream()));
+            return server.getInputStream().read();
+        }
     }
 
     @Override
