@@ -205,7 +205,10 @@ final class Call {
                     .onCall(outcome.hasStatus(401) ? Contact.UNAVAILABLE : outcome.contact(),
                             kind == RequestKind.SEARCH, client.clock.instant());
         }
-        if (outcome instanceof Withdrawn || kind.canRepeatAfter(outcome)) {
+        if (outcome instanceof Withdrawn) {
+            // The address was only too slow, so it stays the last resort.
+            current = null;
+        } else if (kind.canRepeatAfter(outcome)) {
             tried.add(attempt.address());
             // Otherwise the attempt stays, so that abort() cannot report a write as not sent.
             current = null;

@@ -243,6 +243,30 @@ final class FallbackTest {
     }
 
     @Test
+    void aSearchReturnsToASlowStandbyIfTheClusterThatItWentBackToDies() throws Exception {
+        service.primary.fail("reset");
+        try (var transport = service.clusters().buildTransport()) {
+            await().atMost(LIMIT).until(() -> {
+                service.primary.play("reset");
+                return sourceOf(send(transport, SEARCH).join()).isFallback() && service.primary.requests.isEmpty();
+            });
+            service.standby.probe = "held";
+            service.standby.play("held");
+            var call = send(transport, SEARCH);
+            await().atMost(LIMIT).until(() -> service.standby.requests.size() == 1);
+            service.primary.play("hang");
+            service.primary.probe = "200";
+            await().atMost(LIMIT).until(() -> service.primary.requests.size() == 1);
+
+            service.primary.close();
+
+            await().atMost(LIMIT).until(() -> call.isDone() || service.standby.requests.size() == 2);
+            service.standby.release.countDown();
+            assertThat(call).succeedsWithin(LIMIT);
+        }
+    }
+
+    @Test
     void stopsSendingToASilentClusterUntilItAnswersAgain() throws Exception {
         var ahead = new AtomicLong();
         service.primary.fail("reset");
