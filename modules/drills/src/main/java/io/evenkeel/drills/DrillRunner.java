@@ -65,6 +65,7 @@ public final class DrillRunner {
     private @Nullable Instant followedAt;
     private String waitsFor = "";
     private boolean detected;
+    private boolean isUndone;
 
     private static final class Ended extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -283,6 +284,7 @@ public final class DrillRunner {
     private void undo(Runnable beforeStore) throws InterruptedException {
         if (record.run().undo() != null && gates.fault() instanceof Fault.Shell shell) {
             ShellCommand.run(shell.undo(), record.run(), () -> {});
+            isUndone = true;
             beforeStore.run();
             store(run -> run.withUndo(null));
             stages.reach("the fault is undone", "");
@@ -315,7 +317,7 @@ public final class DrillRunner {
 
     private void await(String name, Supplier<Optional<String>> obstacle, Duration limit) throws InterruptedException {
         stages.awaitNone(name, () -> {
-            var found = obstacle.get();
+            var found = now.whyOutdated().or(obstacle);
             waitsFor = found.map(why -> ": " + why).orElse("");
             return found;
         }, limit);
@@ -328,8 +330,9 @@ public final class DrillRunner {
         }
         now = Situation.read(session.fleet(), site.service());
         detected |= measurement.hasFault() && now.hasDetected(target);
-        now.whyUnprotected()
-                .or(() -> now.realFailure(record.run()))
+        // After the undo, an abort would only leave the way back to a person. So the drill waits for recent data.
+        var unprotected = isUndone ? now.whyHeld() : now.whyUnprotected();
+        unprotected.or(() -> now.realFailure(record.run()))
                 .or(() -> measurement.hasFault() ? clients.outageOver(drill.abort().outage()) : Optional.empty())
                 .ifPresent(reason -> {
                     throw new Ended(DrillRun.Status.ABORTED, reason);

@@ -71,9 +71,16 @@ record Situation(DataAge age, Optional<ClusterId> active, List<ClusterRow> clust
 
     /** Why Evenkeel could not help now. */
     Optional<String> whyUnprotected() {
-        if (age.isOld()) {
-            return Optional.of("Evenkeel has no recent data. Run: " + CommandLine.of(new Remedy.Diagnose()));
-        }
+        return whyOutdated().or(this::whyHeld);
+    }
+
+    Optional<String> whyOutdated() {
+        return age.isOld()
+                ? Optional.of("Evenkeel has no recent data. Run: " + CommandLine.of(new Remedy.Diagnose()))
+                : Optional.empty();
+    }
+
+    Optional<String> whyHeld() {
         return stops.stream()
                 .findFirst()
                 .map(order -> order.by() + " has set a " + ActiveOrders.name(order.kind(), order.subject()) + ": "

@@ -126,6 +126,25 @@ class DrillRunnerIT {
         assertUndone();
     }
 
+    @Test
+    void afterTheUndoADrillWaitsForRecentData() throws Exception {
+        search.lasts = Optional.of(Duration.ZERO);
+        nodeFailsAndReturns();
+        var looks = new AtomicInteger();
+        events.put("the fault is undone", () -> {
+            search.now = search.now.plusSeconds(11);
+            stopped = () -> {
+                if (looks.incrementAndGet() == 3) {
+                    search.pass(Duration.ZERO);
+                }
+                return false;
+            };
+        });
+
+        assertEnds(PASSED, "");
+        assertThat(looks).hasValueGreaterThanOrEqualTo(3);
+    }
+
     static Stream<Arguments> aborts() {
         return Stream.of(abort("has set a hold", search -> search.hold("search")),
                 abort("a real failure has begun", search -> search.fire(AlertName.NODE_DOWN)),
