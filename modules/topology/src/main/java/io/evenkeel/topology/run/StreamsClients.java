@@ -4,6 +4,8 @@ import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.topology.commit.PromptCommits;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
@@ -23,6 +25,8 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  * <li>A producer closes within 5 s. After a refused login it could take forever.
+ * <li>For the same reason, a flush ends if Kafka refuses the login or the TLS handshake fails. The thread then fails,
+ * and its successor reads the secrets again.
  * <li>A client that can't be made, such as while a file with certificates is missing, is tried again every second. A
  * failed thread would not be replaced.
  * </ul>
@@ -50,6 +54,28 @@ final class StreamsClients implements KafkaClientSupplier {
         @Override
         public void commitTransaction() {
             PromptCommits.measure(super::commitTransaction);
+        }
+
+        @Override
+        public void flush() {
+            long every = CLOSE_WITHIN.toSeconds();
+            var watch = ForkJoinPool.commonPool()
+                    .scheduleWithFixedDelay(this::closeIfRefused, every, every, TimeUnit.SECONDS);
+            try {
+                super.flush();
+            } finally {
+                watch.cancel(false);
+            }
+        }
+
+        private void closeIfRefused() {
+            boolean isRefused = metrics().values()
+                    .stream()
+                    .anyMatch(metric -> metric.metricName().name().equals("failed-authentication-rate")
+                            && metric.metricValue() instanceof Double rate && rate > 0);
+            if (isRefused) {
+                close(Duration.ZERO);
+            }
         }
 
         @Override
