@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The replication of a service into its inactive cluster.
  *
  * @param seconds the cluster has each write and delete that is older than this; null if it has not caught up
- * @param unreplicated writes that rewinds have saved, in both clusters; null if the inactive one may have others
+ * @param unreplicated writes that rewinds have saved, in both clusters; null if either may have others
  * @param problem why it is stopped or waits; otherwise null
  */
 public record ReplicationRow(String service, String cluster, ReplicationReading.State state, @Nullable Long seconds,
@@ -34,10 +34,10 @@ public record ReplicationRow(String service, String cluster, ReplicationReading.
         var state = known.filter(each -> each.failure() == null)
                 .map(each -> each.reading().state())
                 .orElse(ReplicationReading.State.UNKNOWN);
-        boolean isCounted = state == ReplicationReading.State.COPYING || state == ReplicationReading.State.SOURCE_LOST;
+        String problem = known.isEmpty() ? "not checked yet" : known.get().problem().orElse(null);
+        boolean isCounted = state == ReplicationReading.State.COPYING && problem == null;
         return new ReplicationRow(service.id().value(), cluster.value(), state,
                 known.flatMap(each -> each.lag(decision.asOf())).map(Duration::toSeconds).orElse(null),
-                isCounted ? comparisons.countUnreplicated(service) : null,
-                known.isEmpty() ? "not checked yet" : known.get().problem().orElse(null));
+                isCounted ? comparisons.countUnreplicated(service) : null, problem);
     }
 }

@@ -1,0 +1,47 @@
+package io.evenkeel.admin.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
+import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.core.whatif.DecisionSnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReplicationRowTest {
+    private static final DecisionPolicy.Service SEARCH =
+            new DecisionPolicy.Service(new ServiceId("search"), new ClusterId("primary"), new ClusterId("standby"),
+                    DirectIndices.of(DirectIndex.replicated("orders", DecisionPolicy.MAX_LAG)));
+
+    @ParameterizedTest
+    @CsvSource(nullValues = "-", textBlock = """
+            COPYING,     -,                       0
+            COPYING,     primary does not answer, -
+            SOURCE_LOST, primary has lost data,   -
+            REWINDING,   -,                       -
+            """)
+    void unreplicatedWritesAreCountedOnlyWhileTheReplicationWorks(ReplicationReading.State replication, String problem,
+            Long shown) {
+        var state = new DecisionState(_ -> 0);
+        state.comparisons()
+                .add(new ReplicationReading(SEARCH.id(), SEARCH.standby(), replication, Duration.ZERO, problem, 0, 0),
+                        Instant.EPOCH);
+        var policies = new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(),
+                DecisionPolicy.defaults("r1", List.of(SEARCH)));
+
+        var row = ReplicationRow.list(new DecisionSnapshot(state, policies, Instant.EPOCH)).getFirst();
+
+        assertThat(row.unreplicated()).isEqualTo(shown);
+    }
+}
