@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -41,6 +42,13 @@ final class FallbackTest {
     @BeforeEach
     void markTheStandby() {
         service.standby.mark = "200";
+    }
+
+    private void searchUntilThePrimaryIsLeftOut(Callable<Object> search) {
+        await().atMost(LIMIT).until(() -> {
+            service.primary.play("reset");
+            return sourceOf(search.call()).isFallback() && service.primary.requests.isEmpty();
+        });
     }
 
     @Test
@@ -130,10 +138,7 @@ final class FallbackTest {
         service.primary.fail("reset");
         try (var client = new ElasticsearchClient(
                 service.clusters().buildTransport(() -> Instant.now().plusSeconds(ahead.get())))) {
-            await().atMost(LIMIT).until(() -> {
-                service.primary.play("reset");
-                return sourceOf(search(client)).isFallback() && service.primary.requests.isEmpty();
-            });
+            searchUntilThePrimaryIsLeftOut(() -> search(client));
             service.primary.probe = probe;
             service.primary.play("200");
 
@@ -180,10 +185,7 @@ final class FallbackTest {
         service.primary.fail("reset");
         try (var client = new ElasticsearchClient(
                 service.clusters().buildTransport(() -> Instant.now().plusSeconds(ahead.get())))) {
-            await().atMost(LIMIT).until(() -> {
-                service.primary.play("reset");
-                return sourceOf(search(client)).isFallback() && service.primary.requests.isEmpty();
-            });
+            searchUntilThePrimaryIsLeftOut(() -> search(client));
             service.primary.fail("200");
             assertThat(sourceOf(search(client))).isEqualTo(FALLBACK);
 
@@ -246,10 +248,7 @@ final class FallbackTest {
     void aSearchReturnsToASlowStandbyIfTheClusterThatItWentBackToDies() throws Exception {
         service.primary.fail("reset");
         try (var transport = service.clusters().buildTransport()) {
-            await().atMost(LIMIT).until(() -> {
-                service.primary.play("reset");
-                return sourceOf(send(transport, SEARCH).join()).isFallback() && service.primary.requests.isEmpty();
-            });
+            searchUntilThePrimaryIsLeftOut(() -> send(transport, SEARCH).join());
             service.standby.probe = "held";
             service.standby.play("held");
             var call = send(transport, SEARCH);

@@ -46,7 +46,7 @@ final class StreamsClientsFaultIT {
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
     @Test
-    void aThreadWhoseCommitMeetsARefusedLoginIsReplaced() throws Exception {
+    void aCommitThatMeetsARefusedLoginFailsSoThatItsThreadMayBeReplaced() throws Exception {
         try (var processes = LabProcesses.over(folder.resolve("kafka")); var kafka = new SecuredKafka(processes, 1)) {
             fill(kafka);
             var streams = start(kafka);
