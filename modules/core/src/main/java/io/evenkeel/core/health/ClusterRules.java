@@ -188,11 +188,11 @@ final class ClusterRules {
             return unjudged();
         }
         boolean dataNodesDead = health.dataNodesDeadSince() != null;
-        if (isConfirmedDead() || agreedOverTime(counts -> counts.failed(dataNodesDead), worse)) {
+        if (isConfirmedDead() || agreedOverTime(ClusterState.FAILED, counts -> counts.failed(dataNodesDead), worse)) {
             return new Verdict(ClusterState.FAILED, isReplaced() ? ClusterCause.REPLACED : ClusterCause.NONE,
                     unusable() + newestSummary());
         }
-        if (agreedOverTime(ClusterCounts::failing, worse)) {
+        if (agreedOverTime(ClusterState.OVERLOADED, ClusterCounts::failing, worse)) {
             return new Verdict(ClusterState.OVERLOADED,
                     isOverloadProved() ? ClusterCause.NONE : ClusterCause.UNANSWERED, newestSummary());
         }
@@ -224,7 +224,8 @@ final class ClusterRules {
 
     /** One vantage alone may have lost its network. */
     private boolean isConfirmedDead() {
-        return ballot.majority() > 1 && agreedOverTime(ClusterCounts::gone, HealthDefaults.CONFIRMATIONS);
+        return ballot.majority() > 1
+                && agreedOverTime(ClusterState.FAILED, ClusterCounts::gone, HealthDefaults.CONFIRMATIONS);
     }
 
     private Verdict usable() {
@@ -341,12 +342,19 @@ final class ClusterRules {
         });
     }
 
-    /** The same for failures. Several that arrive at once count as one, until a newer one follows. */
-    private boolean agreedOverTime(ToIntFunction<ClusterCounts> streak, int threshold) {
+    /**
+     * The same for the failures that lead to an outage. Several that arrive at once count as one, until a newer one
+     * follows. Once the outage has begun, their times no longer matter: a result that its agent has held back can seem
+     * older than the one before.
+     */
+    private boolean agreedOverTime(ClusterState outage, ToIntFunction<ClusterCounts> streak, int threshold) {
+        if (threshold == 1 || cluster.state() == outage) {
+            return agreed(streak, threshold);
+        }
         return ballot.decides(vote -> {
             var tally = counted(vote.vantage());
-            return tally != null && streak.applyAsInt(tally.counts()) >= threshold && (threshold == 1
-                    || tally.counts().failing() + tally.counts().gone() == 0 || tally.hasFailedFor(FAILING_FOR));
+            return tally != null && streak.applyAsInt(tally.counts()) >= threshold
+                    && (tally.counts().failing() + tally.counts().gone() == 0 || tally.hasFailedFor(FAILING_FOR));
         });
     }
 

@@ -39,12 +39,16 @@ class DeadClusterTest {
     private void confirmed(int times, ClusterView view, List<Vantage> vantages) {
         for (int i = 0; i < times; i++) {
             world.now = world.now.plusSeconds(1);
-            vantages.forEach(vantage -> world.apply(new HealthInput.Probed(new ProbeResult.ClusterProbed(CLUSTER,
-                    new ProbeSource(vantage.name(), vantage.zone(), "agent", "boot-1",
-                            world.nextCounter(vantage, "_cluster")),
-                    ProbeResult.Purpose.CONFIRMATION, view,
-                    new ProbeResult.Timing(Duration.ofMillis(3), Duration.ofMillis(5), Duration.ofSeconds(30))))));
+            vantages.forEach(vantage -> confirmed(view, vantage, Duration.ofMillis(5)));
         }
+    }
+
+    private void confirmed(ClusterView view, Vantage vantage, Duration ageAtSend) {
+        world.apply(new HealthInput.Probed(new ProbeResult.ClusterProbed(CLUSTER,
+                new ProbeSource(vantage.name(), vantage.zone(), "agent", "boot-1",
+                        world.nextCounter(vantage, "_cluster")),
+                ProbeResult.Purpose.CONFIRMATION, view,
+                new ProbeResult.Timing(Duration.ofMillis(3), ageAtSend, Duration.ofSeconds(30)))));
     }
 
     private ClusterState state() {
@@ -78,6 +82,18 @@ class DeadClusterTest {
         confirmed(2, GONE, VANTAGES);
 
         assertThat(state()).isEqualTo(ClusterState.FAILED);
+    }
+
+    /** As when a zone is lost with a broker: the last vote from there is UP, and the other agents had to wait. */
+    @Test
+    void aFailureThatItsAgentHasHeldBackEndsNoOutage() {
+        confirmed(3, GONE, VANTAGES.subList(0, 2));
+        var failed = world.clusters.getLast();
+
+        confirmed(GONE, VANTAGES.getFirst(), Duration.ofSeconds(2));
+
+        assertThat(state()).isEqualTo(ClusterState.FAILED);
+        assertThat(world.clusters).last().isEqualTo(failed);
     }
 
     @Test
