@@ -1,6 +1,7 @@
 """How calls share the connections to one address."""
 
 import asyncio
+import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -30,6 +31,29 @@ def test_a_busy_caller_cannot_keep_the_connection_from_a_waiting_one(service, co
 
     assert busy.result(LIMIT) and waiting.result(LIMIT)
     assert service.primary.requests.index("/waiting") < 10
+
+
+def test_a_call_that_has_waited_for_half_of_its_time_lets_newer_ones_pass(service, connect):
+    """In order of arrival alone, each call of an overloaded client is sent just before its deadline, and all fail."""
+    client = connect(connections_per_node=1)
+    in_flight = client.official.transport.node_pool.get().services.get().in_flight
+
+    def send(target, **options):
+        call = client.send(f"GET {target}", **options)
+        wait_until(lambda: call.done() or target in (attempt.request.target for attempt in in_flight.copy()))
+        return call
+
+    service.primary.play("held")
+    send("/first")
+    wait_until(lambda: service.primary.requests)
+    send("/late", request_timeout=2)
+    time.sleep(1)
+    newer = send("/newer")
+
+    service.primary.release.set()
+
+    assert newer.result(LIMIT)
+    assert service.primary.requests[:2] == ["/first", "/newer"]
 
 
 @pytest.mark.filterwarnings("ignore::ResourceWarning", "ignore::pytest.PytestUnraisableExceptionWarning")

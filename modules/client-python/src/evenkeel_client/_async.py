@@ -2,8 +2,9 @@
 
 import asyncio
 import sys
+from collections.abc import AsyncIterator
 from concurrent.futures import Future
-from contextlib import suppress
+from contextlib import asynccontextmanager, suppress
 from contextvars import ContextVar
 from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary
@@ -13,7 +14,7 @@ from urllib3.util import wait_for_read
 from yarl import URL
 
 from ._clock import clock
-from ._pool import CONNECT_TIMEOUT, Attempt, Pool
+from ._pool import CONNECT_TIMEOUT, Attempt, Pool, next_in_line
 from ._rules.requests import Outcome, RequestKind, Response
 from ._settings import Endpoint
 
@@ -25,11 +26,37 @@ else:
 _attempt: ContextVar[Attempt] = ContextVar("attempt")
 
 
+class _Queue:
+    """Limits the connections. With aiohttp's own limit, busy tasks take each free one."""
+
+    def __init__(self, connections: int) -> None:
+        self._free = connections
+        self._waiting: dict[Attempt, asyncio.Event] = {}
+
+    @asynccontextmanager
+    async def turn(self, attempt: Attempt) -> AsyncIterator[None]:
+        admitted = self._waiting[attempt] = asyncio.Event()
+        self._admit_first()
+        try:
+            await admitted.wait()
+            yield
+        finally:
+            if admitted.is_set():
+                self._free += 1
+                self._admit_first()
+            else:
+                del self._waiting[attempt]
+
+    def _admit_first(self) -> None:
+        if self._waiting and self._free:
+            self._free -= 1
+            self._waiting.pop(next_in_line(self._waiting)).set()
+
+
 class _Session(NamedTuple):
     loop: asyncio.AbstractEventLoop
     http: aiohttp.ClientSession
-    turns: asyncio.Semaphore
-    """Serves in order of arrival. With aiohttp's own limit, busy tasks take each free connection."""
+    queue: _Queue
 
 
 class AsyncPool(Pool):
@@ -47,7 +74,7 @@ class AsyncPool(Pool):
         try:
             async with timeout(None) as limit:
                 self._in_flight[attempt] = (session.loop, limit)
-                async with session.turns:
+                async with session.queue.turn(attempt):
                     return await self._request(session.http, attempt)
         except (aiohttp.ClientError, OSError, asyncio.TimeoutError) as error:
             return attempt.error(error)
@@ -78,7 +105,7 @@ class AsyncPool(Pool):
                 timeout=aiohttp.ClientTimeout(total=None, sock_connect=CONNECT_TIMEOUT),
                 connector=_Connector(self._endpoint),
             )
-            session = self._session = _Session(loop, http, asyncio.Semaphore(self._endpoint.connections_per_node))
+            session = self._session = _Session(loop, http, _Queue(self._endpoint.connections_per_node))
         return session
 
     def abort(self, attempt: Attempt) -> None:

@@ -15,7 +15,7 @@ from http.client import HTTPConnection, HTTPException
 from urllib3.util import wait_for_read, wait_for_write
 
 from ._clock import clock
-from ._pool import CONNECT_TIMEOUT, Attempt, Pool
+from ._pool import CONNECT_TIMEOUT, Attempt, Pool, next_in_line
 from ._rules.requests import Outcome, Response
 from ._settings import Endpoint
 
@@ -73,9 +73,8 @@ class BlockingPool(Pool):
         return connection
 
     def _admit_first(self) -> None:
-        """In order of arrival. Otherwise busy threads take each free connection, and the others reach the deadline."""
         if self._queue and len(self._in_use) < self._endpoint.connections_per_node:
-            first = next(iter(self._queue))
+            first = next_in_line(self._queue)
             self._in_use[first] = self._idle.pop() if self._idle else _Connection(self._endpoint.url.host)
             self._queue.pop(first).release()
 

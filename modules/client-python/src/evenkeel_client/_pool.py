@@ -4,7 +4,7 @@ import gzip
 import ssl
 import time
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 
 from elastic_transport import HttpHeaders, TransportError
 
@@ -26,6 +26,7 @@ class Attempt:
         self.request = request
         self.source = source
         self.started_at = time.monotonic()
+        self.late_at = (self.started_at + deadline) / 2
         self.is_sent = False
         self.is_aborted = False
         self._deadline = deadline
@@ -58,6 +59,20 @@ class Attempt:
             error = NotSentTlsError(reason) if isinstance(cause, ssl.SSLError) else NotSentError(reason)
         error.__cause__ = cause
         return error
+
+
+def next_in_line(waiting: Collection[Attempt]) -> Attempt:
+    """Returns the attempt that gets a free connection.
+
+    They go in order of arrival, or busy callers would take each connection. But one that has waited for half of its
+    time lets newer ones pass. Otherwise an overloaded client would send each request just before its deadline, and
+    none would get its answer.
+    """
+    now = time.monotonic()
+    for attempt in waiting:
+        if now < attempt.late_at:
+            break
+    return attempt
 
 
 class Pool(ABC):

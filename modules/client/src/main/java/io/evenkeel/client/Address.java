@@ -3,7 +3,7 @@ package io.evenkeel.client;
 import java.net.InetAddress;
 
 /** One address of a cluster: a node, or a node of its load balancer. */
-record Address(InetAddress ip, AddressHealth health) {
+record Address(InetAddress ip, AddressHealth health, ConnectionQueue queue) {
     boolean isUp() {
         return health.state() == AddressHealth.State.UP;
     }

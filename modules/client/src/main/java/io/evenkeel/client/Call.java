@@ -192,7 +192,8 @@ final class Call {
         exchange.outcome().thenAccept(outcome -> onEnd(attempt, outcome));
         var reason = abortReason;
         if (reason == null) {
-            side.pool().send(address.ip(), isFallback ? request.refusingPartialResults() : request, exchange);
+            var outgoing = isFallback ? request.refusingPartialResults() : request;
+            address.queue().add(exchange, timeLeft(), () -> side.pool().send(address.ip(), outgoing, exchange));
         } else {
             exchange.fail(reason);
         }

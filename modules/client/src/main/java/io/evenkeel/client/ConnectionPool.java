@@ -141,8 +141,9 @@ final class ConnectionPool implements AutoCloseable {
                     running.cancel(true);
                 }
             });
-        } catch (IllegalStateException closed) {
-            exchange.fail(closed);
+        } catch (RuntimeException e) {
+            // For example, the pool is closed. An exchange that never ends would keep its place in the queue.
+            exchange.fail(e);
         }
     }
 

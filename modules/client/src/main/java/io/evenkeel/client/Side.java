@@ -23,6 +23,7 @@ final class Side implements AutoCloseable {
 
     private final Cluster cluster;
     private final InstantSource clock;
+    private final int maxConnections;
     private final ConnectionPool pool;
     private final Probe probe;
     private final Mark mark;
@@ -37,8 +38,9 @@ final class Side implements AutoCloseable {
         var source = settings.clusters().isEmpty()
                 ? Source.SERVICE
                 : new Source(Optional.of(cluster.name()), false, Optional.empty());
-        pool = new ConnectionPool(cluster, source, settings.maxConnections(),
-                Runtime.getRuntime().availableProcessors(), settings.deadline().plusSeconds(1));
+        maxConnections = settings.maxConnections();
+        pool = new ConnectionPool(cluster, source, maxConnections, Runtime.getRuntime().availableProcessors(),
+                settings.deadline().plusSeconds(1));
         probe = new Probe(cluster, settings.probeIndex(), clock, hasAlternative);
         mark = new Mark(clock.instant());
     }
@@ -59,7 +61,8 @@ final class Side implements AutoCloseable {
                     .map(ip -> known.stream()
                             .filter(address -> address.ip().equals(ip))
                             .findAny()
-                            .orElseGet(() -> new Address(ip, new AddressHealth(clock.instant()))))
+                            .orElseGet(() -> new Address(ip, new AddressHealth(clock.instant()),
+                                    new ConnectionQueue(maxConnections, clock))))
                     .toList();
         }
     }

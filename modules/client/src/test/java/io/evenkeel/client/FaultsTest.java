@@ -11,6 +11,7 @@ import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -102,6 +103,27 @@ final class FaultsTest {
             call.cancel(true);
 
             assertThat(FakeService.send(transport, "GET /")).succeedsWithin(FakeService.LIMIT);
+        }
+    }
+
+    /** In order of arrival alone, each call of an overloaded client is sent just before its deadline, and all fail. */
+    @Test
+    void aCallThatHasWaitedForHalfOfItsTimeLetsNewerOnesPass() throws Exception {
+        var deadline = Duration.ofSeconds(6);
+        service.primary.play("held");
+        try (var transport = service.client().maxConnections(1).deadline(deadline).buildTransport()) {
+            var _ = FakeService.send(transport, "GET /first");
+            await().atMost(FakeService.LIMIT).until(() -> service.primary.requests.size() == 1);
+            var _ = FakeService.send(transport, "GET /late");
+            Thread.sleep(deadline.dividedBy(2).plusMillis(100));
+            var second = FakeService.send(transport, "GET /second");
+            var third = FakeService.send(transport, "GET /third");
+
+            service.primary.release.countDown();
+
+            CompletableFuture.allOf(second, third).join();
+            assertThat(service.primary.requests).map(line -> line.split(" ")[1])
+                    .startsWith("/first", "/second", "/third");
         }
     }
 
