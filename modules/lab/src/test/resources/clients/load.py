@@ -20,6 +20,8 @@ from evenkeel_client.queued import QueuedWrites
 
 MARK = os.environ["MARK"]
 WARM_UP_ROUNDS = 100
+# The whole lab may share two cores with this load. FallbackClientIT has the high rates.
+PER_SECOND = 5
 stop = threading.Event()
 
 
@@ -109,8 +111,8 @@ def main():
         for app in apps.values():
             app.search()
     with QueuedWrites("search", {"bootstrap.servers": os.environ["KAFKA_SERVERS"]}) as queue:
-        loads = {name: {"searches": Load(20, app.search), "writes": Load(1, app.write)} for name, app in apps.items()}
-        queued = Load(20, lambda: queue_write(queue))
+        loads = {name: {"searches": Load(PER_SECOND, app.search), "writes": Load(1, app.write)} for name, app in apps.items()}
+        queued = Load(PER_SECOND, lambda: queue_write(queue))
         print("the load runs", flush=True)
         stop.wait()
         report = {name: {kind: load.report() for kind, load in both.items()} for name, both in loads.items()}
