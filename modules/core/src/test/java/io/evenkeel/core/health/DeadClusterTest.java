@@ -1,6 +1,5 @@
 package io.evenkeel.core.health;
 
-import static io.evenkeel.core.health.HealthWorld.CLUSTER;
 import static io.evenkeel.core.health.HealthWorld.GREEN;
 import static io.evenkeel.core.health.HealthWorld.VANTAGES;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,7 +13,6 @@ import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.ProbeResult;
-import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.core.probe.SearchProgress;
 import java.time.Duration;
@@ -44,11 +42,7 @@ class DeadClusterTest {
     }
 
     private void confirmed(ClusterView view, Vantage vantage, Duration ageAtSend) {
-        world.apply(new HealthInput.Probed(new ProbeResult.ClusterProbed(CLUSTER,
-                new ProbeSource(vantage.name(), vantage.zone(), "agent", "boot-1",
-                        world.nextCounter(vantage, "_cluster")),
-                ProbeResult.Purpose.CONFIRMATION, view,
-                new ProbeResult.Timing(Duration.ofMillis(3), ageAtSend, Duration.ofSeconds(30)))));
+        world.clusterProbed(vantage, ProbeResult.Purpose.CONFIRMATION, view, ageAtSend);
     }
 
     private ClusterState state() {

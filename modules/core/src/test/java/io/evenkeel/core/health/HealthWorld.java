@@ -120,9 +120,13 @@ final class HealthWorld {
     }
 
     HealthWorld clusterProbed(Vantage vantage, ClusterView view) {
+        return clusterProbed(vantage, ProbeResult.Purpose.SCHEDULED, view, Duration.ofMillis(5));
+    }
+
+    HealthWorld clusterProbed(Vantage vantage, ProbeResult.Purpose purpose, ClusterView view, Duration ageAtSend) {
         return apply(new HealthInput.Probed(new ProbeResult.ClusterProbed(CLUSTER,
                 new ProbeSource(vantage.name(), vantage.zone(), "agent", "boot-1", nextCounter(vantage, "_cluster")),
-                view, new ProbeResult.Timing(Duration.ofMillis(3), Duration.ofMillis(5), Duration.ofSeconds(30)))));
+                purpose, view, new ProbeResult.Timing(Duration.ofMillis(3), ageAtSend, Duration.ofSeconds(30)))));
     }
 
     /** All vantages probe once, 30 s later. */
