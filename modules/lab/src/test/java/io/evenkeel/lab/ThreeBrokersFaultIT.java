@@ -250,8 +250,12 @@ final class ThreeBrokersFaultIT {
 
     private static void aRollingRestartPagesNobody(String name) throws Exception {
         var began = Instant.now();
-        lab.kafka.restart();
-        lab.awaitReady("direct");
+        for (var broker : lab.kafka.brokers()) {
+            broker.restart();
+            lab.kafka.awaitInSync();
+            // Without this pause, HEALTH can stay behind for a minute, which is a reason to page.
+            lab.awaitReady("direct");
+        }
         assertThat(pages(began)).isEmpty();
 
         try (var thread = Executors.newSingleThreadExecutor()) {

@@ -70,7 +70,8 @@ public final class KafkaCluster implements AutoCloseable {
         admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
     }
 
-    private void awaitInSync() throws InterruptedException {
+    /** Returns when all replicas are in sync. */
+    public void awaitInSync() throws InterruptedException {
         long end = System.nanoTime() + IN_SYNC_WITHIN.toNanos();
         while (!isInSync()) {
             if (System.nanoTime() > end) {
