@@ -34,7 +34,7 @@ def test_a_busy_caller_cannot_keep_the_connection_from_a_waiting_one(service, co
 
 
 def test_a_call_that_has_waited_for_half_of_its_time_lets_newer_ones_pass(service, connect):
-    """In order of arrival alone, each call of an overloaded client is sent just before its deadline, and all fail."""
+    """With strict FIFO, an overloaded client sends each call just before its deadline, and all calls time out."""
     client = connect(connections_per_node=1)
     in_flight = client.official.transport.node_pool.get().services.get().in_flight
 

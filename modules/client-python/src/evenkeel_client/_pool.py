@@ -64,9 +64,8 @@ class Attempt:
 def next_in_line(waiting: Collection[Attempt]) -> Attempt:
     """Returns the attempt that gets a free connection.
 
-    They go in order of arrival, or busy callers would take each connection. But one that has waited for half of its
-    time lets newer ones pass. Otherwise an overloaded client would send each request just before its deadline, and
-    none would get its answer.
+    That is the oldest attempt that has at least half of its timeout left. If there is none, it is the newest.
+    With strict FIFO, an overloaded client would send each request just before its deadline, and all would fail.
     """
     now = time.monotonic()
     for attempt in waiting:

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Decides which exchange gets the next free connection to one address. Thread-safe.
  *
  * <p>
- * They go in order of arrival, but one that has waited for half of its time lets newer ones pass. Otherwise an
- * overloaded client would send each request just before its deadline, and none would get its answer.
+ * The queue picks the oldest exchange that has at least half of its timeout left. If there is none, it picks the
+ * newest. With strict FIFO, an overloaded client would send each request just before its deadline, and all would fail.
  */
 final class ConnectionQueue {
     private record Turn(Exchange exchange, Instant lateAt, Runnable send) {}

@@ -106,7 +106,7 @@ final class FaultsTest {
         }
     }
 
-    /** In order of arrival alone, each call of an overloaded client is sent just before its deadline, and all fail. */
+    /** With strict FIFO, an overloaded client sends each call just before its deadline, and all calls time out. */
     @Test
     void aCallThatHasWaitedForHalfOfItsTimeLetsNewerOnesPass() throws Exception {
         var deadline = Duration.ofSeconds(6);
