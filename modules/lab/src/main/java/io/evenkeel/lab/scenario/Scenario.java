@@ -87,7 +87,9 @@ public enum Scenario {
         if (Set.of(KILL_PRIMARY, KILL_PRIMARY_EXTERNAL, THERE_AND_BACK).contains(this)) {
             return LabSize.SMALL;
         }
-        return Set.of(HOLD, PLANNED_SWITCH, PIPELINE_KILLED).contains(this) ? LabSize.MEDIUM : LabSize.FULL;
+        var withOneMaster = Set.of(HOLD, PLANNED_SWITCH, PIPELINE_KILLED, NODE_DRILLS, TRAFFIC_DRILLS, DRILL_REFUSED,
+                DRILL_INTERRUPTED, DRILL_REAL_FAILURE);
+        return withOneMaster.contains(this) ? LabSize.MEDIUM : LabSize.FULL;
     }
 
     /** Why it cannot play in such a lab, as the end of a sentence. Empty if it can. */
