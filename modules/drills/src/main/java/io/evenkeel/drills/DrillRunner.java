@@ -65,7 +65,7 @@ public final class DrillRunner {
     private @Nullable Instant followedAt;
     private String waitsFor = "";
     private boolean detected;
-    private boolean isUndone;
+    private boolean isFaultInPlace;
 
     private static final class Ended extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -142,7 +142,7 @@ public final class DrillRunner {
         requireGates();
         clients.start(record.run().id());
         var served = drill.before().served();
-        await("the clients are served", () -> DrillClients.whyNotServed(clients.all(), served),
+        stages.awaitNone("the clients are served", () -> DrillClients.whyNotServed(clients.all(), served),
                 served.plus(FIRST_WRITE_WITHIN));
         clients.rememberCluster();
         requireGates();
@@ -186,6 +186,7 @@ public final class DrillRunner {
     private void causeFault() throws InterruptedException {
         var fault = gates.fault();
         record.lookForEnd();
+        isFaultInPlace = true;
         watch();
         var storedAt = record.change(run -> run.withUndo(fault instanceof Fault.Shell ? drill.fault() : null));
         measurement.faultBegins(storedAt, stages.reached().size());
@@ -284,7 +285,7 @@ public final class DrillRunner {
     private void undo(Runnable beforeStore) throws InterruptedException {
         if (record.run().undo() != null && gates.fault() instanceof Fault.Shell shell) {
             ShellCommand.run(shell.undo(), record.run(), () -> {});
-            isUndone = true;
+            isFaultInPlace = false;
             beforeStore.run();
             store(run -> run.withUndo(null));
             stages.reach("the fault is undone", "");
@@ -330,8 +331,8 @@ public final class DrillRunner {
         }
         now = Situation.read(session.fleet(), site.service());
         detected |= measurement.hasFault() && now.hasDetected(target);
-        // After the undo, an abort would only leave the way back to a person. So the drill waits for recent data.
-        var unprotected = isUndone ? now.whyHeld() : now.whyUnprotected();
+        // Before the fault and after the undo nothing is broken, so the drill can wait for recent data.
+        var unprotected = isFaultInPlace ? now.whyUnprotected() : now.whyHeld();
         unprotected.or(() -> now.realFailure(record.run()))
                 .or(() -> measurement.hasFault() ? clients.outageOver(drill.abort().outage()) : Optional.empty())
                 .ifPresent(reason -> {

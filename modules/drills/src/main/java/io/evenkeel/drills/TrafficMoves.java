@@ -4,7 +4,9 @@ import io.evenkeel.actions.CallFailure;
 import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.admin.OperationState;
 import io.evenkeel.admin.OrderDraft;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.remedy.CommandLine;
@@ -20,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** The ways in which a drill moves traffic. Each method returns when the move has ended. Not thread-safe. */
 final class TrafficMoves {
 
+    private static final int MAX_ORDERS = 3;
+
     private final DrillGates gates;
     private final DecisionPolicy.Service service;
     private final Waiter waiter;
@@ -28,6 +32,7 @@ final class TrafficMoves {
     private @Nullable OrderDraft ordered;
     /** The last call that bypassed Evenkeel; null before the first. */
     private @Nullable Instant calledAt;
+    private boolean wasRefusedForLag;
 
     /** @param watch throws if the drill must abort */
     TrafficMoves(DrillGates gates, Waiter waiter, Runnable watch) {
@@ -80,7 +85,22 @@ final class TrafficMoves {
         return lines;
     }
 
+    /** The pipeline may fall behind between the check of the gates and the order. Then nothing has begun yet. */
     private void operate(String stage, Supplier<OrderDraft> drafts) throws InterruptedException {
+        for (int orders = 1;; orders++) {
+            try {
+                order(stage, drafts);
+                return;
+            } catch (StageFailure failed) {
+                if (orders == MAX_ORDERS || !wasRefusedForLag) {
+                    throw failed;
+                }
+            }
+        }
+    }
+
+    private void order(String stage, Supplier<OrderDraft> drafts) throws InterruptedException {
+        wasRefusedForLag = false;
         if (drafts.get().plan().blocking().isPresent()) {
             waiter.await("the gates pass", () -> DrillGates.whyNoSwitch(drafts.get()));
         }
@@ -101,6 +121,8 @@ final class TrafficMoves {
         if (state == OperationState.REFUSED
                 || (state == OperationState.NOT_STARTED && Instant.now().isAfter(expiresAt))) {
             ordered = null;
+            wasRefusedForLag = decisions.stream()
+                    .anyMatch(each -> each instanceof ActionVerdict verdict && verdict.isDecidedBy(GateName.INPUT_LAG));
             throw new StageFailure("the order was not carried out: " + step + ". See: "
                     + CommandLine.of(new Remedy.ExplainIncident(incident)));
         }

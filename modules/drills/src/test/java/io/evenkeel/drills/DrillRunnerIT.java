@@ -127,22 +127,37 @@ class DrillRunnerIT {
     }
 
     @Test
+    void beforeTheFaultADrillWaitsForRecentData() throws Exception {
+        patience = Duration.ofMinutes(1);
+        search.lasts = Optional.of(Duration.ZERO);
+        nodeFailsAndReturns();
+        lagUntilTheThirdLook(new AtomicInteger());
+
+        assertEnds(PASSED, "");
+        assertUndone();
+    }
+
+    @Test
     void afterTheUndoADrillWaitsForRecentData() throws Exception {
         search.lasts = Optional.of(Duration.ZERO);
         nodeFailsAndReturns();
         var looks = new AtomicInteger();
-        events.put("the fault is undone", () -> {
-            search.now = search.now.plusSeconds(11);
-            stopped = () -> {
-                if (looks.incrementAndGet() == 3) {
-                    search.pass(Duration.ZERO);
-                }
-                return false;
-            };
-        });
+        events.put("the fault is undone", () -> lagUntilTheThirdLook(looks));
 
         assertEnds(PASSED, "");
         assertThat(looks).hasValueGreaterThanOrEqualTo(3);
+    }
+
+    private void lagUntilTheThirdLook(AtomicInteger looks) {
+        stopped = () -> {
+            int look = looks.incrementAndGet();
+            if (look == 1) {
+                search.now = search.now.plusSeconds(11);
+            } else if (look == 3) {
+                search.pass(Duration.ZERO);
+            }
+            return false;
+        };
     }
 
     static Stream<Arguments> aborts() {
