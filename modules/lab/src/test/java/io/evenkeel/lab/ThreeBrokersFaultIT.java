@@ -250,12 +250,8 @@ final class ThreeBrokersFaultIT {
 
     private static void aRollingRestartPagesNobody(String name) throws Exception {
         var began = Instant.now();
-        for (var broker : lab.kafka.brokers()) {
-            broker.restart();
-            lab.kafka.awaitInSync();
-            // Without this pause, HEALTH can stay behind for a minute, which is a reason to page.
-            lab.awaitReady("direct");
-        }
+        // Without this pause, HEALTH can stay behind for a minute, which is a reason to page.
+        lab.kafka.restart(() -> lab.awaitReady("direct"));
         assertThat(pages(began)).isEmpty();
 
         try (var thread = Executors.newSingleThreadExecutor()) {

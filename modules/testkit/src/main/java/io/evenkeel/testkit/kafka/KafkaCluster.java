@@ -58,9 +58,15 @@ public final class KafkaCluster implements AutoCloseable {
 
     /** Restarts one broker after the other, as in an upgrade: the next one only when all replicas are in sync. */
     public void restart() throws InterruptedException {
+        restart(() -> {});
+    }
+
+    /** The same, with a step after each broker. */
+    public void restart(Runnable afterEach) throws InterruptedException {
         for (var broker : brokers) {
             broker.restart();
             awaitInSync();
+            afterEach.run();
         }
     }
 
@@ -70,8 +76,7 @@ public final class KafkaCluster implements AutoCloseable {
         admin.electLeaders(ElectionType.PREFERRED, null).partitions().get();
     }
 
-    /** Returns when all replicas are in sync. */
-    public void awaitInSync() throws InterruptedException {
+    private void awaitInSync() throws InterruptedException {
         long end = System.nanoTime() + IN_SYNC_WITHIN.toNanos();
         while (!isInSync()) {
             if (System.nanoTime() > end) {
