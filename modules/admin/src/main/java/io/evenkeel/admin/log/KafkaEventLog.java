@@ -112,8 +112,9 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
                     .get(partition);
             if (committed == null) {
                 throw new ReadFailedException(
-                        "there is no consumer group " + group + " in Kafka at " + kafka.bootstrapServers()
-                                + ". Check kafka.topicPrefix, and whether 'evenkeel run' has started");
+                        "the consumer group " + group + " has not read " + partition.topic() + " yet, in Kafka at "
+                                + kafka.bootstrapServers() + ". If 'evenkeel run' has just started, try again."
+                                + " Otherwise check that it runs, and check kafka.topicPrefix");
             }
             return committed.offset();
         } catch (KafkaException failed) {

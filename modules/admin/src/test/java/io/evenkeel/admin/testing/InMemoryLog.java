@@ -177,7 +177,7 @@ public final class InMemoryLog implements EventLog, OperatorLog {
     @Override
     public Instant processedUpTo(String group, TopicSpec<?> topic) {
         return Optional.ofNullable(processed.get(group))
-                .orElseThrow(() -> new ReadFailedException("there is no consumer group " + group));
+                .orElseThrow(() -> new ReadFailedException(group + " has not read " + topic + " yet"));
     }
 
     private static PublishedPolicies noPolicies() {

@@ -2,6 +2,7 @@ package io.evenkeel.cli.pipeline;
 
 import static io.evenkeel.cli.pipeline.PipelineBench.call;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.admin.Change;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -81,6 +83,16 @@ final class OrdersIT {
         assertThat(call(2, "hold", "shop", "--by", "eve", "--reason", " ", "--config", file.toString()))
                 .contains("the reason is empty");
         assertThat(paste(0, "orders")).doesNotContain(" eve ");
+    }
+
+    /** As just after the first start, when the group has committed only the topics that it copies. */
+    @Test
+    void aGroupWithoutAnOffsetIsNotCalledMissing() {
+        String group = TOPICS.prefix() + "decision";
+        try (var log = new KafkaEventLog(bench.kafka(), "test", ConsumerRecord::value, LIMIT)) {
+            assertThatThrownBy(() -> log.processedUpTo(group, TOPICS.deadLetters()))
+                    .hasMessageContaining(group + " has not read " + TOPICS.deadLetters() + " yet");
+        }
     }
 
     /** Pastes every command that the answers print, with a name and a reason. */

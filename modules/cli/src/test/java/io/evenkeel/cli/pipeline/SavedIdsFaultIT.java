@@ -1,16 +1,13 @@
 package io.evenkeel.cli.pipeline;
 
-import io.evenkeel.admin.log.TopicTable;
-import io.evenkeel.admin.log.KafkaEventLog;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import java.time.InstantSource;
-import java.time.Instant;
 import static io.evenkeel.cli.pipeline.PipelineBench.awaitRunning;
 import static io.evenkeel.cli.pipeline.PipelineBench.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.admin.log.KafkaEventLog;
+import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.admin.log.TopicTable;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.registry.RegistryClient;
 import io.evenkeel.testkit.kafka.SharedKafka;
@@ -18,9 +15,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import org.apache.avro.Schema;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,13 +64,10 @@ final class SavedIdsFaultIT {
             var targets = TopicTable.whole(log, TOPICS.targets().carrying(byte[].class), InstantSource.system());
             await().atMost(LIMIT)
                     .until(() -> targets.records().stream().anyMatch(each -> each.appendedAt().isAfter(began)));
-        }
-        try (var admin = Admin.create(bench.kafka().admin("test"))) {
+            // The group commits the topics that it copies first, but status needs DECISION's own position.
             await().atMost(LIMIT)
-                    .until(() -> !admin.listConsumerGroupOffsets(TOPICS.prefix() + "decision")
-                            .partitionsToOffsetAndMetadata()
-                            .get()
-                            .isEmpty());
+                    .ignoreException(ReadFailedException.class)
+                    .untilAsserted(() -> log.processedUpTo(TOPICS.prefix() + "decision", TOPICS.decisionInputs()));
         }
         run.kill9();
     }
