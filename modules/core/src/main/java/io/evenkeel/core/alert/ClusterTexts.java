@@ -252,8 +252,9 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
         return switch (data) {
             case DataVerdict.NotChecked _ -> AlertText.of(still + primary + " works: move traffic back", why,
                     copy + " (data not checked). Then run: " + CommandLine.of(back));
-            case DataVerdict.CaughtUp(var detail) -> AlertText
-                    .of(use.service() + " runs on " + use.other() + ". " + primary + " has caught up", back, detail);
+            // Without the lag: it varies with each reading, and each new text is published.
+            case DataVerdict.CaughtUp _ ->
+                AlertText.of(use.service() + " runs on " + use.other() + ". " + primary + " has caught up", back);
             case DataVerdict.Behind _ -> AlertText.of(still + primary + " works, but has not caught up", why,
                     isReplicated ? "Evenkeel copies the new data back. Its progress: evenkeel status" : copy);
             case DataVerdict.Unknown(var detail) ->

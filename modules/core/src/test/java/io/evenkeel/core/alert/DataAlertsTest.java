@@ -247,6 +247,20 @@ class DataAlertsTest {
     }
 
     @Test
+    void aLagThatVariesWithinItsLimitDoesNotRepeatTheOpenAlert() {
+        service = new Service(SEARCH.id(), PRIMARY, STANDBY)
+                .with(List.of(new WriteQueue("products", DecisionPolicy.MAX_LAG)));
+        moveTo(STANDBY);
+        for (int writes = 1; writes <= 5; writes++) {
+            apply(new DecisionInput.QueueRead(new QueueReading(SEARCH.id(), PRIMARY, "products", Duration.ZERO,
+                    new QueueReading.Backlog(writes, now, 0), false, null, null)));
+            tickFor(1);
+        }
+        assertThat(named(AlertName.SERVICE_UNPROTECTED)).extracting(Alert::title)
+                .containsOnlyOnce("search runs on standby. primary has caught up");
+    }
+
+    @Test
     void onlyWritesAfterTheMoveAreSplit() {
         moveTo(STANDBY);
         compareForAMinute(9, 9, T0.minusSeconds(1));
