@@ -1,5 +1,6 @@
 package io.evenkeel.lab.scenario;
 
+import co.elastic.clients.json.jackson.JacksonJsonpMapper;
 import io.evenkeel.client.KafkaService;
 import io.evenkeel.client.QueuedWrites;
 import io.evenkeel.events.Topics;
@@ -7,7 +8,9 @@ import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.testkit.elasticsearch.Indices;
+import io.micrometer.core.instrument.Metrics;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +34,14 @@ final class ProductClient implements AutoCloseable {
     private final String mark = "client" + System.nanoTime();
 
     ProductClient(Lab lab) {
+        this(lab, Duration.ofSeconds(30));
+    }
+
+    /** @param deadline how long a write waits for Kafka before it fails */
+    ProductClient(Lab lab, Duration deadline) {
         kafka = new KafkaService(LabPlan.SERVICE.value(),
                 Map.of("bootstrap.servers", lab.addresses().bootstrapServers()));
-        queue = new QueuedWrites(kafka);
+        queue = new QueuedWrites(kafka, deadline, new JacksonJsonpMapper(), Metrics.globalRegistry);
     }
 
     KafkaService kafka() {

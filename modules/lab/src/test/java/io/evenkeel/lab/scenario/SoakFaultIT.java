@@ -48,7 +48,8 @@ final class SoakFaultIT {
         lab = TestLab.start(OwnCommandLine.words());
         stage = new Stage(lab, line -> System.out.println("soak: " + line));
         var begin = Instant.now();
-        try (var products = new ProductClient(lab); var application = Applications.withQueue(lab.addresses())) {
+        // The only broker stays down for up to 25 s, and then needs about as long to start.
+        try (var products = new ProductClient(lab, LIMIT); var application = Applications.withQueue(lab.addresses())) {
             var writes = new SteadyWrites(products, 5);
             try (writes) {
                 for (int round = 0; round < HeapGrowth.LEAST_ROUNDS
