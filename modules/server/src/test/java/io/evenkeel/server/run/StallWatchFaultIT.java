@@ -14,6 +14,7 @@ import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicBootstrap;
 import io.evenkeel.events.kafka.TopicWatch;
+import io.evenkeel.events.registry.SchemaRegistration;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.process.AdminSessions;
@@ -45,6 +46,7 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.processor.api.Processor;
 import org.apache.kafka.streams.processor.api.Record;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -87,6 +89,7 @@ final class StallWatchFaultIT {
         registry.start();
         serdes = opened(new EventSerdes(
                 Map.of("schema.registry.url", registry.url().toString(), "auto.register.schemas", "true")));
+        new SchemaRegistration(serdes.registry(), topics, true).ensure(topics.all(), _ -> {});
         try (var admin = Admin.create(kafka.admin("test"))) {
             TopicBootstrap.ensure(admin, Changelogs.withTopics(topics), (short) 1);
         }
@@ -140,19 +143,33 @@ final class StallWatchFaultIT {
         watch.check(now);
     }
 
+    /** Kafka Streams lets a replacement thread end with its exception. By default, that would end the wait too. */
+    private static ConditionFactory awaitWhileThreadsDie() {
+        return await().atMost(LIMIT).pollInterval(Duration.ofMillis(500)).dontCatchUncaughtExceptions();
+    }
+
+    private void awaitPageAndReport(String part, String title) {
+        awaitPage(part, title);
+        awaitReport();
+    }
+
     private void awaitPage(String part, String title) {
-        await().atMost(LIMIT).pollInterval(Duration.ofMillis(500)).until(() -> {
+        awaitWhileThreadsDie().until(() -> {
             check(Duration.ofSeconds(10));
             return !pages.isEmpty();
         });
         assertThat(pages.getFirst().incident()).isEqualTo("PipelineStalled/" + part);
         assertThat(pages.getFirst().title()).contains(title);
         assertThat(readiness.reasons()).isNotEmpty();
-        await().atMost(LIMIT).until(() -> !session.fleet().obstacles().isEmpty());
+    }
+
+    /** Commands need the registry to read it. */
+    private void awaitReport() {
+        awaitWhileThreadsDie().until(() -> !session.fleet().obstacles().isEmpty());
     }
 
     private void awaitEndOfPage() {
-        await().atMost(LIMIT).pollInterval(Duration.ofMillis(500)).until(() -> {
+        awaitWhileThreadsDie().until(() -> {
             check(Duration.ZERO);
             return readiness.reasons().isEmpty() && session.fleet().obstacles().isEmpty();
         });
@@ -173,7 +190,7 @@ final class StallWatchFaultIT {
             }
         });
 
-        awaitPage("alert", "makes no progress");
+        awaitPageAndReport("alert", "makes no progress");
         awaitEndOfPage();
         assertThat(starts).hasValue(2);
     }
@@ -185,7 +202,7 @@ final class StallWatchFaultIT {
         opened(() -> released.release(Integer.MAX_VALUE));
         fault.set(released::acquireUninterruptibly);
 
-        awaitPage("alert", "makes no progress");
+        awaitPageAndReport("alert", "makes no progress");
 
         assertThat(pages.getLast().title()).contains("ends");
         assertThat(exited).isTrue();
@@ -202,6 +219,7 @@ final class StallWatchFaultIT {
 
         awaitPage("alert", "makes no progress");
         registry.start();
+        awaitReport();
         fault.set(() -> {});
         awaitEndOfPage();
     }
@@ -227,7 +245,7 @@ final class StallWatchFaultIT {
         stuck.beginTransaction();
         stuck.send(new ProducerRecord<>(topics.notifications().name(), "text")).get();
 
-        awaitPage("transactions", "keeps a transaction open");
+        awaitPageAndReport("transactions", "keeps a transaction open");
         assertThat(pages.getFirst().toString()).contains("find-hanging", topics.notifications().name() + "-0");
         stuck.abortTransaction();
         awaitEndOfPage();
@@ -246,7 +264,7 @@ final class StallWatchFaultIT {
         stopped.start();
         watch.add(new RunningTicks(stopped, List.copyOf(topics.ticks()), topicWatch), StallWatch.PART_LIMIT);
 
-        awaitPage("ticks", "cannot write ticks");
+        awaitPageAndReport("ticks", "cannot write ticks");
         awaitEndOfPage();
     }
 }
