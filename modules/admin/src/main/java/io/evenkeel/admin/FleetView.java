@@ -32,7 +32,6 @@ import io.evenkeel.core.whatif.DecisionSnapshot;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
-import io.evenkeel.topology.decision.DecisionTopology;
 import io.evenkeel.topology.policy.PolicyInForce;
 import io.evenkeel.topology.policy.PolicySource;
 import io.evenkeel.topology.policy.PublishedPolicies;
@@ -261,7 +260,7 @@ public final class FleetView {
     /** A copy of DECISION's state, restored from its changelog as a process that takes over would. */
     public DecisionSnapshot decision() {
         var askedAt = clock.instant();
-        var asOf = log.processedUpTo(topics.prefix() + DecisionTopology.NAME, topics.decisionInputs());
+        var asOf = log.processedUpTo(topics.decisionGroup(), topics.decisionInputs());
         var rows = table(Changelogs.decision(topics)).bytes();
         var inForce = new PolicyInForce(policies());
         inForce.load(rows.get(PolicyInForce.KEY));

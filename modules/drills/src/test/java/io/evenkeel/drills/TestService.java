@@ -52,7 +52,6 @@ import io.evenkeel.events.Tick.PolicyPointer;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.OperatorLog;
-import io.evenkeel.topology.decision.DecisionTopology;
 import io.evenkeel.topology.policy.PublishedPolicies;
 import io.evenkeel.topology.run.Changelogs;
 import io.evenkeel.topology.state.StoredTables;
@@ -179,7 +178,7 @@ final class TestService implements Connection, PublishedPolicies {
     }
 
     void hasDecidedUpTo(Instant time) {
-        log.commit(TOPICS.prefix() + DecisionTopology.NAME, time);
+        log.commit(TOPICS.decisionGroup(), time);
     }
 
     private void apply(DecisionInput input) {

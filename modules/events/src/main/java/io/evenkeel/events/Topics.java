@@ -39,6 +39,9 @@ public record Topics(String prefix) {
 
     public static final String DEFAULT_PREFIX = "evenkeel.";
 
+    /** The name of DECISION's application, which is also that of its consumer group after the prefix. */
+    public static final String DECISION = "decision";
+
     /**
      * Partitions of topics that are partitioned by cluster or by serial key. A change needs a new version of the topic.
      */
@@ -213,6 +216,11 @@ public record Topics(String prefix) {
     /** The first part of the names of all topics of writes, and of their consumer groups. */
     public String writesPrefix() {
         return prefix + "writes.";
+    }
+
+    /** Its offsets say how far DECISION has read. */
+    public String decisionGroup() {
+        return prefix + DECISION;
     }
 
     /** The writers that replicate a service. No index starts with an underscore, so no queue has this name. */

@@ -123,7 +123,7 @@ final class InMemoryStreams implements AutoCloseable {
                 }
             }
             if (next.topic().equals(topics.decisionInputs())) {
-                log.commit(topics.prefix() + DecisionTopology.NAME, next.record().appendedAt());
+                log.commit(topics.decisionGroup(), next.record().appendedAt());
             }
             consumer.accept(next.topic(), next.record());
         }

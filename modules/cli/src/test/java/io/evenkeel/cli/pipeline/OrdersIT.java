@@ -88,7 +88,7 @@ final class OrdersIT {
     /** As just after the first start, when the group has committed only the topics that it copies. */
     @Test
     void aGroupWithoutAnOffsetIsNotCalledMissing() {
-        String group = TOPICS.prefix() + "decision";
+        String group = TOPICS.decisionGroup();
         try (var log = new KafkaEventLog(bench.kafka(), "test", ConsumerRecord::value, LIMIT)) {
             assertThatThrownBy(() -> log.processedUpTo(group, TOPICS.deadLetters()))
                     .hasMessageContaining(group + " has not read " + TOPICS.deadLetters() + " yet");

@@ -67,7 +67,7 @@ final class SavedIdsFaultIT {
             // The group commits the topics that it copies first, but status needs DECISION's own position.
             await().atMost(LIMIT)
                     .ignoreException(ReadFailedException.class)
-                    .untilAsserted(() -> log.processedUpTo(TOPICS.prefix() + "decision", TOPICS.decisionInputs()));
+                    .untilAsserted(() -> log.processedUpTo(TOPICS.decisionGroup(), TOPICS.decisionInputs()));
         }
         run.kill9();
     }

@@ -44,7 +44,7 @@ public final class Rights {
                     on(topics.writtenByAgents(), WRITE, DESCRIBE_CONFIGS));
             case SERVE -> List.of(new Right(TOPIC, readByServe(topics), false, Set.of(READ)),
                     on(List.of(topics.standingOrders(), topics.oneTimeOrders()), WRITE),
-                    new Right(GROUP, List.of(prefix + "decision"), false, Set.of(DESCRIBE)));
+                    new Right(GROUP, List.of(topics.decisionGroup()), false, Set.of(DESCRIBE)));
             case WRITER -> List.of(beginning(TOPIC, topics.writesPrefix(), CREATE, READ, DESCRIBE_CONFIGS),
                     on(List.of(topics.writeCheckpoints()), CREATE, READ, WRITE, DESCRIBE_CONFIGS),
                     on(List.of(topics.deadLetters()), READ, WRITE, DESCRIBE_CONFIGS),
@@ -56,7 +56,7 @@ public final class Rights {
             case OPERATOR -> List.of(beginning(TOPIC, prefix, READ),
                     on(List.of(topics.standingOrders(), topics.oneTimeOrders(), topics.policies(), topics.targets(),
                             topics.writeCheckpoints(), topics.drills()), WRITE),
-                    new Right(GROUP, List.of(prefix + "decision"), false, Set.of(DESCRIBE)),
+                    new Right(GROUP, List.of(topics.decisionGroup()), false, Set.of(DESCRIBE)),
                     beginning(GROUP, topics.writesPrefix(), DESCRIBE));
             case READER -> List.of(on(List.of(topics.clusterStates(), topics.clusterTransitions(), topics.nodeStates(),
                     topics.nodeTransitions(), topics.serviceStates(), topics.failoverTransitions(), topics.alerts()),

@@ -69,7 +69,7 @@ record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaAccess kafka) {
     /** Of the person who runs this command. The processes check their own. */
     private Finding rights(Admin admin) throws InterruptedException {
         var missing = new RightsCheck(admin, topics.all().stream().map(TopicSpec::name).toList(),
-                List.of(topics.prefix() + "decision")).missing(Rights.of(Role.OPERATOR, topics));
+                List.of(topics.decisionGroup())).missing(Rights.of(Role.OPERATOR, topics));
         return missing.isEmpty()
                 ? Finding.OK
                 : Finding.warning("you lack rights that some commands need",

@@ -22,7 +22,7 @@ public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource p
         AdmissionProcessor.Checks checks) implements Supplier<Topology> {
 
     /** The application id is the prefix of topics followed by this name. */
-    public static final String NAME = "decision";
+    public static final String NAME = Topics.DECISION;
     static final String STORE = "decision-state";
     static final String DECISIONS = "write-decisions";
     static final String REQUESTS = "write-action-requests";

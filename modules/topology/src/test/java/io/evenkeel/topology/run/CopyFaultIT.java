@@ -60,8 +60,8 @@ final class CopyFaultIT {
     private StreamsRunner decision(RealParts parts) {
         var policies = PolicySource.fixed(
                 new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), DecisionPolicy.defaults("r1", List.of())));
-        var settings = new StreamsSettings(TOPICS.prefix() + DecisionTopology.NAME, folder.resolve("state").toString(),
-                1, Map.of("bootstrap.servers", parts.kafka().bootstrapServers()), TOPICS.deadLetters(),
+        var settings = new StreamsSettings(TOPICS.decisionGroup(), folder.resolve("state").toString(), 1,
+                Map.of("bootstrap.servers", parts.kafka().bootstrapServers()), TOPICS.deadLetters(),
                 TopologyMeters.unread());
         return new StreamsRunner(new DecisionTopology(TOPICS, parts.serdes(), policies).get(), settings, error -> {
             throw new AssertionError(error);

@@ -12,7 +12,6 @@ import io.evenkeel.testkit.kafka.KafkaBroker;
 import io.evenkeel.testkit.process.LabProcesses;
 import io.evenkeel.topology.TestRegistry;
 import io.evenkeel.topology.copy.CopyTopology;
-import io.evenkeel.topology.decision.DecisionTopology;
 import io.evenkeel.topology.decode.AdmissionProcessor;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import java.io.IOException;
@@ -45,7 +44,7 @@ final class PositionsFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Topics TOPICS = new Topics();
-    private static final String GROUP = TOPICS.prefix() + DecisionTopology.NAME;
+    private static final String GROUP = TOPICS.decisionGroup();
     private static final TopicSpec<?> REWOUND = TOPICS.nodeTransitions();
     private static final TopicSpec<?> RECREATED = TOPICS.standingOrders();
     private static final TopicSpec<?> TRUNCATED = TOPICS.oneTimeOrders();

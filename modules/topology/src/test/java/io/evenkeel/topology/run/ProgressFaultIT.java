@@ -64,7 +64,7 @@ final class ProgressFaultIT {
             parts.createTopics(TOPICS.all());
             var stops = new AtomicBoolean();
             try (var decision = new StreamsRunner(new DecisionTopology(TOPICS, parts.serdes(), policies()).get(),
-                    settings(parts, TOPICS.prefix() + "decision"), _ -> stops.set(true));
+                    settings(parts, TOPICS.decisionGroup()), _ -> stops.set(true));
                     var ticks = new TickWriter(parts.publisher(), List.of(TOPICS.decisionInputs().carrying(Tick.class)),
                             "run-test", Optional::empty)) {
                 decision.start();
