@@ -30,8 +30,6 @@ import java.util.stream.IntStream;
 /** An application that changes and deletes items directly, and keeps a ledger of what was acknowledged. */
 final class ItemClient implements AutoCloseable {
 
-    static final int ITEMS = 100_000;
-
     /** So few that both sides of a failover change some of the same. */
     private static final int CHANGED_ITEMS = 300;
     private static final int DELETED = -1;
@@ -58,8 +56,8 @@ final class ItemClient implements AutoCloseable {
     }
 
     /** Each item has the price 0. */
-    static void fill(URI cluster) {
-        IntStream.range(0, ITEMS)
+    static void fill(URI cluster, int items) {
+        IntStream.range(0, items)
                 .mapToObj(id -> "{\"index\": {\"_id\": \"" + id + "\"}}\n{\"price\": 0}\n")
                 .gather(Gatherers.windowFixed(5_000))
                 .forEach(part -> Indices.call(cluster, "POST", PATH + "/_bulk?filter_path=errors",

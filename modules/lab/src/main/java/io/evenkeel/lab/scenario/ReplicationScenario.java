@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.text.Counts;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
@@ -34,11 +35,15 @@ final class ReplicationScenario {
         orders = new OrderScenarios(stage);
     }
 
-    void thereAndBack() throws InterruptedException {
-        stage.act("the primary gets 100,000 items", () -> ItemClient.fill(lab.primaryUrl()));
-        stage.await("the standby has them",
-                () -> read(lab.standby().url(), "/_count").path("count").asInt() == ItemClient.ITEMS, WITHIN);
+    void fill(int items) throws InterruptedException {
+        stage.act("the primary gets " + Counts.exact(items, "item"), () -> ItemClient.fill(lab.primaryUrl(), items));
+        stage.await("the standby has them", () -> read(lab.standby().url(), "/_count").path("count").asInt() == items,
+                WITHIN);
         awaitProtected();
+    }
+
+    void thereAndBack() throws InterruptedException {
+        fill(100_000);
         var client = new ItemClient(orders::resolve);
         try (client) {
             failOver(client::acknowledged);

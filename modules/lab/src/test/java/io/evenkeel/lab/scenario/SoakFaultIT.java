@@ -47,6 +47,8 @@ final class SoakFaultIT {
         var length = DurationLimits.of(System.getProperty("soak.for"));
         lab = TestLab.start(OwnCommandLine.words());
         stage = new Stage(lab, line -> System.out.println("soak: " + line));
+        // In an empty index, the writes that one failover loses would be most of its documents. That pages.
+        new ReplicationScenario(stage).fill(1_000);
         var begin = Instant.now();
         // The only broker stays down for up to 25 s, and then needs about as long to start.
         try (var products = new ProductClient(lab, LIMIT); var application = Applications.withQueue(lab.addresses())) {
