@@ -95,6 +95,10 @@ public final class EventPublisher implements AutoCloseable {
                 }
             });
         } catch (KafkaException | IllegalStateException e) {
+            if (isReplaced(used)) {
+                // Another thread has closed it while this one waited for the broker. It never had the record.
+                return send(topic, key, partition, event);
+            }
             // From the serializer, or from a closed or fenced producer. These errors don't reach the callback.
             failed(topic, key, e, delivered);
             renewIfBroken(used, e);
@@ -102,9 +106,13 @@ public final class EventPublisher implements AutoCloseable {
         return delivered;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Only the failure of the present producer counts.
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isReplaced(Producer<String, Object> used) {
+        return used != producer;
+    }
+
     private synchronized void renewIfBroken(Producer<String, Object> used, Exception failure) {
-        if (used == producer && KafkaFailures.mayBreakProducer(failure)) {
+        if (!isReplaced(used) && KafkaFailures.mayBreakProducer(failure)) {
             broken = true;
         }
     }

@@ -10,8 +10,10 @@ import io.evenkeel.events.testing.SampleEvents;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SerializationException;
@@ -84,6 +86,30 @@ class EventPublisherTest {
         }
         await().until(broken::closed);
         assertThat(working.history()).hasSize(1);
+    }
+
+    /** When a broker returns, one thread may still wait in a producer that the timeout of another one has ended. */
+    @Test
+    void anEventThatWaitsInAReplacedProducerGoesToTheNewOne() {
+        var meanwhile = new ArrayDeque<Runnable>();
+        var old = kafka(false, (topic, event) -> {
+            Optional.ofNullable(meanwhile.poll()).ifPresent(Runnable::run);
+            return TEXT.serialize(topic, event);
+        });
+        var working = kafka(true, TEXT);
+        var producers = new ArrayDeque<Producer<String, Object>>(List.of(old, working));
+        try (var publisher = new EventPublisher(producers::removeFirst, Duration.ZERO)) {
+            var _ = publisher.sendTombstone(topics.standingOrders(), "times out", 0);
+            meanwhile.add(() -> {
+                old.errorNext(new TimeoutException("15 s"));
+                var _ = publisher.sendTombstone(topics.standingOrders(), "renews", 0);
+                throw new KafkaException("Producer closed while send in progress");
+            });
+
+            assertThat(publisher.sendTombstone(topics.standingOrders(), "waits", 0).toCompletableFuture())
+                    .isCompleted();
+        }
+        assertThat(working.history()).extracting(ProducerRecord::key).containsExactly("renews", "waits");
     }
 
     private static MockProducer<String, Object> kafka(boolean answersAtOnce, Serializer<Object> serializer) {
