@@ -258,7 +258,8 @@ final class RestoreAndSwitchFaultIT {
         index.change(20);
         index.assertApplied(PRIMARY);
 
-        assertThat(command(1, "restore standby --yes --repository " + index.name)).contains("DIFFERS: 10 of");
+        assertThat(command(1, "restore standby --yes --repository " + index.name))
+                .contains("DIFFERS: 10 documents differ");
 
         assertThat(awaitingStep().read()).isInstanceOf(CallResult.Blocked.class);
         command(0, "compare search --repair --from primary --yes");
