@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -34,14 +35,18 @@ final class ProductClient implements AutoCloseable {
     private final String mark = "client" + System.nanoTime();
 
     ProductClient(Lab lab) {
-        this(lab, Duration.ofSeconds(30));
+        this(lab, QueuedWrites::new);
     }
 
     /** @param deadline how long a write waits for Kafka before it fails */
     ProductClient(Lab lab, Duration deadline) {
+        this(lab, kafka -> new QueuedWrites(kafka, deadline, new JacksonJsonpMapper(), Metrics.globalRegistry));
+    }
+
+    private ProductClient(Lab lab, Function<KafkaService, QueuedWrites> queueFor) {
         kafka = new KafkaService(LabPlan.SERVICE.value(),
                 Map.of("bootstrap.servers", lab.addresses().bootstrapServers()));
-        queue = new QueuedWrites(kafka, deadline, new JacksonJsonpMapper(), Metrics.globalRegistry);
+        queue = queueFor.apply(kafka);
     }
 
     KafkaService kafka() {
