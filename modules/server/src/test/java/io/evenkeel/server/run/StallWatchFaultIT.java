@@ -71,6 +71,7 @@ final class StallWatchFaultIT {
     private final AtomicInteger starts = new AtomicInteger();
     /** Runs on the stream thread, for each record. */
     private final AtomicReference<Runnable> fault = new AtomicReference<>(() -> {});
+    private ConditionFactory polling = await().atMost(LIMIT).pollInterval(Duration.ofMillis(500));
     private Duration now = Duration.ZERO;
     private SchemaRegistry registry;
     private EventSerdes serdes;
@@ -143,18 +144,13 @@ final class StallWatchFaultIT {
         watch.check(now);
     }
 
-    /** Kafka Streams lets a replacement thread end with its exception. By default, that would end the wait too. */
-    private static ConditionFactory awaitWhileThreadsDie() {
-        return await().atMost(LIMIT).pollInterval(Duration.ofMillis(500)).dontCatchUncaughtExceptions();
-    }
-
     private void awaitPageAndReport(String part, String title) {
         awaitPage(part, title);
         awaitReport();
     }
 
     private void awaitPage(String part, String title) {
-        awaitWhileThreadsDie().until(() -> {
+        polling.until(() -> {
             check(Duration.ofSeconds(10));
             return !pages.isEmpty();
         });
@@ -165,11 +161,11 @@ final class StallWatchFaultIT {
 
     /** Commands need the registry to read it. */
     private void awaitReport() {
-        awaitWhileThreadsDie().until(() -> !session.fleet().obstacles().isEmpty());
+        polling.until(() -> !session.fleet().obstacles().isEmpty());
     }
 
     private void awaitEndOfPage() {
-        awaitWhileThreadsDie().until(() -> {
+        polling.until(() -> {
             check(Duration.ZERO);
             return readiness.reasons().isEmpty() && session.fleet().obstacles().isEmpty();
         });
@@ -211,6 +207,8 @@ final class StallWatchFaultIT {
 
     @Test
     void aThreadThatDiesAgainAndAgainIsPagedAlthoughTheRegistryIsDown() {
+        // Kafka Streams lets a replacement thread end with its exception. By default, that would end the wait too.
+        polling = polling.dontCatchUncaughtExceptions();
         runAlert();
         registry.stop();
         fault.set(() -> {
