@@ -123,7 +123,7 @@ public record ClusterNeeds(EvenkeelConfig config, EvenkeelConfig.Cluster cluster
     }
 
     private Stream<EvenkeelConfig.Service> services() {
-        return config.services().stream().filter(service -> service.policy().uses(cluster.id()));
+        return config.services().stream().filter(service -> service.uses(cluster.id()));
     }
 
     private Writes.Target writer() {

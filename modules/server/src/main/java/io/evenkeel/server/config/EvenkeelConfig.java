@@ -64,7 +64,7 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
     /** The direct indices of all services that use this cluster. */
     public List<DirectIndex> directIn(ClusterId cluster) {
         return services.stream()
-                .filter(service -> service.policy().uses(cluster))
+                .filter(service -> service.uses(cluster))
                 .flatMap(service -> service.direct().stream())
                 .toList();
     }
@@ -144,6 +144,10 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
      */
     public record Service(ServiceId id, ClusterId primary, ClusterId standby, Dns dns, @Nullable String role,
             @Nullable String resolver, List<DirectIndex> direct, Placement placement) {
+
+        public boolean uses(ClusterId cluster) {
+            return primary.equals(cluster) || standby.equals(cluster);
+        }
 
         /**
          * Only its clusters, its place and its direct indices. {@link EvenkeelConfig#policies} has the whole policy.

@@ -84,7 +84,7 @@ final class IndicesReader {
     private void requireOneSource(Section entry, QueuedIndex index, List<EvenkeelConfig.Service> services) {
         var clusters = List.of(index.primary(), index.standby());
         services.stream()
-                .filter(service -> clusters.contains(service.primary()) || clusters.contains(service.standby()))
+                .filter(service -> clusters.stream().anyMatch(service::uses))
                 .flatMap(service -> service.direct().stream())
                 .filter(each -> each.covers(index.name()))
                 .findFirst()
@@ -120,7 +120,7 @@ final class IndicesReader {
     /** Two programs would fill one index, and two services could turn it in opposite directions. */
     private static void requireOneSource(Section entry, Replicated own, List<EvenkeelConfig.Service> services) {
         services.stream()
-                .filter(service -> own.clusters().stream().anyMatch(service.policy()::uses))
+                .filter(service -> own.clusters().stream().anyMatch(service::uses))
                 .flatMap(service -> service.direct()
                         .stream()
                         .filter(each -> !each.isReplicated() || !service.id().equals(own.service())))

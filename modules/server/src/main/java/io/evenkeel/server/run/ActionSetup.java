@@ -73,7 +73,7 @@ record ActionSetup(EvenkeelConfig config, AwsAdapters aws, PreflightProbe probe)
                 .stream()
                 .flatMap(service -> config.clusters()
                         .stream()
-                        .filter(cluster -> service.policy().uses(cluster.id()))
+                        .filter(cluster -> service.uses(cluster.id()))
                         .map(cluster -> new MarkKeeper(service.id(), cluster.id(),
                                 alias(service.id(), cluster, targets.known(cluster.id())), inputs)))
                 .toList());

@@ -127,6 +127,16 @@ final class WritesConfigTest {
         assertThatThrownBy(() -> parse(entry)).hasMessageContaining(complaint);
     }
 
+    @ParameterizedTest
+    @CsvSource({"replication", "queue", "external"})
+    void aServiceWithOneClusterInBothRolesIsNamedWhateverFillsItsIndex(String filledBy) {
+        assertThatThrownBy(() -> ConfigFile.parse("test.yaml", """
+                clusters: [{id: a}]
+                services: [{name: search, primary: a, standby: a, indices: [{name: p, filledBy: %s}]}]
+                """.formatted(filledBy))).isInstanceOf(ConfigException.class)
+                .hasMessageContaining("standby: must not be the same cluster as primary");
+    }
+
     @Test
     void theUrlsOfAClusterMustHaveTheSamePath() {
         assertThatThrownBy(() -> file("", "{clusters: {a: {urls: ['http://one/es', 'http://two']}}}"))
