@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.Test;
 final class LatencyClientIT {
     /** As many rounds before these only warm up. */
     private static final int ROUNDS = 3000;
+    /** Python sends 36,000 searches, one after the other. */
+    private static final Duration PYTHON_LIMIT = Duration.ofMinutes(10);
 
     /** Medians in nanoseconds. */
     private record Latency(String client, long official, long ours) {
@@ -37,7 +40,8 @@ final class LatencyClientIT {
         try (var clusters = new TwoClusters()) {
             String proxy = clusters.startHaproxy(TwoClusters.BOTH_HOSTS);
             latencies.add(measureJava(clusters));
-            clusters.run(Map.of("SEARCH_URL", clusters.url, "PROXY_URL", proxy, "ROUNDS", String.valueOf(ROUNDS)),
+            clusters.run(PYTHON_LIMIT,
+                    Map.of("SEARCH_URL", clusters.url, "PROXY_URL", proxy, "ROUNDS", String.valueOf(ROUNDS)),
                     TwoClusters.python(9), "modules/client/src/test/resources/latency.py")
                     .lines()
                     .map(line -> line.split(";"))

@@ -178,8 +178,12 @@ final class TwoClusters implements PublishedZones, AutoCloseable {
 
     /** Returns the output of an application that must succeed. */
     String run(Map<String, String> variables, String... command) throws Exception {
+        return run(LIMIT, variables, command);
+    }
+
+    String run(Duration limit, Map<String, String> variables, String... command) throws Exception {
         var process = start(variables, command);
-        int exitCode = process.onExit().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        int exitCode = process.onExit().get(limit.toSeconds(), TimeUnit.SECONDS);
         String output = Files.readString(process.log());
         assertThat(exitCode).as(output).isZero();
         return output;
