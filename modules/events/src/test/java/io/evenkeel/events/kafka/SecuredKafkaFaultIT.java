@@ -152,7 +152,10 @@ final class SecuredKafkaFaultIT {
     private static boolean mayWrite(KafkaSettings settings, TopicSpec<?> topic) {
         try (var publisher = new EventPublisher(settings, "test", TEXT)) {
             return publisher.send(topic.carrying(String.class), "k", 0, "text").handle((_, failure) -> {
-                assertThat(failure).as(topic.name()).matches(it -> it == null || it instanceof AuthorizationException);
+                // A user who may write nothing gets no producer id. If that answer comes first, Kafka wraps it.
+                assertThat(failure).as(topic.name())
+                        .matches(it -> it == null || it instanceof AuthorizationException
+                                || it.getCause() instanceof AuthorizationException);
                 return failure == null;
             }).toCompletableFuture().join();
         }
