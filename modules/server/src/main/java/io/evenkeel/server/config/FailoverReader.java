@@ -54,9 +54,7 @@ final class FailoverReader {
     }
 
     private Stream<FailoverPolicy> using(ClusterId cluster, List<EvenkeelConfig.Service> services) {
-        return services.stream()
-                .filter(service -> service.primary().equals(cluster) || service.standby().equals(cluster))
-                .map(service -> of(service.id()));
+        return services.stream().filter(service -> service.uses(cluster)).map(service -> of(service.id()));
     }
 
     private FailoverPolicy of(ServiceId service) {
