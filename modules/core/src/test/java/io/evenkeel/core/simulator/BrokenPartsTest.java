@@ -63,7 +63,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the simulator itself: with one part broken on purpose, the rule for it must report a violation. */
-@EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes two minutes")
+@EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes minutes")
 class BrokenPartsTest {
 
     private static final SimulationOptions OPTIONS = BrokenPartSeeds.options(6);
@@ -100,7 +100,7 @@ class BrokenPartsTest {
                 arguments(Set.of(2), Worlds.MUCH_HAPPENS, 0, "claims what is claimed", claimsEverything()),
                 arguments(Set.of(3), Worlds.NO_FACTS, 0, "takes every node for a data node", everyNodeIsADataNode()),
                 arguments(Set.of(4), Worlds.MUCH_HAPPENS, 0, "acts at once", withoutReplaceAfter()),
-                arguments(Set.of(4), Worlds.MUCH_HAPPENS, 24, "takes storms for acknowledged",
+                arguments(Set.of(4), Worlds.MUCH_HAPPENS, 27, "takes storms for acknowledged",
                         decidesBy(BrokenPartsTest::acknowledgeStorms)),
                 arguments(Set.of(4), Worlds.FACTS_REQUIRED, 0, "ignores where last copies are", withoutLastCopies()),
                 arguments(Set.of(4), Worlds.FACTS_REQUIRED, 27, "accepts facts of any age", factsOfAnyAge()),
@@ -122,12 +122,12 @@ class BrokenPartsTest {
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "sends no alerts", withoutAlerts()),
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "turns pages into warnings", pagesAsWarnings()),
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "misses that an alert is resolved", nothingIsResolved()),
-                arguments(Set.of(10), Worlds.MUCH_HAPPENS, 3, "never lets a silence expire", silencedForever()),
+                arguments(Set.of(10), Worlds.MUCH_HAPPENS, 8, "never lets a silence expire", silencedForever()),
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "sends each notification twice", notifiesTwice()),
                 arguments(Set.of(11), Worlds.MUCH_HAPPENS, 3, "forgets its write blocks",
                         decidesBy(state -> state.writeBlocks().removeIf(_ -> true))),
                 arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "never removes an exclusion", keepsExclusions()),
-                arguments(Set.of(12), Worlds.CLOCKS_JUMP, 38, "believes every append time", believesAppendTimes()),
+                arguments(Set.of(12), Worlds.CLOCKS_JUMP, 43, "believes every append time", believesAppendTimes()),
                 arguments(Set.of(13), Worlds.MUCH_HAPPENS, 0, "marks a cluster that is behind", seesNoLag()),
                 arguments(Set.of(13), Worlds.MUCH_HAPPENS, 8, "removes the mark when the active cluster dies",
                         decidesBy(BrokenPartsTest::doubtWhenTheActiveClusterFails)));
