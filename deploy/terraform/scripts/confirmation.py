@@ -104,7 +104,7 @@ def plan(trial):
 
 @check
 def machines(trial):
-    """Debian's image, Elastic's archive, Confluent's image and Systems Manager work on every machine"""
+    """Every machine completes its setup, and Systems Manager reaches it"""
     trial.require_ready()
     for machine in trial.named(""):
         trial.on(machine, "true")
@@ -112,7 +112,7 @@ def machines(trial):
 
 @check
 def rights(trial):
-    """The networks and the roles let Evenkeel use Amazon MSK, both clusters and AWS. Snapshots reach S3"""
+    """The networks and the roles let Evenkeel use Kafka, both clusters and AWS"""
     trial.evenkeel("doctor --timeout 1m")
     if trial.is_complete:
         trial.require("each queued index has a snapshot", re.search(r"ok +snapshots", trial.notes[-1]))
