@@ -1,5 +1,6 @@
 package io.evenkeel.topology.run;
 
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.SerializationException;
@@ -35,7 +36,21 @@ final class ThreadFailures {
                     SerializationException _,
                     ConfigException _ -> false;
             case KafkaException _ -> true;
+            case NullPointerException _ -> isThrownByConsumer(cause);
             default -> false;
         };
+    }
+
+    /**
+     * The consumer of Kafka 4.2 looks up a partition's leader twice before it asks for offsets. If its heartbeat thread
+     * removes the leader in between, {@code OffsetFetcherUtils} throws.
+     */
+    private static boolean isThrownByConsumer(Throwable error) {
+        return Stream.of(error.getStackTrace())
+                .map(StackTraceElement::getClassName)
+                .filter(name -> !name.startsWith("java."))
+                .findFirst()
+                .filter(name -> name.startsWith("org.apache.kafka.clients.consumer.internals."))
+                .isPresent();
     }
 }

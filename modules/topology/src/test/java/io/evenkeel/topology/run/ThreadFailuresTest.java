@@ -3,6 +3,7 @@ package io.evenkeel.topology.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.events.registry.RegistryUnavailableException;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.ProducerFencedException;
@@ -16,6 +17,9 @@ import org.junit.jupiter.api.Test;
 
 /** Which errors cost a thread, and which the process. */
 final class ThreadFailuresTest {
+
+    private static final String CONSUMER = "org.apache.kafka.clients.consumer.internals.";
+    private static final String OURS = KafkaInputLogs.class.getName();
 
     private static boolean goesOn(RuntimeException cause) {
         return ThreadFailures
@@ -36,6 +40,26 @@ final class ThreadFailuresTest {
         assertThat(goesOn(new SaslAuthenticationException("refused"))).isTrue();
         assertThat(goesOn(new TopicAuthorizationException("refused"))).isTrue();
         assertThat(goesOn(new RegistryUnavailableException("refused"))).isTrue();
+    }
+
+    @Test
+    void aRaceInsideKafkasConsumerOnlyReplacesTheThread() {
+        assertThat(goesOn(thrownIn(new NullPointerException("element cannot be mapped to a null key"),
+                "java.util.Objects", "java.util.stream.Collectors", CONSUMER + "OffsetFetcherUtils", OURS))).isTrue();
+    }
+
+    @Test
+    void ourOwnMistakeEndsTheProcessAlsoIfTheConsumerIsOnItsStack() {
+        assertThat(goesOn(thrownIn(new NullPointerException(), OURS, CONSUMER + "ConsumerCoordinator"))).isFalse();
+        assertThat(goesOn(thrownIn(new IllegalStateException(), CONSUMER + "SubscriptionState", OURS))).isFalse();
+        assertThat(goesOn(thrownIn(new NullPointerException()))).as("without a stack").isFalse();
+    }
+
+    /** @param classes of its stack, the innermost first */
+    private static RuntimeException thrownIn(RuntimeException error, String... classes) {
+        var frames = Stream.of(classes).map(name -> new StackTraceElement(name, "method", null, -1));
+        error.setStackTrace(frames.toArray(StackTraceElement[]::new));
+        return error;
     }
 
     @Test
