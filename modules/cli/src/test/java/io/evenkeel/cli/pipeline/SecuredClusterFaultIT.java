@@ -40,6 +40,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,11 +84,14 @@ final class SecuredClusterFaultIT {
             for (var role : PORTS.keySet()) {
                 var lines = Files.readAllLines(folder.resolve("bench").resolve(user(role) + ".log"));
                 lines.stream()
-                        .skip(Math.max(0, lines.size() - 50))
+                        .skip(Math.max(0, lines.size() - 500))
                         .forEach(line -> System.out.println(role + " " + line));
             }
         }
     };
+
+    @RegisterExtension
+    static final AfterAllCallback LOGS_OF_A_FAILED_START = LOGS_OF_A_FAILURE::afterEach;
 
     @BeforeAll
     static void start() throws Exception {
