@@ -99,7 +99,7 @@ def ca_certs(service):
         yield path
 
 
-def test_a_forked_worker_finds_no_lock_of_a_handshake_held(service, ca_certs):
+def test_a_forked_worker_finds_no_lock_of_a_handshake_held(service, ca_certs, monkeypatch):
     class SlowHandshake(ssl.SSLSocket):
         """OpenSSL holds its lock for too short a time to aim a fork at it."""
 
@@ -109,10 +109,18 @@ def test_a_forked_worker_finds_no_lock_of_a_handshake_held(service, ca_certs):
                 time.sleep(0.1)
                 super().do_handshake()
 
+    def accept_after_fork(connection, **options):
+        """The servers share this process, so the worker would inherit the locks of their handshakes too."""
+        has_forked.wait(LIMIT)
+        return ssl.SSLContext.wrap_socket(service.primary.tls, connection, **options)
+
     def work():
+        has_forked.set()
         assert not trust_store.locked()
         assert client.search()["from"] == PRIMARY
 
+    has_forked = multiprocessing.Event()
+    monkeypatch.setattr(service.primary.tls, "wrap_socket", accept_after_fork)
     trust_store, is_in_handshake = threading.Lock(), threading.Event()
     tls = ssl.create_default_context(cafile=ca_certs)
     tls.sslsocket_class = SlowHandshake
