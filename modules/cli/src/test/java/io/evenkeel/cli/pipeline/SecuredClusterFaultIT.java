@@ -82,7 +82,8 @@ final class SecuredClusterFaultIT {
     static final AfterEachCallback LOGS_OF_A_FAILURE = test -> {
         if (test.getExecutionException().isPresent()) {
             for (var role : PORTS.keySet()) {
-                var lines = Files.readAllLines(folder.resolve("bench").resolve(user(role) + ".log"));
+                var log = folder.resolve("bench").resolve(user(role) + ".log");
+                List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
                 lines.stream()
                         .skip(Math.max(0, lines.size() - 500))
                         .forEach(line -> System.out.println(role + " " + line));
