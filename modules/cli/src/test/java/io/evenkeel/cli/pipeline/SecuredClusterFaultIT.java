@@ -74,19 +74,18 @@ final class SecuredClusterFaultIT {
     private static PipelineBench bench;
     private static LabReceiver people;
     private static Path trusted;
-    private static List<ChildProcess> evenkeel;
+    private static List<ChildProcess> evenkeel = List.of();
     private static RecordedEvents<Object> transitions;
 
     /** The logs are deleted at the end, and a timeout alone does not show which process is stuck. */
     @RegisterExtension
     static final AfterEachCallback LOGS_OF_A_FAILURE = test -> {
         if (test.getExecutionException().isPresent()) {
-            for (var role : PORTS.keySet()) {
-                var log = folder.resolve("bench").resolve(user(role) + ".log");
-                List<String> lines = Files.exists(log) ? Files.readAllLines(log) : List.of();
+            for (var process : evenkeel) {
+                var lines = Files.readAllLines(process.log());
                 lines.stream()
                         .skip(Math.max(0, lines.size() - 500))
-                        .forEach(line -> System.out.println(role + " " + line));
+                        .forEach(line -> System.out.println(process.name() + " " + line));
             }
         }
     };
