@@ -24,6 +24,7 @@
     <module>modules/testkit</module>
     <module>modules/client</module>
     <module>modules/events</module>
+    <module>modules/elasticsearch</module>
     <module>modules/probe</module>
     <module>modules/topology</module>
     <module>modules/actions</module>
@@ -35,6 +36,7 @@
     <module>modules/drills</module>
     <module>modules/server</module>
     <module>modules/cli</module>
+    <module>modules/integration-tests</module>
     <module>modules/lab</module>
   </modules>
 
@@ -47,6 +49,8 @@
     <!-- Most tests end before optimised code would pay off. Modules with long calculations override this. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <test.forks>1</test.forks>
+    <!-- Slow tests mostly wait, so two classes run at a time. -->
+    <slow.forks>2</slow.forks>
     <!-- Tests of timeouts and retries on real sockets must wait. .ci/run runs them. -->
     <excludedGroups>real-time</excludedGroups>
     <test.jar.skip>true</test.jar.skip>
@@ -98,6 +102,7 @@
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-elasticsearch</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-probe</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-actions</artifactId><version>${project.version}</version></dependency>
@@ -115,9 +120,12 @@
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-probe</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-actions</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-elasticsearch</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-writer</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-replication</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-cli</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-integration-tests</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency>
         <groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${awssdk.version}</version>
@@ -508,8 +516,7 @@
             <configuration>
               <includes combine.self="override"><include>**/*FaultIT.java</include><include>**/*ClientIT.java</include></includes>
               <excludes combine.self="override"/>
-              <!-- These tests mostly wait. -->
-              <forkCount>2</forkCount>
+              <forkCount>${slow.forks}</forkCount>
               <!-- -Dit.test names a class of one module. -->
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             </configuration>

@@ -2,14 +2,14 @@ package io.evenkeel.cli;
 
 import io.evenkeel.actions.aws.SigV4Login;
 import io.evenkeel.channels.secret.Secrets;
-import io.evenkeel.events.login.Login;
+import io.evenkeel.elasticsearch.client.ClusterAccess;
+import io.evenkeel.elasticsearch.login.Login;
+import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.server.config.ClusterLogin;
-import io.evenkeel.server.config.EvenkeelConfig;
-import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.server.config.ConfigException;
+import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.watch.NamedCluster;
-import io.evenkeel.writer.ClusterAccess;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.evenkeel.cli;
 
-import io.evenkeel.writer.Progress;
+import io.evenkeel.elasticsearch.Progress;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;

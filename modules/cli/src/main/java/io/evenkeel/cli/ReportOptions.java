@@ -2,7 +2,7 @@ package io.evenkeel.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.core.text.Printable;
-import io.evenkeel.writer.Progress;
+import io.evenkeel.elasticsearch.Progress;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;

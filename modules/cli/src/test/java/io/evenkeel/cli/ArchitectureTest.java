@@ -1,7 +1,6 @@
 package io.evenkeel.cli;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -84,6 +83,20 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage("io.evenkeel.core..", "java.lang..", "java.time..", "java.util..", "java.nio",
                     "java.nio.charset", "org.jspecify..", "com.google.re2j..");
+
+    @ArchTest
+    static final ArchRule ELASTICSEARCH_NEEDS_NO_KAFKA = noClasses().that()
+            .resideInAPackage("io.evenkeel.elasticsearch..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.apache.kafka..", "io.evenkeel.events..");
+
+    @ArchTest
+    static final ArchRule REPLICATION_DOES_NOT_USE_THE_QUEUE = noClasses().that()
+            .resideInAPackage("io.evenkeel.replication..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.evenkeel.writer..");
 
     @ArchTest
     static final ArchRule AWS_STAYS_IN_ITS_ADAPTERS = noClasses().that()

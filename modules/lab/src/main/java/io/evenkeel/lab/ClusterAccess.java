@@ -1,7 +1,7 @@
 package io.evenkeel.lab;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.events.login.Login;
+import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.server.access.ClusterRole;
 import io.evenkeel.server.access.Outcome;
 import io.evenkeel.server.access.Preparation;

@@ -1,17 +1,19 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Primary;
 import io.evenkeel.replication.definition.IndexDefinition;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Freshness;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
-import io.evenkeel.replication.rules.ShardStats;
 import io.evenkeel.replication.rules.Step;
 import io.evenkeel.replication.shard.ShardCopy;
-import io.evenkeel.writer.Deadline;
-import io.evenkeel.writer.ObstacleException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,7 +51,7 @@ final class IndexCopy {
     @FunctionalInterface
     private interface ShardWork {
 
-        void run(ShardCopy shard, Primary source, Primary target) throws ObstacleException, InterruptedException;
+        void run(ShardCopy shard, Primary source, Primary target) throws ClusterException, InterruptedException;
     }
 
     IndexCopy(Clusters clusters, IndexMetadata copy) {
@@ -88,7 +90,7 @@ final class IndexCopy {
     }
 
     /** Copies what the source has now. No shard is written before all of them are checked. */
-    void copy(Step.Follow step) throws ObstacleException, InterruptedException {
+    void copy(Step.Follow step) throws ClusterException, InterruptedException {
         var original = clusters.source().reread(step.source());
         var copy = clusters.target().reread(step.target());
         var sources = primaries(clusters.source(), original);
@@ -102,8 +104,8 @@ final class IndexCopy {
                 shard.verify(source, target);
                 shard.audit(source, target);
             }));
-        } catch (ObstacleException failed) {
-            isVerified |= failed.obstacle().equals(ShardCopy.TAKEN);
+        } catch (ClusterException failed) {
+            isVerified |= Failure.of(failed).code() == FailureCode.TAKEN_OVER;
             throw failed;
         }
         clusters.limits().runBatch(() -> {
@@ -127,7 +129,7 @@ final class IndexCopy {
         refreshIfItDoesNotItself(original, copy);
     }
 
-    private static List<Primary> primaries(Cluster cluster, IndexMetadata index) throws ObstacleException {
+    private static List<Primary> primaries(Cluster cluster, IndexMetadata index) throws ClusterException {
         var stats = cluster.readStats(index);
         return IntStream.range(0, stats.size())
                 .mapToObj(number -> new Primary(cluster, index, number, stats.get(number)))
@@ -136,22 +138,22 @@ final class IndexCopy {
 
     /** Of several failures, it throws the one that most needs a person. */
     private void inParallel(List<Integer> numbers, List<Primary> sources, List<Primary> targets, ShardWork work)
-            throws ObstacleException, InterruptedException {
-        var tasks = numbers.stream().<Callable<Optional<ObstacleException>>>map(number -> () -> {
+            throws ClusterException, InterruptedException {
+        var tasks = numbers.stream().<Callable<Optional<ClusterException>>>map(number -> () -> {
             try {
                 work.run(shards.get(number), sources.get(number), targets.get(number));
                 return Optional.empty();
-            } catch (ObstacleException failed) {
+            } catch (ClusterException failed) {
                 return Optional.of(failed);
             }
         }).toList();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var failures = new ArrayList<ObstacleException>();
+            var failures = new ArrayList<ClusterException>();
             for (var task : threads.invokeAll(tasks)) {
                 task.get().ifPresent(failures::add);
             }
             if (!failures.isEmpty()) {
-                throw Collections.max(failures, Comparator.comparing(failed -> failed.obstacle().kind()));
+                throw Collections.max(failures, Comparator.comparing(failed -> Failure.of(failed).effect()));
             }
         } catch (ExecutionException bug) {
             throw new IllegalStateException("failed to copy a shard", bug);
@@ -159,7 +161,7 @@ final class IndexCopy {
     }
 
     /** The application refreshes such an index when it needs to, but only in the source. */
-    private void refreshIfItDoesNotItself(IndexMetadata original, IndexMetadata copy) throws ObstacleException {
+    private void refreshIfItDoesNotItself(IndexMetadata original, IndexMetadata copy) throws ClusterException {
         if (!definition.follow(original, copy).refreshesItself()) {
             clusters.target().index(copy.name()).refresh();
         }
@@ -179,7 +181,7 @@ final class IndexCopy {
         return due;
     }
 
-    void searchForDeletes(Step.Follow step) throws ObstacleException, InterruptedException {
+    void searchForDeletes(Step.Follow step) throws ClusterException, InterruptedException {
         clusters.limits().runSearch(() -> {
             var due = findPendingDeletes();
             clusters.target().index(step.target().name()).refresh();
@@ -194,7 +196,7 @@ final class IndexCopy {
         return shards.stream().flatMap(shard -> shard.position().stream());
     }
 
-    Optional<String> findStop() {
+    Optional<Failure> findStop() {
         return positions().map(Position::stopped).filter(Objects::nonNull).findFirst();
     }
 

@@ -1,5 +1,6 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.replication.rules.Failure;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -7,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the replication of one index stands.
  *
- * @param reason why it is not copied now, and what to do; null while it is
+ * @param failure why it is not copied now, and what to do; null while it is
  */
-public record IndexStatus(String index, State state, Progress progress, @Nullable String reason) {
+public record IndexStatus(String index, State state, Progress progress, @Nullable Failure failure) {
 
     static final int EXAMPLES = 3;
 
@@ -22,7 +23,7 @@ public record IndexStatus(String index, State state, Progress progress, @Nullabl
         FOLLOWING,
         /** The source has deleted it. Its copy answers searches until its successor has caught up. */
         DELETED,
-        /** For a cluster, a right, or another process. It continues by itself. */
+        /** It waits for a cluster, a privilege or another process. It continues by itself. */
         WAITING,
         /** It cannot be copied exactly. */
         REFUSED,

@@ -2,17 +2,18 @@ package io.evenkeel.replication;
 
 import static java.util.Objects.requireNonNull;
 
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.IndexStatus.State;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
 import io.evenkeel.replication.definition.Creation;
 import io.evenkeel.replication.definition.Retirement;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Selection;
-import io.evenkeel.replication.rules.ShardStats;
 import io.evenkeel.replication.rules.Step;
-import io.evenkeel.writer.Deadline;
-import io.evenkeel.writer.Obstacle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -90,15 +91,15 @@ final class IndexWorker {
 
     IndexStatus status(Step step) {
         var progress = copy == null ? IndexStatus.Progress.NONE : copy.progress();
-        var obstacle = findObstacle(step);
-        if (obstacle.isEmpty() || progress.copiedWrites() != copiedWrites) {
+        var failure = findFailure(step);
+        if (failure.isEmpty() || progress.copiedWrites() != copiedWrites) {
             givesUp = Deadline.after(PATIENCE);
         }
         copiedWrites = progress.copiedWrites();
-        var state = obstacle.map(found -> switch (found.kind()) {
-            case UNAVAILABLE, STALLED, REFUSED -> State.WAITING;
-            case UNSAFE -> State.REFUSED;
-            case NEEDS_RESTORE -> State.STOPPED;
+        var state = failure.map(found -> switch (found.effect()) {
+            case RETRY, YIELD, WAIT -> State.WAITING;
+            case REFUSE -> State.REFUSED;
+            case STOP -> State.STOPPED;
         }).orElse(switch (step) {
             case Step.AwaitSuccessor _,
                     Step.Retire _,
@@ -109,30 +110,30 @@ final class IndexWorker {
                     Step.Stop _,
                     Step.Wait _ -> State.FILLING;
         });
-        return new IndexStatus(Selection.label(name), state, progress, obstacle.map(Obstacle::text).orElse(null));
+        return new IndexStatus(Selection.label(name), state, progress, failure.orElse(null));
     }
 
-    private Optional<Obstacle> findObstacle(Step step) {
+    private Optional<Failure> findFailure(Step step) {
         // A refill that cannot go on has the more useful reason.
-        var refill = main.findObstacle().filter(found -> mayRefill && found.kind() != Obstacle.Kind.NEEDS_RESTORE);
+        var refill = main.findFailure().filter(found -> mayRefill && found.effect() != Effect.STOP);
         return refill.or(() -> findCause(step));
     }
 
-    private Optional<Obstacle> findCause(Step step) {
+    private Optional<Failure> findCause(Step step) {
         return switch (step) {
-            case Step.Refuse(String reason) -> Optional.of(Obstacle.Kind.UNSAFE.because(reason));
-            case Step.Stop(String reason) -> Optional.of(Obstacle.Kind.NEEDS_RESTORE.because(reason));
-            case Step.Wait(String reason) -> Optional.of(Obstacle.Kind.REFUSED.because(reason));
-            case Step.Follow _ -> findStop().or(main::findObstacle).or(deletes::findObstacle);
+            case Step.Refuse(var failure) -> Optional.of(failure);
+            case Step.Stop(var failure) -> Optional.of(failure);
+            case Step.Wait(var failure) -> Optional.of(failure);
+            case Step.Follow _ -> findStop().or(main::findFailure).or(deletes::findFailure);
             case Step.AwaitSuccessor _ -> findStop();
             case Step.Create _,
                     Step.Retire _,
-                    Step.FinishRetiring _ -> main.findObstacle();
+                    Step.FinishRetiring _ -> main.findFailure();
         };
     }
 
-    private Optional<Obstacle> findStop() {
-        return Optional.ofNullable(copy).flatMap(IndexCopy::findStop).map(Obstacle.Kind.NEEDS_RESTORE::because);
+    private Optional<Failure> findStop() {
+        return Optional.ofNullable(copy).flatMap(IndexCopy::findStop);
     }
 
     /** Whether its copy has everything that the source had when the index got its aliases. */
@@ -145,8 +146,8 @@ final class IndexWorker {
         return switch (status.state()) {
             case FILLING, FOLLOWING -> status.hasCaughtUpWith(aliasesSince);
             case DELETED -> step instanceof Step.AwaitSuccessor;
-            case WAITING -> givesUp.hasPassed()
-                    || findObstacle(step).filter(found -> found.kind() == Obstacle.Kind.REFUSED).isPresent();
+            case WAITING ->
+                givesUp.hasPassed() || findFailure(step).filter(found -> found.effect() == Effect.WAIT).isPresent();
             case REFUSED -> true;
             case STOPPED -> !wasRunning && !mayRefill;
         };
@@ -156,7 +157,7 @@ final class IndexWorker {
     void work(Step step, IndexStatus status, IndexRules rules, Map<String, List<ShardStats>> inSource,
             Map<String, List<ShardStats>> inTarget) {
         mayRefill &= status.state() != State.FOLLOWING;
-        if (mayRefill && findCause(step).filter(found -> found.kind() == Obstacle.Kind.NEEDS_RESTORE).isPresent()) {
+        if (mayRefill && findCause(step).filter(found -> found.effect() == Effect.STOP).isPresent()) {
             change(() -> {
                 new Creation(clusters, events).refill(name, rules);
                 mayRefill = false;

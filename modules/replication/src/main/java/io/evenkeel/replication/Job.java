@@ -1,10 +1,11 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.replication.cluster.Limits;
-import io.evenkeel.replication.shard.ShardCopy;
-import io.evenkeel.writer.Deadline;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.FailureCode.Effect;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -28,14 +29,14 @@ final class Job {
     /** A promotion or a change in the source usually fails fewer attempts, so it is not reported. */
     private static final int ATTEMPTS_BEFORE_REPORT = 3;
 
-    /** @param attempts in a row that have failed */
-    private record Failure(Obstacle obstacle, int attempts) {}
+    /** @param attempts how many have failed in a row */
+    private record Streak(Failure last, int attempts) {}
 
     private final Executor threads;
     private final UnaryOperator<Duration> rest;
     private volatile boolean isRunning;
     private volatile Deadline notBefore = Deadline.after(Duration.ZERO);
-    private volatile @Nullable Failure failure;
+    private volatile @Nullable Streak streak;
 
     /** @param rest the pause after a success that has taken this long */
     Job(Executor threads, UnaryOperator<Duration> rest) {
@@ -59,30 +60,30 @@ final class Job {
         long began = System.nanoTime();
         try {
             work.run();
-            failure = null;
+            streak = null;
             notBefore = Deadline.after(rest.apply(Duration.ofNanos(System.nanoTime() - began)));
-        } catch (ObstacleException failed) {
+        } catch (ClusterException failed) {
             LOG.atDebug().addKeyValue("error", failed.getMessage()).log("replication is retrying");
-            backOff(failed.obstacle());
+            backOff(Failure.of(failed));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException bug) {
             LOG.atError().setCause(bug).log("replication failed");
-            backOff(Obstacle.Kind.REFUSED.because("an unexpected error is in the log: " + bug));
+            backOff(FailureCode.INTERNAL_ERROR.because("an unexpected error is in the log: " + bug));
         } finally {
             isRunning = false;
         }
     }
 
-    private void backOff(Obstacle obstacle) {
-        var last = failure;
-        int attempts = last == null ? 1 : last.attempts() + 1;
-        if (obstacle.equals(ShardCopy.TAKEN)) {
-            failure = null;
+    private void backOff(Failure failure) {
+        var before = streak;
+        int attempts = before == null ? 1 : before.attempts() + 1;
+        if (failure.effect() == Effect.YIELD) {
+            streak = null;
             notBefore = Deadline.after(LONGEST_PAUSE);
         } else {
-            failure = new Failure(obstacle, attempts);
-            notBefore = Deadline.after(obstacle.kind() == Obstacle.Kind.UNSAFE
+            streak = new Streak(failure, attempts);
+            notBefore = Deadline.after(failure.effect() == Effect.REFUSE
                     ? PAUSE_AFTER_REFUSAL
                     : Collections.min(
                             List.of(FIRST_PAUSE.multipliedBy(1L << Math.min(attempts - 1, Byte.SIZE)), LONGEST_PAUSE)));
@@ -90,15 +91,14 @@ final class Job {
     }
 
     /** Empty after a success, after the first few failures, and while another process does the work. */
-    Optional<Obstacle> findObstacle() {
-        return Optional.ofNullable(failure)
-                .filter(last -> last.attempts() >= ATTEMPTS_BEFORE_REPORT
-                        || last.obstacle().kind() == Obstacle.Kind.UNSAFE)
-                .map(Failure::obstacle);
+    Optional<Failure> findFailure() {
+        return Optional.ofNullable(streak)
+                .filter(found -> found.attempts() >= ATTEMPTS_BEFORE_REPORT || found.last().effect() == Effect.REFUSE)
+                .map(Streak::last);
     }
 
     /** For when there is nothing left to do. */
     void forgetFailures() {
-        failure = null;
+        streak = null;
     }
 }

@@ -1,11 +1,11 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.StateStore;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Owners;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +25,8 @@ final class OwnerCheck {
         this.clusters = clusters;
     }
 
-    /** @throws ObstacleException if a service owns a selected index */
-    void require(IndexRules rules) throws ObstacleException {
+    /** @throws ClusterException if a service owns a selected index */
+    void require(IndexRules rules) throws ClusterException {
         boolean isFirst = inSource == null;
         var ofSource = inSource == null
                 ? StateStore.readIfAllowed(clusters.source(), StateStore::readOwners).orElse(Owners.NONE)
@@ -39,9 +39,10 @@ final class OwnerCheck {
             if (service != null && isFirst && copy == null) {
                 allowed.add(name);
             } else if (service != null && !allowed.contains(name)) {
-                throw Obstacle.Kind.UNSAFE.exception("the pipeline replicates " + name + " for the service " + service
-                        + ", so this command must not. To fill it again, run: evenkeel rewind " + service + " --refill "
-                        + name + ". If that service is gone, delete " + StateStore.OWNERS_PATH + " in both clusters");
+                throw FailureCode.OWNED_BY_SERVICE.exception("the pipeline replicates " + name + " for the service "
+                        + service + ", so this command must not. To fill it again, run: evenkeel rewind " + service
+                        + " --refill " + name + ". If that service is gone, delete " + StateStore.OWNERS_PATH
+                        + " in both clusters");
             }
         }
         inSource = ofSource;

@@ -1,15 +1,15 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.definition.Creation;
 import io.evenkeel.replication.definition.TemplateCopy;
+import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Selection;
-import io.evenkeel.replication.rules.ShardStats;
 import io.evenkeel.replication.rules.Step;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,10 +30,10 @@ public record Plan(List<Entry> indices, List<String> definitions, List<String> p
     }
 
     /** @param documents in the source, with nested ones */
-    public record Entry(String index, Action action, long documents, @Nullable String reason) {}
+    public record Entry(String index, Action action, long documents, @Nullable Failure failure) {}
 
     /** It changes nothing. Only a real run finds foreign writes. */
-    static Plan read(Clusters clusters, IndexRules rules, Predicate<String> mayRefill) throws ObstacleException {
+    static Plan read(Clusters clusters, IndexRules rules, Predicate<String> mayRefill) throws ClusterException {
         var entries = new TreeMap<String, Entry>();
         var copied = new ArrayList<String>();
         var stats = clusters.source()
@@ -50,18 +50,18 @@ public record Plan(List<Entry> indices, List<String> definitions, List<String> p
                     ? 0
                     : stats.getOrDefault(source.uuid(), List.of()).stream().mapToLong(ShardStats::documents).sum();
             Action action;
-            String reason = null;
+            Failure failure = null;
             try {
                 action = check(clusters, rules, rules.next(name, _ -> true));
-            } catch (ObstacleException failed) {
-                reason = failed.getMessage();
-                action = switch (failed.obstacle().kind()) {
-                    case UNAVAILABLE, STALLED, REFUSED -> Action.WAIT;
-                    case UNSAFE -> Action.REFUSE;
-                    case NEEDS_RESTORE -> source != null && mayRefill.test(name) ? Action.REFILL : Action.STOP;
+            } catch (ClusterException failed) {
+                failure = Failure.of(failed);
+                action = switch (failure.effect()) {
+                    case RETRY, YIELD, WAIT -> Action.WAIT;
+                    case REFUSE -> Action.REFUSE;
+                    case STOP -> source != null && mayRefill.test(name) ? Action.REFILL : Action.STOP;
                 };
             }
-            entries.put(Selection.label(name), new Entry(Selection.label(name), action, documents, reason));
+            entries.put(Selection.label(name), new Entry(Selection.label(name), action, documents, failure));
             if (List.of(Action.CREATE, Action.CONTINUE, Action.REFILL).contains(action)) {
                 copied.add(name);
             }
@@ -71,11 +71,11 @@ public record Plan(List<Entry> indices, List<String> definitions, List<String> p
         return new Plan(List.copyOf(entries.values()), templates.copied(), templates.problems());
     }
 
-    private static Action check(Clusters clusters, IndexRules rules, Step step) throws ObstacleException {
+    private static Action check(Clusters clusters, IndexRules rules, Step step) throws ClusterException {
         return switch (step) {
-            case Step.Refuse(String reason) -> throw Obstacle.Kind.UNSAFE.exception(reason);
-            case Step.Stop(String reason) -> throw Obstacle.Kind.NEEDS_RESTORE.exception(reason);
-            case Step.Wait(String reason) -> throw Obstacle.Kind.REFUSED.exception(reason);
+            case Step.Refuse(var failure) -> throw failure.exception();
+            case Step.Stop(var failure) -> throw failure.exception();
+            case Step.Wait(var failure) -> throw failure.exception();
             case Step.AwaitSuccessor _,
                     Step.Retire _,
                     Step.FinishRetiring _ -> Action.RETIRE;
@@ -91,7 +91,7 @@ public record Plan(List<Entry> indices, List<String> definitions, List<String> p
     }
 
     private static void requireHistories(Clusters clusters, IndexMetadata source, IndexMetadata copy)
-            throws ObstacleException {
+            throws ClusterException {
         for (int shard = 0; shard < copy.shards(); shard++) {
             var stored = clusters.store().readPosition(copy.uuid(), shard, null);
             if (stored != null) {
@@ -100,7 +100,7 @@ public record Plan(List<Entry> indices, List<String> definitions, List<String> p
                                 clusters.target().readStats(copy).get(shard));
                 var stop = Optional.ofNullable(stored.value().stopped()).or(() -> loss);
                 if (stop.isPresent()) {
-                    throw Obstacle.Kind.NEEDS_RESTORE.exception(stop.get());
+                    throw stop.get().exception();
                 }
             }
         }

@@ -1,5 +1,6 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.replication.rules.Failure;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +16,28 @@ import org.jspecify.annotations.Nullable;
  * @param isSettled whether each index has caught up with the start, or will not without a person
  */
 public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> indices, List<String> retired,
-        List<String> problems, List<String> warnings, @Nullable String failure, boolean isSettled) {
+        List<String> problems, List<String> warnings, @Nullable Failure failure, boolean isSettled) {
 
-    ReplicationStatus failing(String reason, boolean hasGivenUp) {
+    /** The result of a run that ends when the status is settled. */
+    public enum Outcome {
+        CAUGHT_UP,
+        /** An index, a document or a definition was not copied, or no index is selected. */
+        INCOMPLETE,
+        /** A cluster or an index is unavailable, or rejects the requests. */
+        WAITING
+    }
+
+    /** Meaningful only if this status {@link #isSettled}. */
+    public Outcome outcome() {
+        if (failure != null || indices.stream().anyMatch(index -> index.state() == IndexStatus.State.WAITING)) {
+            return Outcome.WAITING;
+        }
+        boolean isComplete =
+                indices.stream().allMatch(index -> index.failure() == null && index.progress().rejected() == 0);
+        return isComplete && problems.isEmpty() && !indices.isEmpty() ? Outcome.CAUGHT_UP : Outcome.INCOMPLETE;
+    }
+
+    ReplicationStatus failing(Failure reason, boolean hasGivenUp) {
         return new ReplicationStatus(polledAt, indices, retired, problems, warnings, reason, hasGivenUp);
     }
 }

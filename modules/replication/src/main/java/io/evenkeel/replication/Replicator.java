@@ -3,19 +3,21 @@ package io.evenkeel.replication;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
 import io.evenkeel.replication.rules.AliasRules;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.replication.rules.Selection;
-import io.evenkeel.replication.rules.ShardStats;
 import io.evenkeel.replication.rules.Step;
-import io.evenkeel.writer.Deadline;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -81,19 +83,19 @@ public final class Replicator implements AutoCloseable {
     }
 
     /** Only without {@link #start}. */
-    public Plan plan() throws ObstacleException {
+    public Plan plan() throws ClusterException {
         var rules = readRules();
         return Plan.read(clusters, rules, name -> mayRefill(name, rules));
     }
 
-    /** @throws ObstacleException if the first poll fails. After it, the replication retries by itself */
-    public void start() throws ObstacleException {
+    /** @throws ClusterException if the first poll fails. After it, the replication retries by itself */
+    public void start() throws ClusterException {
         var patience = Deadline.after(BRIEF_FAILURE);
         while (isFirstPoll) {
             try {
                 poll();
-            } catch (ObstacleException failed) {
-                if (failed.obstacle().kind() != Obstacle.Kind.UNAVAILABLE || patience.hasPassed()
+            } catch (ClusterException failed) {
+                if (Failure.of(failed).effect() != Effect.RETRY || patience.hasPassed()
                         || !waitFor(Deadline.after(POLL))) {
                     throw failed;
                 }
@@ -114,20 +116,20 @@ public final class Replicator implements AutoCloseable {
             try {
                 poll();
                 lastSuccess = Deadline.after(Duration.ZERO);
-            } catch (ObstacleException failed) {
-                report(failed.obstacle().text(), lastSuccess);
+            } catch (ClusterException failed) {
+                report(Failure.of(failed), lastSuccess);
             } catch (RejectedExecutionException _) {
                 return;
             } catch (RuntimeException bug) {
                 LOG.atError().setCause(bug).log("replication failed");
-                report("an unexpected error is in the log: " + bug, lastSuccess);
+                report(FailureCode.INTERNAL_ERROR.because("an unexpected error is in the log: " + bug), lastSuccess);
             }
             next = new Deadline(began
                     + Math.clamp(POLL_SHARE * (System.nanoTime() - began), POLL.toNanos(), LONGEST_POLL.toNanos()));
         }
     }
 
-    private void report(String failure, Deadline lastSuccess) {
+    private void report(Failure failure, Deadline lastSuccess) {
         if (lastSuccess.plus(BRIEF_FAILURE).hasPassed()) {
             status = status.failing(failure, lastSuccess.plus(IndexWorker.PATIENCE).hasPassed());
         }
@@ -142,7 +144,7 @@ public final class Replicator implements AutoCloseable {
         return !threads.isShutdown();
     }
 
-    private IndexRules readRules() throws ObstacleException {
+    private IndexRules readRules() throws ClusterException {
         var rules = catalogs.read();
         if (settings.isByHand()) {
             owners.require(rules);
@@ -150,7 +152,7 @@ public final class Replicator implements AutoCloseable {
         return rules;
     }
 
-    private void poll() throws ObstacleException {
+    private void poll() throws ClusterException {
         var now = clusters.clock().instant();
         workers.values().forEach(IndexWorker::beforePoll);
         var rules = readRules();
@@ -176,7 +178,7 @@ public final class Replicator implements AutoCloseable {
     }
 
     private void act(IndexRules rules, Predicate<String> isReady, Map<String, List<ShardStats>> inSource,
-            Map<String, List<ShardStats>> inTarget, Instant now) throws ObstacleException {
+            Map<String, List<ShardStats>> inTarget, Instant now) throws ClusterException {
         var steps = new TreeMap<String, Step>();
         var statuses = new TreeMap<String, IndexStatus>();
 
@@ -188,7 +190,7 @@ public final class Replicator implements AutoCloseable {
             isSettled &= worker.isSettled(step, own) && worker.isReady(own) == isReady.test(each.getKey());
             statuses.put(own.index(), own);
             steps.put(each.getKey(),
-                    own.state() == IndexStatus.State.STOPPED ? new Step.Stop(requireNonNull(own.reason())) : step);
+                    own.state() == IndexStatus.State.STOPPED ? new Step.Stop(requireNonNull(own.failure())) : step);
             worker.work(step, own, rules, inSource, inTarget);
         }
         var aliases = new AliasRules(rules.source(), rules.target(), steps, isReady);
@@ -218,7 +220,7 @@ public final class Replicator implements AutoCloseable {
     }
 
     /** Makes what has been copied searchable. */
-    public void refreshCopies() throws ObstacleException {
+    public void refreshCopies() throws ClusterException {
         for (var index : status.indices()) {
             if (index.state() == IndexStatus.State.FOLLOWING) {
                 clusters.target().index(index.index()).refresh();

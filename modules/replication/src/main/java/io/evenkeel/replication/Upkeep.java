@@ -1,17 +1,18 @@
 package io.evenkeel.replication;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.definition.AliasCopy;
 import io.evenkeel.replication.definition.Retirement;
 import io.evenkeel.replication.definition.TemplateCopy;
 import io.evenkeel.replication.rules.AliasRules;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Step;
-import io.evenkeel.writer.Deadline;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.definition.DefinitionComparison;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ final class Upkeep {
                 var result = new AliasCopy(clusters, events).apply(decisions, rules.registry());
                 aliasProblems = result.problems();
                 aliasesDoneFor = result.isDone() ? state : List.of();
-            } catch (ObstacleException failed) {
+            } catch (ClusterException failed) {
                 aliasProblems = List.of("failed to read the aliases: " + failed.getMessage());
                 aliasesDoneFor = List.of();
             }
@@ -86,9 +87,9 @@ final class Upkeep {
             try {
                 copyAndExpire(rules, aliases.steps(), caughtUp);
                 restDoneFor = state;
-            } catch (ObstacleException failed) {
+            } catch (ClusterException failed) {
                 otherProblems = List.of("failed to copy templates, or to expire old copies: " + failed.getMessage());
-                restDoneFor = failed.obstacle().kind() == Obstacle.Kind.REFUSED ? state : List.of();
+                restDoneFor = Failure.of(failed).effect() == Effect.WAIT ? state : List.of();
             }
             notBefore = Deadline.after(SHORTEST_INTERVAL);
             due = Deadline.after(LONGEST_INTERVAL);
@@ -97,7 +98,7 @@ final class Upkeep {
     }
 
     private void copyAndExpire(IndexRules rules, Map<String, Step> steps, Set<String> caughtUp)
-            throws ObstacleException {
+            throws ClusterException {
         var followed = steps.keySet().stream().filter(name -> steps.get(name) instanceof Step.Follow).toList();
         otherProblems = List.of();
         // Without a copy, the URLs may be swapped.

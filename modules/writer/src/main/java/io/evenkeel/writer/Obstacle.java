@@ -1,5 +1,7 @@
 package io.evenkeel.writer;
 
+import io.evenkeel.elasticsearch.ClusterException;
+
 /**
  * Why writes can't be applied to a copy now. They stay in the topic, and the writer tries again.
  *
@@ -19,6 +21,14 @@ public record Obstacle(Kind kind, String text) {
         /** The index lacks writes that the writer would not apply again. */
         NEEDS_RESTORE;
 
+        public static Kind of(ClusterException.Kind kind) {
+            return switch (kind) {
+                case UNAVAILABLE -> UNAVAILABLE;
+                case STALLED -> STALLED;
+                case REFUSED -> REFUSED;
+            };
+        }
+
         public Obstacle because(String text) {
             return new Obstacle(this, text);
         }
@@ -26,6 +36,13 @@ public record Obstacle(Kind kind, String text) {
         public ObstacleException exception(String text) {
             return new ObstacleException(because(text));
         }
+    }
+
+    /** What a failed request or check means for the queued writes. */
+    public static Obstacle of(ClusterException failed) {
+        return failed instanceof ObstacleException own
+                ? own.obstacle()
+                : Kind.of(failed.kind()).because(failed.getMessage());
     }
 
     /** The text, and whether only a restore helps. */

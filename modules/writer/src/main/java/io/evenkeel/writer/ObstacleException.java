@@ -1,9 +1,10 @@
 package io.evenkeel.writer;
 
+import io.evenkeel.elasticsearch.ClusterException;
 import org.jspecify.annotations.Nullable;
 
 /** Ends an attempt that has met an {@link Obstacle}. */
-public final class ObstacleException extends Exception {
+public final class ObstacleException extends ClusterException {
 
     private final Obstacle obstacle;
 
@@ -12,11 +13,15 @@ public final class ObstacleException extends Exception {
     }
 
     public ObstacleException(Obstacle obstacle, @Nullable Throwable cause) {
-        super(obstacle.text(), cause);
+        super(switch (obstacle.kind()) {
+            case UNAVAILABLE -> Kind.UNAVAILABLE;
+            case STALLED -> Kind.STALLED;
+            case REFUSED, UNSAFE, NEEDS_RESTORE -> Kind.REFUSED;
+        }, obstacle.text(), cause);
         this.obstacle = obstacle;
     }
 
-    public Obstacle obstacle() {
+    Obstacle obstacle() {
         return obstacle;
     }
 }

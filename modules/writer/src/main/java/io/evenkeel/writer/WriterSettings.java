@@ -1,6 +1,7 @@
 package io.evenkeel.writer;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
 import java.time.Duration;

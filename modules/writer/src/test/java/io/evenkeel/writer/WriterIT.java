@@ -1,20 +1,23 @@
 package io.evenkeel.writer;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static io.evenkeel.core.alert.AlertName.RESTORE_NEEDED;
 import static io.evenkeel.core.alert.AlertName.WRITES_LAGGING;
 import static io.evenkeel.core.alert.AlertName.WRITES_STOPPED;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.BOTH;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static io.evenkeel.writer.testing.TestIndex.eventually;
-import static io.evenkeel.writer.testing.TwoClusters.BOTH;
-import static io.evenkeel.writer.testing.TwoClusters.PRIMARY;
-import static io.evenkeel.writer.testing.TwoClusters.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.client.ClusterAccess;
+import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.kafka.SharedKafka;
 import io.evenkeel.writer.checkpoint.WriterClients;
@@ -23,7 +26,6 @@ import io.evenkeel.writer.repair.DeadLetterReplay;
 import io.evenkeel.writer.repair.Repair;
 import io.evenkeel.writer.restore.SnapshotAges;
 import io.evenkeel.writer.testing.TestIndex;
-import io.evenkeel.writer.testing.TwoClusters;
 import io.evenkeel.writer.verify.Verifier;
 import java.io.IOException;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package io.evenkeel.actions.aws;
 
-import io.evenkeel.events.login.Login;
+import io.evenkeel.elasticsearch.login.Login;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.evenkeel.actions.elasticsearch;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.events.login.Login;
+import io.evenkeel.elasticsearch.login.Login;
 import java.net.URI;
 import java.util.List;
 import java.util.function.Supplier;

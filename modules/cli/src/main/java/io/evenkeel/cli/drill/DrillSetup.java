@@ -1,25 +1,25 @@
 package io.evenkeel.cli.drill;
 
-import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.actions.FailoverRehearsal;
 import io.evenkeel.client.KafkaService;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.drills.Drill;
 import io.evenkeel.drills.Fault;
 import io.evenkeel.drills.Site;
 import io.evenkeel.drills.load.DrillClient;
 import io.evenkeel.drills.load.ServiceAccess;
 import io.evenkeel.drills.load.WriteKind;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.events.kafka.KafkaSettings;
-import io.evenkeel.events.login.Login;
 import io.evenkeel.probe.http.TlsTrust;
 import io.evenkeel.server.config.ClusterLogin;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.run.Rehearsals;
 import io.evenkeel.server.writer.WriterSetup;
-import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.QueuedIndex;
 import java.net.URI;
 import java.util.ArrayList;
@@ -134,8 +134,8 @@ final class DrillSetup implements AutoCloseable {
         try (var replicated = WriterSetup.forReplication(config, policy)) {
             replicated.discardUnreplicated(INDEX);
             return Optional.empty();
-        } catch (ObstacleException failed) {
-            return Optional.of(failed.obstacle().text());
+        } catch (ClusterException failed) {
+            return Optional.of(failed.getMessage());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Optional.of("it was interrupted");

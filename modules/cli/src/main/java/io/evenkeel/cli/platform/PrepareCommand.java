@@ -1,9 +1,9 @@
 package io.evenkeel.cli.platform;
 
-import io.evenkeel.server.access.ClusterNeeds;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.LoginOptions;
 import io.evenkeel.cli.OutputOption;
+import io.evenkeel.server.access.ClusterNeeds;
 import io.evenkeel.server.access.Outcome;
 import io.evenkeel.server.access.Preparation;
 import io.evenkeel.server.config.EvenkeelConfig;

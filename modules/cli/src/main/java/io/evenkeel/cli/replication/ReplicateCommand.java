@@ -5,13 +5,14 @@ import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.IndexNames;
 import io.evenkeel.cli.LoginOptions;
 import io.evenkeel.cli.OutputOption;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.server.process.ShutdownSignal;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.ClusterClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -95,8 +96,8 @@ public final class ReplicateCommand implements Callable<Integer> {
                 var replicator = new Replicator(new Cluster(sourceClient), new Cluster(targetClient), settings,
                         InstantSource.system(), display::event)) {
             return dryRun ? display.printPlan(replicator.plan()) : run(replicator, display, signal);
-        } catch (ObstacleException | IllegalStateException failed) {
-            if (failed instanceof ObstacleException wrong && wrong.obstacle().kind() == Obstacle.Kind.UNSAFE) {
+        } catch (ClusterException | IllegalStateException failed) {
+            if (failed instanceof ClusterException wrong && Failure.of(wrong).effect() == Effect.REFUSE) {
                 throw new ParameterException(spec.commandLine(), wrong.getMessage(), wrong);
             }
             spec.commandLine().getErr().println("Could not replicate: " + failed.getMessage());
@@ -120,7 +121,7 @@ public final class ReplicateCommand implements Callable<Integer> {
     }
 
     private int run(Replicator replicator, ReplicationDisplay display, ShutdownSignal signal)
-            throws ObstacleException, InterruptedException, JsonProcessingException {
+            throws ClusterException, InterruptedException, JsonProcessingException {
         replicator.start();
         while (!signal.await(SHOWN_EVERY)) {
             var status = replicator.status();

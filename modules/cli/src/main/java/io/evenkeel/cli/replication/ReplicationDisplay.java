@@ -11,12 +11,13 @@ import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.core.text.Printable;
 import io.evenkeel.core.time.Durations;
+import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.IndexStatus.State;
 import io.evenkeel.replication.Plan;
 import io.evenkeel.replication.ReplicationStatus;
-import io.evenkeel.writer.Deadline;
+import io.evenkeel.replication.rules.Failure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ final class ReplicationDisplay {
         if (!filling.isEmpty() && status.failure() == null) {
             showProgress(status, filling);
         } else if (wasFilling && status.failure() == null
-                && status.indices().stream().allMatch(index -> index.reason() == null)) {
+                && status.indices().stream().allMatch(index -> index.failure() == null)) {
             bar.report("caught up", 1, 1);
         } else if (!isOnce && !output.isJson() && (isTerminal || nextLag.hasPassed())) {
             clearLine();
@@ -119,7 +120,7 @@ final class ReplicationDisplay {
         }
         status.indices()
                 .stream()
-                .filter(index -> index.reason() != null)
+                .filter(index -> index.failure() != null)
                 .collect(Collectors.groupingBy(IndexStatus::state, TreeMap::new, Collectors.counting()))
                 .forEach((state, count) -> text.add(count + " " + word(state)));
         return text.toString();
@@ -133,7 +134,7 @@ final class ReplicationDisplay {
     }
 
     private static Stream<String> waiting(ReplicationStatus status) {
-        return Stream.concat(Stream.ofNullable(status.failure()).map(failure -> "Waiting: " + failure),
+        return Stream.concat(Stream.ofNullable(status.failure()).map(failure -> "Waiting: " + failure.message()),
                 status.indices()
                         .stream()
                         .filter(index -> index.state() == State.WAITING)
@@ -163,11 +164,11 @@ final class ReplicationDisplay {
     }
 
     private static String describe(IndexStatus index) {
-        return describe(index.index(), index.state(), requireNonNull(index.reason()));
+        return describe(index.index(), index.state(), requireNonNull(index.failure()));
     }
 
-    private static String describe(String index, State state, String reason) {
-        return index + " is " + word(state) + ": " + reason
+    private static String describe(String index, State state, Failure failure) {
+        return index + " is " + word(state) + ": " + failure.message()
                 + (state == State.STOPPED
                         ? ". To fill it again and keep what the target has, add --refill " + index
                         : "");
@@ -183,16 +184,15 @@ final class ReplicationDisplay {
             table.row(index.index(), index.state() == State.FOLLOWING ? "caught up" : word(index.state()),
                     progress.writes() == 0 && complete == null ? "-" : Counts.exact(progress.documents()),
                     Counts.exact(progress.rejected()),
-                    complete == null || index.reason() != null ? "-" : lag(complete, now));
+                    complete == null || index.failure() != null ? "-" : lag(complete, now));
         }
         var kept = status.retired().stream().map(name -> "The target keeps the old copy " + name);
         print(status, status.indices().isEmpty() ? null : table, Stream.concat(findings(status).stream(), kept));
-        if (waiting(status).findAny().isPresent()) {
-            return UNREACHABLE;
-        }
-        boolean isComplete =
-                status.indices().stream().allMatch(index -> index.reason() == null && index.progress().rejected() == 0);
-        return isComplete && status.problems().isEmpty() && !status.indices().isEmpty() ? 0 : INCOMPLETE;
+        return switch (status.outcome()) {
+            case CAUGHT_UP -> 0;
+            case INCOMPLETE -> INCOMPLETE;
+            case WAITING -> UNREACHABLE;
+        };
     }
 
     /** Returns the exit code. */
@@ -221,7 +221,7 @@ final class ReplicationDisplay {
     }
 
     private static String note(List<String> problems, Plan.Entry entry, State state) {
-        problems.add(describe(entry.index(), state, requireNonNull(entry.reason())));
+        problems.add(describe(entry.index(), state, requireNonNull(entry.failure())));
         return word(state);
     }
 

@@ -8,11 +8,11 @@ import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Counts;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rewind.RewindPlan;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.service.ReplicatedService;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ public final class RewindCommand implements Callable<Integer> {
     }
 
     private int rewind(ReplicatedService service, Supplier<ServiceStatus> status)
-            throws ObstacleException, InterruptedException, IOException {
+            throws ClusterException, InterruptedException, IOException {
         var active = status.get().active();
         var inactive = service.service().other(active);
         var rewind = new Rewind(service.from(active, InstantSource.system()), service.id(), service.selection(),
@@ -75,7 +75,7 @@ public final class RewindCommand implements Callable<Integer> {
             rewind.run(() -> {
                 var late = findStop(status.get(), active);
                 if (late.isPresent()) {
-                    throw Obstacle.Kind.REFUSED.exception("the rewind has stopped, because " + late.get());
+                    throw FailureCode.BLOCKED.exception("the rewind has stopped, because " + late.get());
                 }
             });
             options.print("The writer now brings " + inactive + " up to date. To see the saved writes: "

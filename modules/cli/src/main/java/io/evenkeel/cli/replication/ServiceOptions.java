@@ -4,9 +4,9 @@ import io.evenkeel.admin.FleetView;
 import io.evenkeel.cli.ReportOptions;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.service.ReplicatedService;
 import io.evenkeel.server.writer.WriterSetup;
-import io.evenkeel.writer.ObstacleException;
 import java.io.IOException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -19,7 +19,7 @@ final class ServiceOptions extends ReportOptions {
     interface Work {
         /** @param status reads the state of the service as it is now, and fails if that is not known */
         int run(ReplicatedService service, Supplier<ServiceStatus> status)
-                throws ObstacleException, InterruptedException, IOException;
+                throws ClusterException, InterruptedException, IOException;
     }
 
     @Parameters(paramLabel = "SERVICE", description = "a service with replicated indices")
@@ -39,7 +39,7 @@ final class ServiceOptions extends ReportOptions {
                                 : services.stream().map(each -> each.id().value()).collect(Collectors.joining(", ")))));
         try (var session = config.openSession(read); var service = WriterSetup.forReplication(read, policy)) {
             return work.run(service, () -> readStatus(session.fleet(), policy.id()));
-        } catch (ObstacleException failed) {
+        } catch (ClusterException failed) {
             throw new IllegalStateException(failed.getMessage()
                     + "\nWhen that is repaired, type the same command again. Until a rewind, only the old cluster has its unreplicated writes. If it is lost for good, index them again from their origin.",
                     failed);

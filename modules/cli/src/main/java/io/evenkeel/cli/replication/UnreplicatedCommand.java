@@ -8,12 +8,12 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.text.Counts;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.bulk.BulkRequest;
+import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.replication.rewind.Recovery;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
 import io.evenkeel.replication.service.ReplicatedService;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.bulk.BulkRequest;
-import io.evenkeel.writer.elasticsearch.DocumentId;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -96,7 +96,7 @@ public final class UnreplicatedCommand implements Callable<Integer> {
     }
 
     private int recover(ReplicatedService service, Supplier<ServiceStatus> status)
-            throws ObstacleException, InterruptedException, IOException {
+            throws ClusterException, InterruptedException, IOException {
         var active = status.get().active();
         var recovery = new Recovery(service.id(), service.cluster(active),
                 service.cluster(service.service().other(active)), options.progress());

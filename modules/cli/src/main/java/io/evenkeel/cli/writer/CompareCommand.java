@@ -9,15 +9,15 @@ import io.evenkeel.cli.ProgressBar;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.compare.DirectComparisons;
+import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.process.ShutdownSignal;
 import io.evenkeel.server.writer.ClusterPair;
 import io.evenkeel.server.writer.WriterSetup;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.Progress;
-import io.evenkeel.writer.compare.DirectComparisons;
-import io.evenkeel.writer.definition.DefinitionComparison;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -98,13 +98,13 @@ public final class CompareCommand implements Callable<Integer> {
             return report.verdict().exitCode();
         } catch (ParameterException | ConfigException wrong) {
             throw wrong;
-        } catch (ObstacleException | InterruptedException | RuntimeException failed) {
+        } catch (ClusterException | InterruptedException | RuntimeException failed) {
             // Any other command exits with 1 after an error, but here that means "different".
             LoggerFactory.getLogger(CompareCommand.class).atDebug().setCause(failed).log("command failed");
             spec.commandLine()
                     .getErr()
                     .println("Could not compare: "
-                            + (failed instanceof ObstacleException ? failed.getMessage() : KafkaFailures.text(failed)));
+                            + (failed instanceof ClusterException ? failed.getMessage() : KafkaFailures.text(failed)));
             return CompareReport.Verdict.UNKNOWN.exitCode();
         }
     }
@@ -127,7 +127,7 @@ public final class CompareCommand implements Callable<Integer> {
         }
     }
 
-    private CompareReport compareClusters(Progress progress) throws ObstacleException, InterruptedException {
+    private CompareReport compareClusters(Progress progress) throws ClusterException, InterruptedException {
         var primary = logins.primary(subjects.getFirst(), null, true);
         var standby = logins.standby(subjects.getLast(), null, true);
         var names = indices.isEmpty() ? List.of("*") : indices;
@@ -139,7 +139,7 @@ public final class CompareCommand implements Callable<Integer> {
         }
     }
 
-    private CompareReport compareService(Progress progress) throws ObstacleException, InterruptedException {
+    private CompareReport compareService(Progress progress) throws ClusterException, InterruptedException {
         var read = config.read();
         var service = select(read.policies().decision().services());
         var names = select(service);

@@ -1,7 +1,7 @@
 package io.evenkeel.cli.writer;
 
 import io.evenkeel.cli.TextTable;
-import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.repair.DeadLetterReplay;
@@ -45,7 +45,7 @@ final class DeadLettersCommand implements Callable<Integer> {
     }
 
     private DeadLetterReplay.Result replay(WriterClients clients, QueuedIndex index)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var result = new DeadLetterReplay(new Verifier(clients, index, writes.progress()), applies).run();
         String counts = result.counts()
                 .entrySet()

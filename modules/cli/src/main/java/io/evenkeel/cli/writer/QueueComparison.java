@@ -4,10 +4,10 @@ import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.writer.WriterSetup;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.Progress;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.rejected.RejectedWrites;
@@ -39,7 +39,7 @@ record QueueComparison(EvenkeelConfig config, ConfigOption option, RepairOptions
                 try {
                     WritesOptions.requireTopic(clients, index);
                     rows.add(compare(new Verifier(clients, index, progress), source.orElse(null)));
-                } catch (ObstacleException failed) {
+                } catch (ClusterException failed) {
                     rows.add(CompareReport.Row.failed(index.name(), failed.getMessage()));
                 }
             }
@@ -48,7 +48,7 @@ record QueueComparison(EvenkeelConfig config, ConfigOption option, RepairOptions
     }
 
     private CompareReport.Row compare(Verifier verifier, @Nullable Source source)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var index = verifier.topic().index();
         if (!repair.isWanted()) {
             var result = isFull ? verifier.compareAll().result() : verifier.sample();

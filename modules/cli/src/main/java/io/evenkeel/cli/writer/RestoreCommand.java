@@ -4,9 +4,9 @@ import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.ProgressBar;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.writer.WriterSetup;
-import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.restore.IndexPlan;
 import io.evenkeel.writer.restore.Restore;
 import io.evenkeel.writer.restore.RestoreRequest;
@@ -104,7 +104,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 output.printJson(rows);
             }
             return rows.stream().anyMatch(Row::failed) ? 1 : 0;
-        } catch (ObstacleException failed) {
+        } catch (ClusterException failed) {
             throw new IllegalStateException("failed to restore " + cluster + ": " + failed.getMessage()
                     + "\nWhen that is repaired, type the same command again.", failed);
         }
@@ -127,7 +127,7 @@ public final class RestoreCommand implements Callable<Integer> {
         return new ClusterId(name);
     }
 
-    private List<Row> run(Restore restore, List<IndexPlan> plans) throws ObstacleException, InterruptedException {
+    private List<Row> run(Restore restore, List<IndexPlan> plans) throws ClusterException, InterruptedException {
         var progress = new ProgressBar(spec.commandLine());
         var rows = new ArrayList<Row>();
         print("");

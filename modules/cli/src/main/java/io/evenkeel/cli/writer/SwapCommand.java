@@ -1,7 +1,7 @@
 package io.evenkeel.cli.writer;
 
 import io.evenkeel.core.text.Counts;
-import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.repair.AliasSwap;
@@ -51,7 +51,7 @@ final class SwapCommand implements Callable<Integer> {
         return writes.run(name, this::plan, result -> !confirmed || result.equal());
     }
 
-    private Result plan(WriterClients clients, QueuedIndex index) throws ObstacleException, InterruptedException {
+    private Result plan(WriterClients clients, QueuedIndex index) throws ClusterException, InterruptedException {
         var swaps = new ArrayList<AliasSwap>();
         for (var copy : index.copies().reversed()) {
             swaps.add(new AliasSwap(clients, copy, to, writes.progress()));
@@ -80,7 +80,7 @@ final class SwapCommand implements Callable<Integer> {
         return new Result(plan, comparisons, true, found.foundEqual());
     }
 
-    private List<AliasSwap.Comparison> prepare(List<AliasSwap> swaps) throws ObstacleException, InterruptedException {
+    private List<AliasSwap.Comparison> prepare(List<AliasSwap> swaps) throws ClusterException, InterruptedException {
         var comparisons = new ArrayList<AliasSwap.Comparison>();
         for (var swap : swaps) {
             var found = swap.prepare();

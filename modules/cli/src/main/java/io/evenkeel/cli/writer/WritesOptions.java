@@ -3,10 +3,10 @@ package io.evenkeel.cli.writer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.ReportOptions;
 import io.evenkeel.core.text.Counts;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.writer.WriterSetup;
 import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.repair.Tally;
@@ -24,7 +24,7 @@ final class WritesOptions extends ReportOptions {
 
     @FunctionalInterface
     interface Work<T> {
-        T on(WriterClients clients, QueuedIndex index) throws ObstacleException, InterruptedException;
+        T on(WriterClients clients, QueuedIndex index) throws ClusterException, InterruptedException;
     }
 
     /**
@@ -51,13 +51,13 @@ final class WritesOptions extends ReportOptions {
         try {
             requireTopic(clients, index);
             return new Row<>(index.service().value(), index.name(), work.on(clients, index), null);
-        } catch (ObstacleException failed) {
+        } catch (ClusterException failed) {
             print(index.name() + ": FAILED: " + failed.getMessage());
             return new Row<>(index.service().value(), index.name(), null, failed.getMessage());
         }
     }
 
-    static void requireTopic(WriterClients clients, QueuedIndex index) throws ObstacleException, InterruptedException {
+    static void requireTopic(WriterClients clients, QueuedIndex index) throws ClusterException, InterruptedException {
         if (!clients.exists(index.topic())) {
             throw Obstacle.Kind.REFUSED.exception("topic " + index.topic()
                     + " does not exist, or you may not read it. The writer creates it when it starts"

@@ -20,9 +20,9 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /** Publishes the targets and probe results that a test tells it to. Each cluster is one Auto Scaling group. */
-final class FakeAgent {
+public final class FakeAgent {
 
-    static final Vantage VANTAGE = new Vantage("vantage-a", "zone-a");
+    public static final Vantage VANTAGE = new Vantage("vantage-a", "zone-a");
 
     private static final ProbeResult.Timing TIMING =
             new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO, Duration.ofSeconds(2));
@@ -33,13 +33,13 @@ final class FakeAgent {
     private long counter;
 
     /** @param publisher returns when the topic has the event */
-    FakeAgent(Topics topics, BiConsumer<TopicSpec<?>, Object> publisher) {
+    public FakeAgent(Topics topics, BiConsumer<TopicSpec<?>, Object> publisher) {
         this.topics = topics;
         this.publisher = publisher;
     }
 
     /** An item of {@code clusters}, in which one success makes a node UP. */
-    static String clusterItem(String id, int failureThreshold) {
+    public static String clusterItem(String id, int failureThreshold) {
         return """
                 - id: %s
                   seeds: ["http://127.0.0.1:1"]
@@ -50,17 +50,17 @@ final class FakeAgent {
     }
 
     /** Finds a cluster that serves searches. */
-    void findCluster(String cluster) {
+    public void findCluster(String cluster) {
         publisher.accept(topics.targets(), new HealthInput.ClusterExpected(new ClusterId(cluster), List.of(VANTAGE)));
         reportCluster(cluster, true);
     }
 
     /** Finds a healthy node. The id of its instance is {@code i-CLUSTER-NAME}. */
-    NodeId findNode(String cluster, String name, String role, String zone) {
+    public NodeId findNode(String cluster, String name, String role, String zone) {
         return findNode(new NodeId(new ClusterId(cluster), name), "i-" + cluster + "-" + name, role, zone);
     }
 
-    NodeId findNode(NodeId node, String instance, String role, String zone) {
+    public NodeId findNode(NodeId node, String instance, String role, String zone) {
         instances.put(node, instance);
         publisher.accept(topics.targets(), new NodeTarget(node, instance, "http://127.0.0.1:1", zone, List.of(role),
                 node.cluster().value(), List.of(VANTAGE), NodeTarget.Phase.EXPECTED));
@@ -68,11 +68,11 @@ final class FakeAgent {
         return node;
     }
 
-    String instance(NodeId node) {
+    public String instance(NodeId node) {
         return Objects.requireNonNull(instances.get(node));
     }
 
-    void report(NodeId node, boolean healthy) {
+    public void report(NodeId node, boolean healthy) {
         var outcome = healthy
                 ? new ProbeResult.Outcome.Success()
                 : new ProbeResult.Outcome.Failure(FailureReason.CONNECT_REFUSED, "nobody listens");
@@ -80,12 +80,12 @@ final class FakeAgent {
                 ProbeResult.Purpose.SCHEDULED, outcome, TIMING));
     }
 
-    void reportCluster(String cluster, boolean serves) {
+    public void reportCluster(String cluster, boolean serves) {
         publisher.accept(topics.probeResults(),
                 new ProbeResult.ClusterProbed(new ClusterId(cluster), source(), view(serves), TIMING));
     }
 
-    static ClusterView view(boolean serves) {
+    public static ClusterView view(boolean serves) {
         return serves
                 ? new ClusterView(3, 3, Proof.SERVED, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN, "")
                 : new ClusterView(3, 0, Proof.GONE, ClusterView.HealthStatus.UNKNOWN, ClusterView.Master.UNKNOWN, "");

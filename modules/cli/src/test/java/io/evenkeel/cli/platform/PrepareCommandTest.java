@@ -1,24 +1,24 @@
 package io.evenkeel.cli.platform;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.net.InetSocketAddress;
-import java.net.InetAddress;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import io.evenkeel.cli.Evenkeel;
 import io.evenkeel.events.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What needs no cluster. {@link PrepareFaultIT} has the rest. */
+/** What needs no cluster. {@code PrepareFaultIT} has the rest. */
 final class PrepareCommandTest {
 
     @TempDir

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class WatchTest {
+public final class WatchTest {
 
     private static final NamedCluster SHOP = new NamedCluster("primary", URI.create("https://es:9200"),
             new NamedCluster.Login.Password("ann \"#", "SECRET"), Optional.empty(), null, "shop: #1", false);
@@ -56,7 +56,7 @@ final class WatchTest {
     }
 
     /** Returns the one line of a command that ends with exit code 2. */
-    static String refusal(String... arguments) {
+    public static String refusal(String... arguments) {
         var printed = new StringWriter();
         int code = Evenkeel.commandLine()
                 .setErr(new PrintWriter(printed, true))

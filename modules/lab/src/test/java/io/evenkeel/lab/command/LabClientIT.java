@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.cli.Browser;
 import io.evenkeel.client.Cluster;
 import io.evenkeel.client.FailoverClient;
 import io.evenkeel.client.NameResolver;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.integration.Browser;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.lab.scenario.Scenario;

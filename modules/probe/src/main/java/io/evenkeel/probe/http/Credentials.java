@@ -1,6 +1,6 @@
 package io.evenkeel.probe.http;
 
-import io.evenkeel.events.login.Login;
+import io.evenkeel.elasticsearch.login.Login;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.evenkeel.probe.http;
 
 import io.evenkeel.core.probe.FailureReason;
-import io.evenkeel.events.login.Login;
+import io.evenkeel.elasticsearch.login.Login;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

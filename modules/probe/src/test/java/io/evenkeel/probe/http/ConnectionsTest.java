@@ -4,7 +4,7 @@ import static io.evenkeel.probe.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.evenkeel.events.login.Login;
+import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.probe.testing.RawServer;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,13 +1,13 @@
 package io.evenkeel.replication.cluster;
 
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.rules.Catalog;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.replication.rules.Selection;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -29,12 +29,12 @@ public final class CatalogReader {
         names = selection.covering(Stream.empty());
     }
 
-    public IndexRules read() throws ObstacleException {
+    public IndexRules read() throws ClusterException {
         while (true) {
             var source = clusters.source().readCatalog(names);
             var target = clusters.target().readCatalog(names);
             if (source.clusterUuid().equals(target.clusterUuid())) {
-                throw Obstacle.Kind.UNSAFE.exception("both URLs lead to the same cluster, " + source.clusterUuid());
+                throw FailureCode.SAME_CLUSTER.exception("both URLs lead to the same cluster, " + source.clusterUuid());
             }
             var registry = clusters.store().readRegistry();
             var needed = selection.covering(Stream.concat(extra.stream(), findNeeded(source, registry)));

@@ -1,18 +1,20 @@
 package io.evenkeel.replication.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.events.login.Login;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.client.Answer;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.client.Sources;
+import io.evenkeel.elasticsearch.index.IndexClient;
+import io.evenkeel.elasticsearch.index.IndexStats;
+import io.evenkeel.elasticsearch.index.ShardResponses;
+import io.evenkeel.elasticsearch.index.ShardStats;
+import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.replication.rules.Catalog;
 import io.evenkeel.replication.rules.Definition;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
-import io.evenkeel.replication.rules.ShardStats;
-import io.evenkeel.writer.Deadline;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.Answer;
-import io.evenkeel.writer.elasticsearch.ClusterClient;
-import io.evenkeel.writer.elasticsearch.Sources;
-import io.evenkeel.writer.elasticsearch.TargetIndex;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,7 +22,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,10 +41,6 @@ public final class Cluster {
                     "settings.index.uuid", "settings.index.creation_date", "settings.index.number_of_shards",
                     "settings.index.hidden")
             .collect(Collectors.joining(",metadata.indices.*.", "metadata.indices.*.", ""));
-    private static final String STATS =
-            "/_stats/docs?level=shards&ignore_unavailable=true&filter_path=error,indices.*.uuid,"
-                    + "indices.*.shards.*.routing,indices.*.shards.*.seq_no,indices.*.shards.*.docs.count,indices.*.shards.*.commit.user_data.history_uuid";
-
     /**
      * A master removes a node that lags for 90 s. A version that stays lower for longer has come from an older disk.
      */
@@ -82,7 +79,7 @@ public final class Cluster {
     }
 
     /** Sends it once, without ingest pipelines. It checks the index first, because the request would create one. */
-    public Answer bulk(IndexMetadata index, byte[] body) throws ObstacleException {
+    public Answer bulk(IndexMetadata index, byte[] body) throws ClusterException {
         return client.postOnce(path(reread(index).name()) + BULK, body, documents);
     }
 
@@ -91,7 +88,7 @@ public final class Cluster {
     }
 
     /** If nothing has changed, it costs one small request. */
-    public Catalog readCatalog(Set<String> names) throws ObstacleException {
+    public Catalog readCatalog(Set<String> names) throws ClusterException {
         var last = cached;
         var catalog = last != null && last.names().equals(names) && isCurrent(last.catalog())
                 ? last.catalog()
@@ -101,7 +98,7 @@ public final class Cluster {
     }
 
     /** The same, with at least this index if it exists. */
-    public Catalog readCatalog(String index) throws ObstacleException {
+    public Catalog readCatalog(String index) throws ClusterException {
         var last = cached;
         return last != null && last.catalog().indices().containsKey(index) && isCurrent(last.catalog())
                 ? last.catalog()
@@ -109,19 +106,19 @@ public final class Cluster {
     }
 
     /** The index as it is now. */
-    public IndexMetadata reread(IndexMetadata index) throws ObstacleException {
+    public IndexMetadata reread(IndexMetadata index) throws ClusterException {
         var found = readCatalog(index.name()).find(index.name(), index.uuid());
         if (found == null || !found.isOpen()) {
-            throw Obstacle.Kind.UNAVAILABLE.exception("it has just been deleted or closed in " + client.name());
+            throw FailureCode.TRANSIENT.exception("it has just been deleted or closed in " + client.name());
         }
         return found;
     }
 
-    private boolean isCurrent(Catalog catalog) throws ObstacleException {
+    private boolean isCurrent(Catalog catalog) throws ClusterException {
         return readState(STATE + "?" + STATE_FIELDS).path("state_uuid").asText().equals(catalog.stateUuid());
     }
 
-    private Catalog fetchCatalog(Set<String> names) throws ObstacleException {
+    private Catalog fetchCatalog(Set<String> names) throws ClusterException {
         var paths = paths(names);
         var state = readMetadata(paths.size() == 1 ? paths.getFirst() : "/*", CATALOG);
         var indices = new TreeMap<String, IndexMetadata>();
@@ -130,7 +127,7 @@ public final class Cluster {
                 state.path("version").asLong(), indices);
     }
 
-    private JsonNode readMetadata(String indices, String fields) throws ObstacleException {
+    private JsonNode readMetadata(String indices, String fields) throws ClusterException {
         return readState(STATE + ",metadata" + indices + "?expand_wildcards=all&ignore_unavailable=true&" + STATE_FIELDS
                 + "," + fields);
     }
@@ -138,23 +135,23 @@ public final class Cluster {
     /**
      * Since Elasticsearch 9.2, each node answers from its own state. One that lags would make a new index look deleted.
      */
-    private JsonNode readState(String path) throws ObstacleException {
+    private JsonNode readState(String path) throws ClusterException {
         var known = newest.get();
         var state = requireFormed(client.get(path).orThrow());
         var seen = new Newest(state.path("cluster_uuid").asText(), state.path("version").asLong(),
                 Deadline.after(LONGEST_LAG));
         if (known != null && known.outdates(seen)) {
-            throw Obstacle.Kind.UNAVAILABLE.exception("a node of " + client.name() + " has an outdated cluster state");
+            throw FailureCode.TRANSIENT.exception("a node of " + client.name() + " has an outdated cluster state");
         }
         newest.updateAndGet(last -> last != null && last.outdates(seen) ? last : seen);
         return state;
     }
 
     /** Until it has recovered its state, a cluster shows no indices. A block that a person has set is not retryable. */
-    private JsonNode requireFormed(JsonNode state) throws ObstacleException {
+    private JsonNode requireFormed(JsonNode state) throws ClusterException {
         if (state.path("cluster_uuid").asText("_na_").equals("_na_")
                 || state.at("/blocks/global").valueStream().anyMatch(block -> block.path("retryable").asBoolean())) {
-            throw Obstacle.Kind.UNAVAILABLE
+            throw FailureCode.TRANSIENT
                     .exception(client.name() + " has not formed a cluster, or does not show its state");
         }
         return state;
@@ -173,12 +170,12 @@ public final class Cluster {
     }
 
     /** At least as new as each catalog that was read before. */
-    public Definition readDefinition(IndexMetadata index) throws ObstacleException {
+    public Definition readDefinition(IndexMetadata index) throws ClusterException {
         var described = readMetadata(path(index.name()), "metadata.indices.*.settings,metadata.indices.*.mappings")
                 .at("/metadata/indices")
                 .path(index.name());
         if (!described.at("/settings/index/uuid").asText().equals(index.uuid())) {
-            throw Obstacle.Kind.UNAVAILABLE.exception("it has just been deleted in " + client.name());
+            throw FailureCode.TRANSIENT.exception("it has just been deleted in " + client.name());
         }
         return Definition.of(described);
     }
@@ -186,19 +183,14 @@ public final class Cluster {
     /**
      * By the UUID of the index, and the number of the shard. It leaves out indices in which a primary is not active.
      */
-    public Map<String, List<ShardStats>> readStats(Collection<IndexMetadata> indices) throws ObstacleException {
+    public Map<String, List<ShardStats>> readStats(Collection<IndexMetadata> indices) throws ClusterException {
         var shards = indices.stream().collect(Collectors.toMap(IndexMetadata::uuid, IndexMetadata::shards));
         var found = new HashMap<String, List<ShardStats>>();
         for (String path : paths(indices.stream().map(IndexMetadata::name).toList())) {
-            for (var index : client.get(path + STATS).orThrow().path("indices")) {
-                String uuid = index.path("uuid").asText();
-                int expected = shards.getOrDefault(uuid, 0);
-                var primaries = IntStream.range(0, expected)
-                        .mapToObj(shard -> findPrimary(index.at("/shards/" + shard)))
-                        .flatMap(Optional::stream)
-                        .toList();
-                if (primaries.size() == expected) {
-                    found.put(uuid, primaries);
+            for (var index : IndexStats.read(client, path, true).values()) {
+                var expected = shards.get(index.uuid());
+                if (expected != null && ShardResponses.findMissingPrimary(index, expected).isEmpty()) {
+                    found.put(index.uuid(), List.copyOf(index.primaries().values()));
                 }
             }
         }
@@ -206,28 +198,17 @@ public final class Cluster {
     }
 
     /** By the number of the shard. */
-    public List<ShardStats> readStats(IndexMetadata index) throws ObstacleException {
+    public List<ShardStats> readStats(IndexMetadata index) throws ClusterException {
         var stats = readStats(List.of(index)).get(index.uuid());
         if (stats == null) {
-            throw Obstacle.Kind.UNAVAILABLE.exception("one of its shards has no active primary in " + client.name()
+            throw FailureCode.TRANSIENT.exception("one of its shards has no active primary in " + client.name()
                     + ", or the login lacks the privilege monitor");
         }
         return stats;
     }
 
-    private static Optional<ShardStats> findPrimary(JsonNode copies) {
-        return copies.valueStream()
-                .filter(copy -> copy.at("/routing/primary").asBoolean()
-                        && !copy.at("/routing/state").asText().equals("INITIALIZING"))
-                .filter(copy -> copy.has("seq_no") && copy.has("commit"))
-                .findFirst()
-                .map(copy -> new ShardStats(copy.at("/routing/node").asText(),
-                        copy.at("/commit/user_data/history_uuid").asText(), copy.at("/seq_no/max_seq_no").asLong(),
-                        copy.at("/seq_no/global_checkpoint").asLong(), copy.at("/docs/count").asLong()));
-    }
-
     /** The definitions of the aliases, by index and alias. */
-    public Map<String, JsonNode> readAliases(Collection<String> indices) throws ObstacleException {
+    public Map<String, JsonNode> readAliases(Collection<String> indices) throws ClusterException {
         var found = new HashMap<String, JsonNode>();
         for (String path : paths(indices)) {
             client.get(path + "/_alias?ignore_unavailable=true")
@@ -238,7 +219,7 @@ public final class Cluster {
     }
 
     /** The ids of the default pipelines of these indices. */
-    public Set<String> readDefaultPipelines(Collection<String> indices) throws ObstacleException {
+    public Set<String> readDefaultPipelines(Collection<String> indices) throws ClusterException {
         var found = new TreeSet<String>();
         for (String path : paths(indices)) {
             found.addAll(client.get(path + "/_settings/index.default_pipeline?ignore_unavailable=true")
@@ -249,7 +230,7 @@ public final class Cluster {
     }
 
     /** The share of its fullest disk that is in use. */
-    public double readDiskUsed() throws ObstacleException {
+    public double readDiskUsed() throws ClusterException {
         return client.get("/_cat/allocation?format=json&h=disk.percent")
                 .orThrow()
                 .valueStream()
@@ -258,18 +239,18 @@ public final class Cluster {
                 .orElse(0);
     }
 
-    public TargetIndex index(String name) {
-        return new TargetIndex(client, name, false);
+    public IndexClient index(String name) {
+        return new IndexClient(client, name, false);
     }
 
     /** With the rights of the login, and after a refresh. */
-    public long count(String index) throws ObstacleException {
+    public long count(String index) throws ClusterException {
         index(index).refresh();
         return index(index).search(Map.of("size", 0, "track_total_hits", true)).at("/hits/total/value").asLong();
     }
 
     public static String path(String name) {
-        return "/" + TargetIndex.encode(name);
+        return "/" + IndexClient.encode(name);
     }
 
     /** As few as fit into a request each. */
@@ -277,7 +258,7 @@ public final class Cluster {
         var paths = new ArrayList<String>();
         for (String name : names) {
             boolean fits = !paths.isEmpty() && paths.getLast().length() + path(name).length() < LONGEST_PATH;
-            paths.add(fits ? paths.removeLast() + "," + TargetIndex.encode(name) : path(name));
+            paths.add(fits ? paths.removeLast() + "," + IndexClient.encode(name) : path(name));
         }
         return paths;
     }

@@ -1,7 +1,7 @@
 package io.evenkeel.replication.cluster;
 
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.replication.rules.FailureCode;
 import java.util.concurrent.Semaphore;
 
 /** How much of the clusters' time all indices may take together, and whether they must stop. Thread-safe. */
@@ -10,7 +10,7 @@ public final class Limits {
     @FunctionalInterface
     public interface Work {
 
-        void run() throws ObstacleException, InterruptedException;
+        void run() throws ClusterException, InterruptedException;
     }
 
     /** Fair, so that a long fill takes turns with the indices that only follow. */
@@ -25,15 +25,15 @@ public final class Limits {
         searches = new Semaphore(Math.ceilDiv(parallel, 2), true);
     }
 
-    public void runBatch(Work work) throws ObstacleException, InterruptedException {
+    public void runBatch(Work work) throws ClusterException, InterruptedException {
         run(batches, work);
     }
 
-    public void runSearch(Work work) throws ObstacleException, InterruptedException {
+    public void runSearch(Work work) throws ClusterException, InterruptedException {
         run(searches, work);
     }
 
-    private void run(Semaphore permits, Work work) throws ObstacleException, InterruptedException {
+    private void run(Semaphore permits, Work work) throws ClusterException, InterruptedException {
         permits.acquire();
         try {
             requireRunning();
@@ -48,9 +48,9 @@ public final class Limits {
         isStopping = true;
     }
 
-    void requireRunning() throws ObstacleException {
+    void requireRunning() throws ClusterException {
         if (isStopping) {
-            throw Obstacle.Kind.UNAVAILABLE.exception("the process is stopping");
+            throw FailureCode.TRANSIENT.exception("the process is stopping");
         }
     }
 }

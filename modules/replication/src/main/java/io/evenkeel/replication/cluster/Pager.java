@@ -1,10 +1,10 @@
 package io.evenkeel.replication.cluster;
 
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.Listing;
 import io.evenkeel.replication.rules.SeqNoRange;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.ClusterClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +47,7 @@ public final class Pager {
      * @param source the value of {@code _source} in the search
      */
     public Page next(Searchable shard, Map<String, ?> filter, SeqNoRange range, int maxHits, Object source)
-            throws ObstacleException {
+            throws ClusterException {
         var part = new SeqNoRange(range.after(),
                 range.upTo() - window > range.after() ? range.after() + window : range.upTo());
         var page = read(shard, filter, part, maxHits, source);
@@ -61,7 +61,7 @@ public final class Pager {
 
     /** Reads the whole range, as {@link #next} does. The visitor gets no empty page. */
     public void visit(Searchable shard, Map<String, ?> filter, SeqNoRange range, int maxHits, Object source,
-            Listing.Visitor visitor) throws ObstacleException, InterruptedException {
+            Listing.Visitor visitor) throws ClusterException, InterruptedException {
         for (long after = range.after(); after < range.upTo();) {
             var page = next(shard, filter, new SeqNoRange(after, range.upTo()), maxHits, source);
             if (!page.hits().isEmpty()) {
@@ -73,7 +73,7 @@ public final class Pager {
 
     /** After a shrink, several documents of a shard have the same sequence number. A page never ends between them. */
     private Page read(Searchable shard, Map<String, ?> filter, SeqNoRange range, int maxHits, Object source)
-            throws ObstacleException {
+            throws ClusterException {
         var found = find(shard, filter, range, List.of(), maxHits, source);
         if (!found.isFull()) {
             return new Page(found.hits(), range.upTo());
@@ -95,7 +95,7 @@ public final class Pager {
     private record Found(List<Hit> hits, boolean isFull) {}
 
     private Found find(Searchable shard, Map<String, ?> filter, SeqNoRange range, List<String> excluded, int maxHits,
-            Object source) throws ObstacleException {
+            Object source) throws ClusterException {
         int asked = Math.min(size, maxHits);
         var query = Map.of("bool",
                 Map.of("filter", List.of(filter, Searchable.query(range)), "must_not", Searchable.query(excluded)));
@@ -110,7 +110,7 @@ public final class Pager {
                     ? size
                     : Math.clamp((long) (PAGE_BYTES / bytes), 1, Math.min(MAX_SIZE, GROWTH * size));
             return new Found(hits, hits.size() == asked);
-        } catch (ObstacleException failed) {
+        } catch (ClusterException failed) {
             if (!ClusterClient.isTooLarge(failed) || source.equals(false)) {
                 throw failed;
             }

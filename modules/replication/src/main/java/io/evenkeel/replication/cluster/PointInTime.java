@@ -1,13 +1,13 @@
 package io.evenkeel.replication.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.Answer;
+import io.evenkeel.elasticsearch.index.DocumentReader;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.Listing;
 import io.evenkeel.replication.rules.SeqNoRange;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.Answer;
-import io.evenkeel.writer.elasticsearch.DocumentReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
     private final String id;
 
     /** @param maxHits of one search */
-    public PointInTime(Primary shard, int maxHits, Limits limits) throws ObstacleException {
+    public PointInTime(Primary shard, int maxHits, Limits limits) throws ClusterException {
         this.shard = shard;
         this.maxHits = maxHits;
         this.limits = limits;
@@ -37,7 +37,7 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
         id = isOpenSearch ? open(OPENSEARCH).orThrow().path("pit_id").asText() : answer.orThrow().path("id").asText();
     }
 
-    private Answer open(String api) throws ObstacleException {
+    private Answer open(String api) throws ClusterException {
         return shard.cluster()
                 .client()
                 .send("POST", Cluster.path(shard.index().name()) + api + "?keep_alive=" + KEEP_ALIVE + "&"
@@ -45,7 +45,7 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
     }
 
     @Override
-    public JsonNode search(Map<String, ?> request, boolean mayBeLarge) throws ObstacleException {
+    public JsonNode search(Map<String, ?> request, boolean mayBeLarge) throws ClusterException {
         limits.requireRunning();
         var withId = new HashMap<String, Object>(request);
         withId.put("pit", Map.of("id", id, "keep_alive", KEEP_ALIVE));
@@ -53,7 +53,7 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
     }
 
     @Override
-    public List<Long> count(List<SeqNoRange> ranges) throws ObstacleException {
+    public List<Long> count(List<SeqNoRange> ranges) throws ClusterException {
         var edges = ranges.stream().map(range -> Map.of("from", range.after() + 1, "to", range.upTo() + 1)).toList();
         var counts = new HashMap<Long, Long>();
         // The answer is sorted by the edges, and an empty range starts where the next one does.
@@ -63,8 +63,7 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
                 .forEach(bucket -> counts.merge(bucket.path("from").asLong() - 1, bucket.path("doc_count").asLong(),
                         Long::sum));
         if (!ranges.stream().allMatch(range -> counts.containsKey(range.after()))) {
-            throw Obstacle.Kind.UNAVAILABLE
-                    .exception(shard.cluster().client().name() + " has not counted its documents");
+            throw FailureCode.TRANSIENT.exception(shard.cluster().client().name() + " has not counted its documents");
         }
         return ranges.stream()
                 .map(range -> range.after() == range.upTo() ? 0 : counts.getOrDefault(range.after(), 0L))
@@ -72,12 +71,12 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
     }
 
     @Override
-    public List<Hit> sample(List<SeqNoRange> ranges, int size) throws ObstacleException {
+    public List<Hit> sample(List<SeqNoRange> ranges, int size) throws ClusterException {
         return find(DocumentReader.shuffled(Searchable.anyOf(ranges)), Math.min(size, maxHits), Map.of(), false);
     }
 
     @Override
-    public Map<String, Long> lookUp(List<String> ids) throws ObstacleException {
+    public Map<String, Long> lookUp(List<String> ids) throws ClusterException {
         var found = new HashMap<String, Long>();
         for (var part : ids.stream().gather(Gatherers.windowFixed(Math.min(IDS_AT_ONCE, maxHits))).toList()) {
             find(Searchable.query(part), part.size(), Map.of("sort", "_doc"), false)
@@ -87,13 +86,13 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
     }
 
     @Override
-    public void list(List<SeqNoRange> ranges, Visitor visitor) throws ObstacleException, InterruptedException {
+    public void list(List<SeqNoRange> ranges, Visitor visitor) throws ClusterException, InterruptedException {
         list(ranges, Pager.forIds(), false, visitor);
     }
 
     /** @param source the value of {@code _source} in the search */
     public void list(List<SeqNoRange> ranges, Pager pager, Object source, Visitor visitor)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         if (ranges.isEmpty()) {
             return;
         }
@@ -107,7 +106,7 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
 
     /** Those of these documents that exist, with their content. */
     public void read(List<String> ids, Object source, Listing.Visitor visitor)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var seqNos = lookUp(ids).values().stream().mapToLong(Long::longValue).summaryStatistics();
         if (seqNos.getCount() > 0) {
             Pager.forDocuments()
@@ -117,7 +116,7 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
     }
 
     @Override
-    public void close() throws ObstacleException {
+    public void close() throws ClusterException {
         var _ = shard.cluster()
                 .client()
                 .send("DELETE", isOpenSearch ? OPENSEARCH : "/_pit",

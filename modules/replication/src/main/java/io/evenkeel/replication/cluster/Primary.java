@@ -1,14 +1,15 @@
 package io.evenkeel.replication.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.MultiGet;
+import io.evenkeel.elasticsearch.index.ShardStats;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.SeqNoRange;
-import io.evenkeel.replication.rules.ShardStats;
-import io.evenkeel.writer.Deadline;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.DocumentId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
     private static final Duration POLL = Duration.ofMillis(20);
 
     /** As it is now. */
-    public static Primary read(Cluster cluster, IndexMetadata index, int number) throws ObstacleException {
+    public static Primary read(Cluster cluster, IndexMetadata index, int number) throws ClusterException {
         var current = cluster.reread(index);
         return new Primary(cluster, current, number, cluster.readStats(current).get(number));
     }
@@ -36,15 +37,15 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
      * older version of its document, which comes back if that write is rolled back.
      *
      * @return the primary with the statistics from the start of this call
-     * @throws ObstacleException if the primary has changed, so that the reads must be repeated
+     * @throws ClusterException if the primary has changed, so that the reads must be repeated
      */
-    public Primary awaitDurable() throws ObstacleException, InterruptedException {
+    public Primary awaitDurable() throws ClusterException, InterruptedException {
         var first = cluster.readStats(index).get(number);
         var last = first;
         var deadline = Deadline.after(DURABLE_WITHIN);
         for (int polls = 1; last.checkpoint() < first.maxSeqNo(); polls++) {
             if (deadline.hasPassed()) {
-                throw Obstacle.Kind.UNAVAILABLE.exception(
+                throw FailureCode.TRANSIENT.exception(
                         "the replicas of shard " + number + " do not catch up in " + cluster.client().name());
             }
             Thread.sleep(POLL.multipliedBy(polls));
@@ -63,7 +64,7 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
      *
      * @param knownTerm under which it has had the numbers up to {@code seqNo}
      */
-    public boolean hasReused(long seqNo, long knownTerm) throws ObstacleException {
+    public boolean hasReused(long seqNo, long knownTerm) throws ClusterException {
         cluster.index(index.name()).refresh();
         return term() < knownTerm
                 || find(Searchable.query(SeqNoRange.upTo(seqNo)), 1, Map.of("sort", Searchable.bySeqNo("desc")), false)
@@ -71,17 +72,16 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
                         .anyMatch(hit -> hit.primaryTerm() > knownTerm);
     }
 
-    public ObstacleException replaced() {
-        return Obstacle.Kind.UNAVAILABLE
-                .exception("shard " + number + " has a new primary in " + cluster.client().name());
+    public ClusterException replaced() {
+        return FailureCode.TRANSIENT.exception("shard " + number + " has a new primary in " + cluster.client().name());
     }
 
     @Override
-    public JsonNode search(Map<String, ?> request, boolean mayBeLarge) throws ObstacleException {
+    public JsonNode search(Map<String, ?> request, boolean mayBeLarge) throws ClusterException {
         return search(Cluster.path(index.name()) + "/_search?" + OPTIONS + "&" + preference(), request, mayBeLarge);
     }
 
-    JsonNode search(String path, Map<String, ?> request, boolean mayBeLarge) throws ObstacleException {
+    JsonNode search(String path, Map<String, ?> request, boolean mayBeLarge) throws ClusterException {
         var client = cluster.client();
         return cluster.index(index.name())
                 .complete(mayBeLarge ? client.post(path, request) : client.postForSmallAnswer(path, request));
@@ -92,25 +92,12 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
     }
 
     /** In real time, and without their content. It leaves out those that do not exist. */
-    public Map<String, Hit> get(List<DocumentId> ids) throws ObstacleException {
-        if (ids.isEmpty()) {
-            return Map.of();
-        }
-        var wanted = ids.stream()
-                .map(id -> id.routing() == null
-                        ? Map.of("_id", id.id())
-                        : Map.of("_id", id.id(), "routing", id.routing()));
-        var documents = cluster.client()
-                .post(Cluster.path(index.name()) + "/_mget?_source=false&preference=_only_nodes:" + stats.node(),
-                        Map.of("docs", wanted.toList()))
-                .orThrow()
-                .path("docs");
-        if (documents.size() != ids.size() || !documents.valueStream().allMatch(document -> document.has("found"))) {
-            throw Obstacle.Kind.UNAVAILABLE.exception("shard " + number + " cannot be read in "
-                    + cluster.client().name() + ": " + documents.findPath("error").path("type").asText("no answer"));
-        }
-        return documents.valueStream()
-                .filter(document -> document.path("found").asBoolean())
+    public Map<String, Hit> get(List<DocumentId> ids) throws ClusterException {
+        return MultiGet.withoutSource(cluster.index(index.name()))
+                .onNode(stats.node())
+                .get(ids)
+                .values()
+                .stream()
                 .map(Searchable::hit)
                 .collect(Collectors.toMap(Hit::id, hit -> hit, (first, _) -> first));
     }

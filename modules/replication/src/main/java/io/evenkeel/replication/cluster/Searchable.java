@@ -2,9 +2,9 @@ package io.evenkeel.replication.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BinaryNode;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.SeqNoRange;
-import io.evenkeel.writer.ObstacleException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,10 +16,10 @@ public interface Searchable {
     String OPTIONS = "allow_partial_search_results=false&request_cache=false";
 
     /** @param mayBeLarge allows an answer of 32 MiB instead of 8 */
-    JsonNode search(Map<String, ?> request, boolean mayBeLarge) throws ObstacleException;
+    JsonNode search(Map<String, ?> request, boolean mayBeLarge) throws ClusterException;
 
     default List<Hit> find(Map<String, ?> query, int size, Map<String, ?> options, boolean mayBeLarge)
-            throws ObstacleException {
+            throws ClusterException {
         var request = new HashMap<String, Object>(Map.of("query", query, "size", size, "_source", false, "version",
                 true, "seq_no_primary_term", true, "track_total_hits", false));
         request.putAll(options);

@@ -1,25 +1,20 @@
 package io.evenkeel.replication.cluster;
 
-import java.util.Optional;
-import io.evenkeel.replication.rules.Owners;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.bulk.Write;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.Owners;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.Report;
 import io.evenkeel.replication.rules.Selection;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.bulk.Write;
-import io.evenkeel.writer.elasticsearch.ClusterClient;
-import java.io.IOException;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +31,6 @@ public final class StateStore {
     private static final String SETTINGS = """
             {"index.hidden": true, "number_of_shards": 1, "auto_expand_replicas": "0-1",
              "index.translog.durability": "request"}""";
-    static final ObjectMapper JSON = JsonMapper.builder()
-            .addModule(new JavaTimeModule())
-            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-            .build();
 
     /** A value, and the version that a write must still find. */
     public record Stored<T>(T value, Write.Unchanged version) {}
@@ -51,14 +42,14 @@ public final class StateStore {
         this.cluster = cluster;
     }
 
-    public Registry readRegistry() throws ObstacleException {
+    public Registry readRegistry() throws ClusterException {
         var found = read(REGISTRY, Registry.class, registry);
         registry = found;
         return found == null ? Registry.EMPTY : found.value();
     }
 
     /** Returns the new registry. The change runs again if another process has written meanwhile. */
-    public synchronized Registry update(UnaryOperator<Registry> change) throws ObstacleException {
+    public synchronized Registry update(UnaryOperator<Registry> change) throws ClusterException {
         var stored = update(REGISTRY, Registry.class, Registry.EMPTY, registry, change);
         registry = stored;
         return stored == null ? Registry.EMPTY : stored.value();
@@ -66,7 +57,7 @@ public final class StateStore {
 
     /** Returns null if there was no such document, and the change has left it {@code empty}. */
     private <T> @Nullable Stored<T> update(String id, Class<T> type, T empty, @Nullable Stored<T> known,
-            UnaryOperator<T> change) throws ObstacleException {
+            UnaryOperator<T> change) throws ClusterException {
         while (true) {
             var found = read(id, type, known);
             var current = found == null ? empty : found.value();
@@ -87,32 +78,32 @@ public final class StateStore {
     /** Reads from the store of a cluster. */
     @FunctionalInterface
     public interface Reader<T> {
-        T read(StateStore store) throws ObstacleException;
+        T read(StateStore store) throws ClusterException;
     }
 
     /** For the source, whose login need not read this index. Empty if it may not. */
-    public static <T> Optional<T> readIfAllowed(Cluster cluster, Reader<T> reader) throws ObstacleException {
+    public static <T> Optional<T> readIfAllowed(Cluster cluster, Reader<T> reader) throws ClusterException {
         try {
             return Optional.of(reader.read(new StateStore(cluster.client())));
-        } catch (ObstacleException failed) {
-            if (failed.obstacle().kind() == Obstacle.Kind.REFUSED) {
+        } catch (ClusterException failed) {
+            if (Failure.of(failed).effect() == Effect.WAIT) {
                 return Optional.empty();
             }
             throw failed;
         }
     }
 
-    public Owners readOwners() throws ObstacleException {
+    public Owners readOwners() throws ClusterException {
         var found = read(OWNERS, Owners.class, null);
         return found == null ? Owners.NONE : found.value();
     }
 
     /** Records that the writers of this service copy these indices. */
-    public void addOwner(ServiceId service, Selection selection) throws ObstacleException {
+    public void addOwner(ServiceId service, Selection selection) throws ClusterException {
         update(OWNERS, Owners.class, Owners.NONE, null, owners -> owners.with(service.value(), selection.patterns()));
     }
 
-    static void createIndex(ClusterClient cluster, String name, String mapping) throws ObstacleException {
+    static void createIndex(ClusterClient cluster, String name, String mapping) throws ClusterException {
         var answer = cluster.send("PUT", Cluster.path(name),
                 "{\"settings\": %s, \"mappings\": %s}".formatted(SETTINGS, mapping));
         if (!answer.errorType().equals("resource_already_exists_exception")) {
@@ -122,29 +113,29 @@ public final class StateStore {
 
     /** Null if there is none. Returns {@code known} itself if it is still current. */
     public @Nullable Stored<Position> readPosition(String copyUuid, int shard, @Nullable Stored<Position> known)
-            throws ObstacleException {
+            throws ClusterException {
         return read(copyUuid + "-" + shard, Position.class, known);
     }
 
     /** Null if the stored one is no longer {@code expected}. */
     public @Nullable Stored<Position> writePosition(String copyUuid, int shard, Position position,
-            @Nullable Stored<Position> expected) throws ObstacleException {
+            @Nullable Stored<Position> expected) throws ClusterException {
         return write(copyUuid + "-" + shard, position, expected);
     }
 
     /** Null if no writer has copied these entries of the service into this cluster. */
-    public @Nullable Report readReport(ServiceId service, Selection selection) throws ObstacleException {
+    public @Nullable Report readReport(ServiceId service, Selection selection) throws ClusterException {
         var found = read(reportId(service, selection), Report.class, null);
         return found == null ? null : found.value();
     }
 
     /** Of two processes, the last one wins. */
-    public void writeReport(ServiceId service, Selection selection, Report report) throws ObstacleException {
+    public void writeReport(ServiceId service, Selection selection, Report report) throws ClusterException {
         String path = PATH + "/_doc/" + reportId(service, selection);
         if (cluster.get(path + "?_source=false").status() == 404) {
             create();
         }
-        cluster.send("PUT", path + "?pipeline=_none&timeout=10s", toJson(report)).orThrow();
+        cluster.send("PUT", path + "?pipeline=_none&timeout=10s", StoredJson.write(report)).orThrow();
     }
 
     /** A report says nothing about an entry that was added later. */
@@ -153,49 +144,36 @@ public final class StateStore {
     }
 
     /** Unless it exists. A write would create it with the wrong settings. */
-    private void create() throws ObstacleException {
+    private void create() throws ClusterException {
         createIndex(cluster, Registry.INDEX, NO_FIELDS);
     }
 
-    static byte[] toJson(Object value) {
-        try {
-            return JSON.writeValueAsBytes(value);
-        } catch (JsonProcessingException impossible) {
-            throw new IllegalStateException("failed to write " + value.getClass(), impossible);
-        }
-    }
-
-    public void deletePositions(IndexMetadata copy) throws ObstacleException {
+    public void deletePositions(IndexMetadata copy) throws ClusterException {
         for (int shard = 0; shard < copy.shards(); shard++) {
             var _ = cluster.send("DELETE", PATH + "/_doc/" + copy.uuid() + "-" + shard, "");
         }
     }
 
-    private <T> @Nullable Stored<T> read(String id, Class<T> type, @Nullable Stored<T> known) throws ObstacleException {
+    private <T> @Nullable Stored<T> read(String id, Class<T> type, @Nullable Stored<T> known) throws ClusterException {
         var answer = cluster.get(PATH + "/_doc/" + id + "?_source=" + (known == null));
-        if (answer.status() == 404
-                && (answer.body().has("found") || answer.errorType().equals("index_not_found_exception"))) {
+        if (answer.status() == 404 && (answer.body().has("found") || answer.isIndexNotFound())) {
             return null;
         }
         var version = version(answer.orThrow());
         if (known != null) {
             return known.version().equals(version) ? known : read(id, type, null);
         }
-        try {
-            return new Stored<>(JSON.readValue(answer.body().path("_source").binaryValue(), type), version);
-        } catch (IOException | IllegalArgumentException unreadable) {
-            throw new ObstacleException(Obstacle.Kind.REFUSED.because("failed to read document " + id + " of "
-                    + Registry.INDEX + " in " + cluster.name() + ". Use the version of Evenkeel that has written it"),
-                    unreadable);
-        }
+        byte[] source = Searchable.hit(answer.body()).source();
+        return new Stored<>(StoredJson.read(source, type, id + " of " + Registry.INDEX + " in " + cluster.name()),
+                version);
     }
 
-    private <T> @Nullable Stored<T> write(String id, T value, @Nullable Stored<T> expected) throws ObstacleException {
+    private <T> @Nullable Stored<T> write(String id, T value, @Nullable Stored<T> expected) throws ClusterException {
         String condition = expected == null
                 ? "op_type=create"
                 : "if_seq_no=" + expected.version().seqNo() + "&if_primary_term=" + expected.version().primaryTerm();
-        var answer =
-                cluster.send("PUT", PATH + "/_doc/" + id + "?pipeline=_none&timeout=10s&" + condition, toJson(value));
+        var answer = cluster.send("PUT", PATH + "/_doc/" + id + "?pipeline=_none&timeout=10s&" + condition,
+                StoredJson.write(value));
         return answer.status() == 409 ? null : new Stored<>(value, version(answer.orThrow()));
     }
 

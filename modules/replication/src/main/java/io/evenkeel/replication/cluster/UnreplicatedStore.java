@@ -1,16 +1,16 @@
 package io.evenkeel.replication.cluster;
 
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.bulk.BulkRequest;
+import io.evenkeel.elasticsearch.bulk.Write;
+import io.evenkeel.elasticsearch.bulk.WriteOutcome;
+import io.evenkeel.elasticsearch.index.ShardResponses;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.SeqNoRange;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.bulk.BulkRequest;
-import io.evenkeel.writer.bulk.Write;
-import io.evenkeel.writer.bulk.WriteOutcome;
-import java.io.IOException;
 import java.util.Map;
 
 /** The hidden index in which a cluster keeps its unreplicated writes. They do not expire. */
@@ -26,41 +26,40 @@ public record UnreplicatedStore(Cluster cluster) {
 
     @FunctionalInterface
     public interface Visitor {
-        void visit(String key, UnreplicatedWrite write) throws ObstacleException, InterruptedException;
+        void visit(String key, UnreplicatedWrite write) throws ClusterException, InterruptedException;
     }
 
     /** @param writes by a key that is the same if a rewind is repeated */
-    public void save(Map<String, UnreplicatedWrite> writes) throws ObstacleException {
+    public void save(Map<String, UnreplicatedWrite> writes) throws ClusterException {
         if (writes.isEmpty()) {
             return;
         }
         StateStore.createIndex(cluster.client(), Registry.UNREPLICATED, MAPPING);
         var request = new BulkRequest(writes.entrySet()
                 .stream()
-                .map(each -> new Write(each.getKey(), null, StateStore.toJson(each.getValue()),
+                .map(each -> new Write(each.getKey(), null, StoredJson.write(each.getValue()),
                         new Write.Version(each.getValue().savedAt().toEpochMilli())))
                 .toList(), Registry.UNREPLICATED, false);
         var answer =
                 cluster.client().send("POST", PATH + "/_bulk?pipeline=_none&refresh=true&timeout=10s", request.body());
         answer.orThrow();
         if (!request.evaluate(answer).stream().allMatch(WriteOutcome::isTaken)) {
-            throw Obstacle.Kind.UNAVAILABLE
-                    .exception(cluster.client().name() + " has not saved all unreplicated writes: "
-                            + answer.body().findPath("error").path("type").asText());
+            throw FailureCode.TRANSIENT.exception(cluster.client().name() + " has not saved all unreplicated writes: "
+                    + answer.body().findPath("error").path("type").asText());
         }
     }
 
-    public long count(ServiceId service) throws ObstacleException {
+    public long count(ServiceId service) throws ClusterException {
         var answer = cluster.client()
                 .post(PATH + "/_search?" + Searchable.OPTIONS,
                         Map.of("query", query(service), "size", 0, "track_total_hits", true));
-        return answer.errorType().equals("index_not_found_exception")
+        return answer.isIndexNotFound()
                 ? 0
-                : answer.orThrow().at("/hits/total/value").asLong();
+                : ShardResponses.requireAll(answer, Registry.UNREPLICATED).at("/hits/total/value").asLong();
     }
 
     /** In the order in which they were saved. */
-    public void forEach(ServiceId service, Visitor visitor) throws ObstacleException, InterruptedException {
+    public void forEach(ServiceId service, Visitor visitor) throws ClusterException, InterruptedException {
         var index = cluster.readCatalog(Registry.UNREPLICATED).indices().get(Registry.UNREPLICATED);
         if (index == null) {
             return;
@@ -75,25 +74,24 @@ public record UnreplicatedStore(Cluster cluster) {
                 });
     }
 
-    private UnreplicatedWrite parse(Hit hit) throws ObstacleException {
-        try {
-            return StateStore.JSON.readValue(hit.source(), UnreplicatedWrite.class);
-        } catch (IOException | IllegalArgumentException unreadable) {
-            throw new ObstacleException(Obstacle.Kind.REFUSED.because("failed to read document " + hit.id() + " of "
-                    + Registry.UNREPLICATED + " in " + cluster.client().name()), unreadable);
-        }
+    private UnreplicatedWrite parse(Hit hit) throws ClusterException {
+        return StoredJson.read(hit.source(), UnreplicatedWrite.class,
+                hit.id() + " of " + Registry.UNREPLICATED + " in " + cluster.client().name());
     }
 
     /** {@link #count} shows it after the next refresh. */
-    public void remove(String key) throws ObstacleException {
+    public void remove(String key) throws ClusterException {
         var answer = cluster.client().send("DELETE", PATH + "/_doc/" + key, "");
         if (answer.status() != 404) {
             answer.orThrow();
         }
     }
 
-    public void refresh() throws ObstacleException {
-        cluster.client().send("POST", PATH + "/_refresh?ignore_unavailable=true", "").orThrow();
+    public void refresh() throws ClusterException {
+        var answer = cluster.client().send("POST", PATH + "/_refresh", "");
+        if (!answer.isIndexNotFound()) {
+            ShardResponses.requireAll(answer, Registry.UNREPLICATED);
+        }
     }
 
     private static Map<String, ?> query(ServiceId service) {

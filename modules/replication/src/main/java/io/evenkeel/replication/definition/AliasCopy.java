@@ -3,11 +3,13 @@ package io.evenkeel.replication.definition;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.AliasRules;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.Registry;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +27,7 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
     /** @param isDone whether nothing was left to do, or to try again soon */
     public record Result(boolean isDone, List<String> problems) {}
 
-    public Result apply(List<AliasRules.Decision> decisions, Registry registry) throws ObstacleException {
+    public Result apply(List<AliasRules.Decision> decisions, Registry registry) throws ClusterException {
         var indices = new TreeSet<String>();
         decisions.forEach(
                 decision -> indices.addAll(decision instanceof AliasRules.Point point ? point.indices() : Set.of()));
@@ -44,8 +46,8 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
                     try {
                         rememberSoleAlias(point, registry);
                         isDone &= !point(point, inSource, inTarget);
-                    } catch (ObstacleException failed) {
-                        isDone &= failed.obstacle().kind() == Obstacle.Kind.REFUSED;
+                    } catch (ClusterException failed) {
+                        isDone &= Failure.of(failed).effect() == Effect.WAIT;
                         problems.add("alias " + point.alias() + " is not copied: " + failed.getMessage());
                     }
                 }
@@ -54,7 +56,7 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
         return new Result(isDone, problems);
     }
 
-    private void rememberSoleAlias(AliasRules.Point point, Registry registry) throws ObstacleException {
+    private void rememberSoleAlias(AliasRules.Point point, Registry registry) throws ClusterException {
         for (String index : point.indices().size() == 1 ? point.indices() : Set.<String>of()) {
             var link = registry.links().get(index);
             if (link != null && !link.soleAliases().contains(point.alias())) {
@@ -65,7 +67,7 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
 
     /** Returns false if the target already has it. */
     private boolean point(AliasRules.Point point, Map<String, JsonNode> inSource, Map<String, JsonNode> inTarget)
-            throws ObstacleException {
+            throws ClusterException {
         var actions = JsonNodeFactory.instance.arrayNode();
         point.removed()
                 .forEach(index -> actions.addObject()
@@ -79,7 +81,7 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
                         .aliases()
                         .getOrDefault(point.alias(), Set.of())
                         .contains(index)) {
-                    throw Obstacle.Kind.REFUSED.exception(
+                    throw FailureCode.BLOCKED.exception(
                             "the login of the source may not read it. Give it view_index_metadata on that name");
                 }
                 // It has moved again since the catalog was read.

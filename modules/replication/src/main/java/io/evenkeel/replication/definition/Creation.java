@@ -1,16 +1,16 @@
 package io.evenkeel.replication.definition;
 
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.rules.Catalog;
 import io.evenkeel.replication.rules.Definition;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Link;
 import io.evenkeel.replication.rules.Step;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -30,15 +30,15 @@ public record Creation(Clusters clusters, Consumer<String> events) {
      * Changes nothing.
      *
      * @param rules those that have chosen the step
-     * @throws ObstacleException if the copy must not be created
+     * @throws ClusterException if the copy must not be created
      */
-    public Definition check(Step.Create step, IndexRules rules) throws ObstacleException {
+    public Definition check(Step.Create step, IndexRules rules) throws ClusterException {
         String name = step.source().name();
         var definition = IndexDefinition.readCopyable(clusters.source(), step.source());
         var occupant = step.occupant();
         if (!rules.registry().links().containsKey(name)) {
             if (isCopyOf(rules.target(), name)) {
-                throw Obstacle.Kind.NEEDS_RESTORE
+                throw FailureCode.SOURCE_IS_COPY
                         .exception("the source is itself a copy of the target. Check the order of the two URLs");
             }
             if (occupant != null && (!occupant.isOpen() || clusters.target().count(name) > 0)) {
@@ -49,19 +49,19 @@ public record Creation(Clusters clusters, Consumer<String> events) {
     }
 
     /** If the login may not read that, swapped URLs still meet other data. */
-    private boolean isCopyOf(Catalog target, String name) throws ObstacleException {
+    private boolean isCopyOf(Catalog target, String name) throws ClusterException {
         return StateStore.readIfAllowed(clusters.source(), StateStore::readRegistry)
                 .map(registry -> registry.links().get(name))
                 .filter(link -> link.sourceCluster().equals(target.clusterUuid()))
                 .isPresent();
     }
 
-    private static ObstacleException otherData() {
-        return Obstacle.Kind.NEEDS_RESTORE.exception(
+    private static ClusterException otherData() {
+        return FailureCode.TARGET_OCCUPIED.exception(
                 "the target has other data under this name. Unless it was restored, check the order of the two URLs");
     }
 
-    public void create(Step.Create step, IndexRules rules) throws ObstacleException {
+    public void create(Step.Create step, IndexRules rules) throws ClusterException {
         var definition = check(step, rules);
         String name = step.source().name();
         // The link comes first, so that no process mistakes the new index for that of another program.
@@ -80,7 +80,7 @@ public record Creation(Clusters clusters, Consumer<String> events) {
         }
         if (!hasSameRouting(step.source())) {
             new Retirement(clusters, _ -> {}).retire(copy, link, null);
-            throw Obstacle.Kind.UNSAFE.exception(
+            throw FailureCode.UNSUPPORTED_INDEX.exception(
                     "the two versions put the same id into different shards. Use the same version on both sides, and reindex it. Or restore snapshots");
         }
         // A template of the target may have added aliases.
@@ -97,7 +97,7 @@ public record Creation(Clusters clusters, Consumer<String> events) {
     /**
      * On the order of a person: keeps what the target has under this name, and lets the next step create a new copy.
      */
-    public void refill(String name, IndexRules rules) throws ObstacleException {
+    public void refill(String name, IndexRules rules) throws ClusterException {
         var source = rules.source().indices().get(name);
         if (source != null) {
             var _ = IndexDefinition.readCopyable(clusters.source(), source);
@@ -107,7 +107,7 @@ public record Creation(Clusters clusters, Consumer<String> events) {
 
     /** Null if the source has no such index, or another process was faster. */
     private @Nullable Link link(String name, @Nullable IndexMetadata source, @Nullable IndexMetadata occupant,
-            IndexRules rules) throws ObstacleException {
+            IndexRules rules) throws ClusterException {
         var old = rules.registry().links().get(name);
         if (occupant != null) {
             new Retirement(clusters, events).retire(occupant, old, null);
@@ -122,7 +122,7 @@ public record Creation(Clusters clusters, Consumer<String> events) {
         return Objects.equals(link, stored) ? link : null;
     }
 
-    private IndexMetadata createIndex(IndexMetadata source, Definition definition) throws ObstacleException {
+    private IndexMetadata createIndex(IndexMetadata source, Definition definition) throws ClusterException {
         var settings = definition.copiedSettings()
                 .put("index.number_of_routing_shards", source.routingShards())
                 .put("index.translog.durability", "request");
@@ -133,14 +133,14 @@ public record Creation(Clusters clusters, Consumer<String> events) {
         if (!answer.errorType().equals("resource_already_exists_exception")) {
             // The name may still be an alias, which is about to move.
             if (answer.status() == 400 && !answer.errorType().equals("invalid_index_name_exception")) {
-                throw Obstacle.Kind.UNSAFE.exception("the target cannot create it: " + answer.error()
+                throw FailureCode.UNSUPPORTED_INDEX.exception("the target cannot create it: " + answer.error()
                         + ". Give the target the version, the plugins and the files of the source");
             }
             answer.orThrow();
         }
         var copy = clusters.target().readCatalog(source.name()).indices().get(source.name());
         if (copy == null) {
-            throw Obstacle.Kind.UNAVAILABLE.exception("the target has not created it yet");
+            throw FailureCode.TRANSIENT.exception("the target has not created it yet");
         }
         if (copy.shards() != source.shards()) {
             throw otherData();
@@ -149,7 +149,7 @@ public record Creation(Clusters clusters, Consumer<String> events) {
     }
 
     /** Otherwise the search for deletes would look for a document in the wrong shard. */
-    private boolean hasSameRouting(IndexMetadata source) throws ObstacleException {
+    private boolean hasSameRouting(IndexMetadata source) throws ClusterException {
         for (int routing = 0; source.shards() > 1 && routing < ROUTINGS_CHECKED; routing++) {
             if (!findShards(clusters.source(), source, routing)
                     .equals(findShards(clusters.target(), source, routing))) {
@@ -159,7 +159,7 @@ public record Creation(Clusters clusters, Consumer<String> events) {
         return true;
     }
 
-    private static Set<String> findShards(Cluster cluster, IndexMetadata index, int routing) throws ObstacleException {
+    private static Set<String> findShards(Cluster cluster, IndexMetadata index, int routing) throws ClusterException {
         return Set.copyOf(cluster.client()
                 .get(Cluster.path(index.name()) + "/_search_shards?filter_path=error,shards.shard&routing=" + routing)
                 .orThrow()

@@ -1,6 +1,6 @@
 package io.evenkeel.replication.definition;
 
-import io.evenkeel.writer.elasticsearch.Digester;
+import io.evenkeel.elasticsearch.index.Digester;
 
 /**
  * How to read the documents of an index and of its copy.

@@ -3,14 +3,14 @@ package io.evenkeel.replication.definition;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.index.Digester;
+import io.evenkeel.elasticsearch.index.Storage;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Definition;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.Digester;
-import io.evenkeel.writer.elasticsearch.Storage;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the settings and the mapping of one copy current. Thread-safe. */
@@ -31,7 +31,7 @@ public final class IndexDefinition {
     }
 
     /** Call it between reading documents and writing them, so that the target never guesses the type of a field. */
-    public synchronized Format follow(IndexMetadata source, IndexMetadata copy) throws ObstacleException {
+    public synchronized Format follow(IndexMetadata source, IndexMetadata copy) throws ClusterException {
         if (!isCurrent(source, copy)) {
             var wanted = readCopyable(clusters.source(), source);
             var actual = clusters.target().readDefinition(copy);
@@ -42,9 +42,9 @@ public final class IndexDefinition {
             }
             var inherited = actual.findRefusal();
             if (inherited.isPresent()) {
-                throw Obstacle.Kind.NEEDS_RESTORE
+                throw FailureCode.DEFINITION_CONFLICT
                         .exception("a template or a person in the target has changed the copy: "
-                                + inherited.get().split("\\. ", 2)[0] + ". Undo that");
+                                + inherited.get().cause() + ". Undo that");
             }
             var mapping = wanted.mappingFor(actual);
             if (mapping.isPresent()) {
@@ -56,7 +56,7 @@ public final class IndexDefinition {
     }
 
     /** Changes nothing. The source is null if it has deleted the index. */
-    public Format readFormat(@Nullable IndexMetadata source, IndexMetadata copy) throws ObstacleException {
+    public Format readFormat(@Nullable IndexMetadata source, IndexMetadata copy) throws ClusterException {
         var definition = clusters.target().readDefinition(copy);
         var own = format(definition, source, copy);
         int maxHits = source == null
@@ -66,33 +66,33 @@ public final class IndexDefinition {
     }
 
     private Format format(Definition definition, @Nullable IndexMetadata source, IndexMetadata copy)
-            throws ObstacleException {
+            throws ClusterException {
         return new Format(source == null ? true : wholeSource(clusters.source(), source),
                 wholeSource(clusters.target(), copy), definition.maxHits(),
                 new Digester(Storage.findVectors(definition.mapping())), definition.refreshesItself());
     }
 
-    /** @throws ObstacleException also if its documents cannot be copied exactly */
-    static Definition readCopyable(Cluster cluster, IndexMetadata index) throws ObstacleException {
+    /** @throws ClusterException also if its documents cannot be copied exactly */
+    static Definition readCopyable(Cluster cluster, IndexMetadata index) throws ClusterException {
         var definition = cluster.readDefinition(index);
         var refusal = definition.findRefusal();
         if (refusal.isPresent()) {
-            throw Obstacle.Kind.UNSAFE.exception(refusal.get());
+            throw FailureCode.UNSUPPORTED_INDEX.exception(refusal.get().cause() + ". " + refusal.get().advice());
         }
         return definition;
     }
 
-    private void change(IndexMetadata copy, String part, JsonNode body) throws ObstacleException {
+    private void change(IndexMetadata copy, String part, JsonNode body) throws ClusterException {
         var answer = clusters.target().client().send("PUT", Cluster.path(copy.name()) + "/_" + part, body.toString());
         if (answer.status() == 400) {
-            throw Obstacle.Kind.NEEDS_RESTORE
+            throw FailureCode.DEFINITION_CONFLICT
                     .exception("the target cannot change the " + part + " of the copy in place: " + answer.error()
                             + ". Change the copy as you have changed the source, and replication continues");
         }
         answer.orThrow();
     }
 
-    private static Object wholeSource(Cluster cluster, IndexMetadata index) throws ObstacleException {
+    private static Object wholeSource(Cluster cluster, IndexMetadata index) throws ClusterException {
         return Storage.wholeSource(Storage.canHideVectors(cluster.client(), Cluster.path(index.name())));
     }
 }

@@ -1,17 +1,17 @@
 package io.evenkeel.replication.definition;
 
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Expiry;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Link;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.RetiredCopy;
-import io.evenkeel.replication.rules.ShardStats;
 import io.evenkeel.replication.rules.Step;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -33,21 +33,21 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
             {"settings": {"index.hidden": true, "index.blocks.write": true, "index.auto_expand_replicas": "0-1"}}""";
 
     /** After the source has deleted an index, or has created it again. */
-    public void afterDeletion(String name, Step.Retire step) throws ObstacleException {
+    public void afterDeletion(String name, Step.Retire step) throws ClusterException {
         var link = step.link();
         var answer = clusters.source().client().get(Cluster.path(name) + "/_settings/index.uuid");
-        boolean isGone = answer.errorType().equals("index_not_found_exception")
+        boolean isGone = answer.isIndexNotFound()
                 || (!answer.orThrow().isEmpty() && !answer.body().findValuesAsText("uuid").contains(link.sourceUuid()));
         var catalog = clusters.source().readCatalog(name);
         if (!isGone || !catalog.clusterUuid().equals(link.sourceCluster()) || catalog.version() < link.sourceVersion()
                 || catalog.find(name, link.sourceUuid()) != null) {
-            throw Obstacle.Kind.UNAVAILABLE.exception("the source does not confirm that it has deleted the index");
+            throw FailureCode.TRANSIENT.exception("the source does not confirm that it has deleted the index");
         }
         var copy = step.target();
         if (copy != null) {
             var stopped = readPositions(copy).stream().map(Position::stopped).filter(Objects::nonNull).findFirst();
             if (stopped.isPresent()) {
-                throw Obstacle.Kind.NEEDS_RESTORE.exception(stopped.get());
+                throw stopped.get().exception();
             }
             retire(copy, link, link);
         }
@@ -58,7 +58,7 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
      * @param expected the link of its name. If another process has changed that, this call does nothing
      * @param deleted see {@link RetiredCopy}
      */
-    void retire(IndexMetadata index, @Nullable Link expected, @Nullable Link deleted) throws ObstacleException {
+    void retire(IndexMetadata index, @Nullable Link expected, @Nullable Link deleted) throws ClusterException {
         var wanted = new RetiredCopy(index.name(), index.uuid(), clusters.clock().instant(), deleted, false);
         var stored = clusters.store().update(registry -> registry.retire(wanted, expected)).findRetired(index.uuid());
         if (stored.isPresent()) {
@@ -66,13 +66,13 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
         }
     }
 
-    public void finish(RetiredCopy copy) throws ObstacleException {
+    public void finish(RetiredCopy copy) throws ClusterException {
         var index = findOriginal(copy);
         try {
             if (index != null) {
                 finish(copy, index);
             }
-        } catch (ObstacleException failed) {
+        } catch (ClusterException failed) {
             // Each running process helps, and another one may have been faster.
             if (findOriginal(copy) != null) {
                 throw failed;
@@ -80,19 +80,19 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
         }
     }
 
-    private @Nullable IndexMetadata findOriginal(RetiredCopy copy) throws ObstacleException {
+    private @Nullable IndexMetadata findOriginal(RetiredCopy copy) throws ClusterException {
         return clusters.target().readCatalog(copy.name()).find(copy.name(), copy.uuid());
     }
 
-    private void finish(RetiredCopy copy, IndexMetadata index) throws ObstacleException {
+    private void finish(RetiredCopy copy, IndexMetadata index) throws ClusterException {
         var target = clusters.target();
         String path = Cluster.path(copy.name());
         if (!index.isOpen()) {
-            throw Obstacle.Kind.REFUSED
+            throw FailureCode.INDEX_CLOSED
                     .exception("it is closed in the target. Open it, so that it can be cloned, or delete it");
         }
         if (!target.client().send("PUT", path + "/_block/write", "").orThrow().path("acknowledged").asBoolean()) {
-            throw Obstacle.Kind.UNAVAILABLE.exception("the target has not blocked the writes of the old copy yet");
+            throw FailureCode.TRANSIENT.exception("the target has not blocked the writes of the old copy yet");
         }
         if (copy.deleted() != null && hasOnlyOwnWrites(index)) {
             clusters.store().update(registry -> registry.allowExpiry(copy));
@@ -109,7 +109,7 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
                 : ": the target keeps the old copy as " + copy.keptAs()));
     }
 
-    private List<Position> readPositions(IndexMetadata copy) throws ObstacleException {
+    private List<Position> readPositions(IndexMetadata copy) throws ClusterException {
         var positions = new ArrayList<Position>();
         for (int shard = 0; shard < copy.shards(); shard++) {
             Optional.ofNullable(clusters.store().readPosition(copy.uuid(), shard, null))
@@ -118,13 +118,13 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
         return positions;
     }
 
-    private boolean hasOnlyOwnWrites(IndexMetadata copy) throws ObstacleException {
+    private boolean hasOnlyOwnWrites(IndexMetadata copy) throws ClusterException {
         var own = readPositions(copy).stream().map(position -> position.target().ownUpTo()).toList();
         return own.equals(clusters.target().readStats(copy).stream().map(ShardStats::maxSeqNo).toList());
     }
 
     /** Returns only if the clone has each document. */
-    private void cloneIndex(IndexMetadata index, String name) throws ObstacleException {
+    private void cloneIndex(IndexMetadata index, String name) throws ClusterException {
         var target = clusters.target();
         var answer = target.client()
                 .send("POST", Cluster.path(index.name()) + "/_clone" + Cluster.path(name) + "?timeout=20s", CLONE);
@@ -132,7 +132,7 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
             answer.orThrow();
         }
         if (target.count(name) != target.count(index.name())) {
-            throw Obstacle.Kind.UNAVAILABLE.exception("the clone " + name + " is not complete yet");
+            throw FailureCode.TRANSIENT.exception("the clone " + name + " is not complete yet");
         }
     }
 
@@ -141,7 +141,7 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
      *
      * @param isCaughtUp by the name of an index
      */
-    public void expire(IndexRules rules, Predicate<String> isCaughtUp) throws ObstacleException {
+    public void expire(IndexRules rules, Predicate<String> isCaughtUp) throws ClusterException {
         var target = clusters.target();
         for (var copy : rules.registry().retired()) {
             if (rules.target().find(copy.name(), copy.uuid()) != null) {

@@ -4,15 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.Sources;
+import io.evenkeel.elasticsearch.definition.Canonical;
+import io.evenkeel.elasticsearch.definition.ClusterMetadata;
+import io.evenkeel.elasticsearch.index.Digester;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Definition;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.definition.Canonical;
-import io.evenkeel.writer.definition.ClusterMetadata;
-import io.evenkeel.writer.elasticsearch.Digester;
-import io.evenkeel.writer.elasticsearch.Sources;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.FailureCode.Effect;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -50,7 +52,7 @@ public final class TemplateCopy {
     private final Set<String> paths = new LinkedHashSet<>();
     private final Set<String> visited = new HashSet<>();
 
-    public TemplateCopy(Clusters clusters) throws ObstacleException {
+    public TemplateCopy(Clusters clusters) throws ClusterException {
         this.clusters = clusters;
         source = ClusterMetadata.read(clusters.source().client());
         target = ClusterMetadata.read(clusters.target().client());
@@ -58,7 +60,7 @@ public final class TemplateCopy {
 
     /** @param patterns for the templates of future indices */
     public Result copy(Collection<String> indices, Collection<String> patterns, boolean isDryRun)
-            throws ObstacleException {
+            throws ClusterException {
         clusters.source().readDefaultPipelines(indices).forEach(this::addPipeline);
         Stream.concat(indices.stream(), patterns.stream()).forEach(this::addTemplates);
         var result = new Result(new ArrayList<>(), new ArrayList<>());
@@ -67,8 +69,8 @@ public final class TemplateCopy {
                 if (copy(path, isDryRun)) {
                     result.copied().add(path);
                 }
-            } catch (ObstacleException failed) {
-                if (failed.obstacle().kind() == Obstacle.Kind.UNAVAILABLE) {
+            } catch (ClusterException failed) {
+                if (Failure.of(failed).effect() == Effect.RETRY) {
                     throw failed;
                 }
                 result.problems().add(path + " is not copied: " + failed.getMessage());
@@ -99,7 +101,7 @@ public final class TemplateCopy {
     }
 
     /** Returns false if there is nothing to do. */
-    private boolean copy(String path, boolean isDryRun) throws ObstacleException {
+    private boolean copy(String path, boolean isDryRun) throws ClusterException {
         var wanted = find(source, path);
         var actual = find(target, path);
         if (wanted.isMissingNode() || Canonical.isBuiltIn(wanted)) {
@@ -115,7 +117,7 @@ public final class TemplateCopy {
                 .definitions()
                 .getOrDefault(path, List.of())
                 .contains(digests.getFirst())) {
-            throw Obstacle.Kind.UNSAFE.exception(
+            throw FailureCode.BLOCKED.exception(
                     "the target has its own, which differs. Change it there, or delete it there to get the copy");
         }
         if (!isDryRun) {

@@ -3,18 +3,18 @@ package io.evenkeel.replication.rewind;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
 import io.evenkeel.replication.cluster.Primary;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.IndexDefinition;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Link;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.RewindRules;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import java.util.ArrayList;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,14 +36,14 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         return new StateStore(clusters.source().client());
     }
 
-    private StateStore.@Nullable Stored<Position> readFork(int shard) throws ObstacleException {
+    private StateStore.@Nullable Stored<Position> readFork(int shard) throws ClusterException {
         return back == null
                 ? clusters.store().readPosition(target.uuid(), shard, null)
                 : sourceStore().readPosition(requireNonNull(back.targetUuid()), shard, null);
     }
 
     /** Whether a copy in the wanted direction waits for a person. */
-    boolean isStopped() throws ObstacleException {
+    boolean isStopped() throws ClusterException {
         for (int shard = 0; shard < target.shards(); shard++) {
             var stored = readFork(shard);
             if (stored != null && stored.value().stopped() != null) {
@@ -54,7 +54,7 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
     }
 
     /** Why the two indices have no common history that could be continued. */
-    Optional<String> findLoss() throws ObstacleException {
+    Optional<String> findLoss() throws ClusterException {
         for (int shard = 0; shard < target.shards(); shard++) {
             var stored = readFork(shard);
             if (stored == null) {
@@ -81,7 +81,7 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
     }
 
     /** Changes nothing. Call it only if there is no {@linkplain #findLoss loss}. */
-    long countUnreplicated() throws ObstacleException, InterruptedException {
+    long countUnreplicated() throws ClusterException, InterruptedException {
         var count = new AtomicLong();
         for (int shard = 0; shard < target.shards(); shard++) {
             var _ = open(shard).run(writes -> count.addAndGet(writes.size()));
@@ -89,7 +89,7 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         return count.get();
     }
 
-    private ShardRewind open(int shard) throws ObstacleException {
+    private ShardRewind open(int shard) throws ClusterException {
         var known = requireNonNull(readFork(shard)).value();
         var inSource = source == null ? null : Primary.read(clusters.source(), source, shard);
         return new ShardRewind(clusters, service, inSource, Primary.read(clusters.target(), target, shard),
@@ -104,7 +104,7 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
      *
      * @param proceed throws if the rewind must end
      */
-    long run(Limits.Work proceed) throws ObstacleException, InterruptedException {
+    long run(Limits.Work proceed) throws ClusterException, InterruptedException {
         if (back == null) {
             long saved = rewindShards(own, proceed);
             replaceLink(clusters.store(), own, requireNonNull(own).turned(false));
@@ -120,7 +120,7 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         return saved;
     }
 
-    private void replaceLink(StateStore store, @Nullable Link expected, @Nullable Link next) throws ObstacleException {
+    private void replaceLink(StateStore store, @Nullable Link expected, @Nullable Link next) throws ClusterException {
         var stored = store.update(registry -> registry.replaceLink(target.name(), expected, next));
         if (!Objects.equals(stored.links().get(target.name()), next)) {
             throw taken();
@@ -128,11 +128,11 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
     }
 
     /** A frozen process of the former direction can then claim no further write. */
-    private void stopFormerDirection(Link link) throws ObstacleException {
+    private void stopFormerDirection(Link link) throws ClusterException {
         for (int shard = 0; shard < target.shards(); shard++) {
             var stored = requireNonNull(readFork(shard));
             if (sourceStore().writePosition(requireNonNull(link.targetUuid()), shard,
-                    stored.value().stop(Position.TURNED), stored) == null) {
+                    stored.value().stop(Position.REVERSED), stored) == null) {
                 throw taken();
             }
         }
@@ -140,7 +140,7 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
 
     /** @param expected the link of the target until the end */
     private long rewindShards(@Nullable Link expected, Limits.Work proceed)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var saved = new AtomicLong();
         var positions = new ArrayList<Position>();
         var replaced = new ArrayList<StateStore.@Nullable Stored<Position>>();
@@ -169,7 +169,7 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         return saved.get();
     }
 
-    private ObstacleException taken() {
-        return Obstacle.Kind.UNAVAILABLE.exception("another process is working on " + target.name());
+    private ClusterException taken() {
+        return FailureCode.TRANSIENT.exception("another process is working on " + target.name());
     }
 }

@@ -1,19 +1,19 @@
 package io.evenkeel.replication.rewind;
 
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.bulk.BulkRequest;
+import io.evenkeel.elasticsearch.bulk.Write;
+import io.evenkeel.elasticsearch.bulk.WriteOutcome;
+import io.evenkeel.elasticsearch.index.MultiGet;
+import io.evenkeel.elasticsearch.index.Storage;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Searchable;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.Progress;
-import io.evenkeel.writer.bulk.BulkRequest;
-import io.evenkeel.writer.bulk.Write;
-import io.evenkeel.writer.bulk.WriteOutcome;
-import io.evenkeel.writer.elasticsearch.Storage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ public final class Recovery {
     }
 
     /** A write is removed when it is discarded, or when {@code mode} applies writes and the active cluster has it. */
-    public void run(Mode mode, Consumer<Judged> listener) throws ObstacleException, InterruptedException {
+    public void run(Mode mode, Consumer<Judged> listener) throws ClusterException, InterruptedException {
         long total = new UnreplicatedStore(inactive).count(service) + new UnreplicatedStore(active).count(service);
         var done = new AtomicLong();
         for (var saver : List.of(inactive, active)) {
@@ -76,7 +76,7 @@ public final class Recovery {
     }
 
     /** @param other the cluster that has not saved it */
-    private Judged recover(UnreplicatedWrite write, Cluster other, Mode mode) throws ObstacleException {
+    private Judged recover(UnreplicatedWrite write, Cluster other, Mode mode) throws ClusterException {
         var catalog = active.readCatalog(Set.of(write.index()));
         var known = (other.equals(active) ? catalog : other.readCatalog(Set.of(write.index()))).find(write.index(),
                 write.otherIndex());
@@ -94,7 +94,7 @@ public final class Recovery {
     }
 
     private Judged apply(UnreplicatedWrite write, IndexMetadata index, @Nullable Hit replaced,
-            UnreplicatedWrite.State state) throws ObstacleException {
+            UnreplicatedWrite.State state) throws ClusterException {
         var request = new BulkRequest(List.of(new Write(write.id(), write.routing(), write.source(),
                 replaced == null ? new Write.Absent() : new Write.Unchanged(replaced.seqNo(), replaced.primaryTerm()))),
                 index.name(), false);
@@ -104,16 +104,16 @@ public final class Recovery {
                     WriteOutcome.Outdated _ ->
                 new Judged(write, UnreplicatedWrite.State.APPLIED, null);
             case WriteOutcome.Refused(String reason) -> new Judged(write, state, reason);
-            case WriteOutcome.Deferred(var obstacle) -> {
+            case WriteOutcome.Deferred deferred -> {
                 if (answer.body().findPath("status").asInt() != 409) {
-                    throw new ObstacleException(obstacle);
+                    throw deferred.exception();
                 }
                 yield new Judged(write, UnreplicatedWrite.State.CONFLICT, null);
             }
         };
     }
 
-    private Storage readStorage(Cluster cluster, IndexMetadata index) throws ObstacleException {
+    private Storage readStorage(Cluster cluster, IndexMetadata index) throws ClusterException {
         var storage = storages.get(index.uuid());
         if (storage == null) {
             storage = Storage.read(cluster.index(index.name()));
@@ -123,19 +123,9 @@ public final class Recovery {
     }
 
     /** In real time, and with its vectors. Null if there is no such document. */
-    private @Nullable Hit get(Cluster cluster, IndexMetadata index, UnreplicatedWrite write) throws ObstacleException {
-        String options = readStorage(cluster, index).hidesVectors() ? "?_source_exclude_vectors=false" : "";
-        var wanted = write.routing() == null
-                ? Map.of("_id", write.id())
-                : Map.of("_id", write.id(), "routing", write.routing());
-        var found = cluster.client()
-                .post(Cluster.path(write.index()) + "/_mget" + options, Map.of("docs", List.of(wanted)))
-                .orThrow()
-                .at("/docs/0");
-        if (!found.has("found")) {
-            throw Obstacle.Kind.UNAVAILABLE.exception(write.index() + " cannot be read in " + cluster.client().name()
-                    + ": " + found.at("/error/type").asText("no answer"));
-        }
-        return found.path("found").asBoolean() ? Searchable.hit(found) : null;
+    private @Nullable Hit get(Cluster cluster, IndexMetadata index, UnreplicatedWrite write) throws ClusterException {
+        var found = MultiGet.withSource(cluster.index(write.index()), readStorage(cluster, index))
+                .get(List.of(write.documentId()));
+        return found.values().stream().map(Searchable::hit).findFirst().orElse(null);
     }
 }

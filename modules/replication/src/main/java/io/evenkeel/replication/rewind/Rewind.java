@@ -3,6 +3,8 @@ package io.evenkeel.replication.rewind;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.text.Counts;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
@@ -11,15 +13,13 @@ import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.Creation;
 import io.evenkeel.replication.rules.Expiry;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Report;
 import io.evenkeel.replication.rules.RewindRules;
 import io.evenkeel.replication.rules.RewindStep;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.Progress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -56,7 +56,7 @@ public final class Rewind {
      * @param events gets a sentence for each change of the target
      */
     public Rewind(Clusters clusters, ServiceId service, Selection selection, Consumer<String> events)
-            throws ObstacleException {
+            throws ClusterException {
         this.clusters = clusters;
         this.service = service;
         this.events = events;
@@ -70,7 +70,7 @@ public final class Rewind {
     }
 
     /** By the UUID of each selected index of the target, how many sequence numbers it has used. */
-    public Map<String, Long> readWrites() throws ObstacleException {
+    public Map<String, Long> readWrites() throws ClusterException {
         var target = rules.forward().target().indices();
         var indices = decide().keySet()
                 .stream()
@@ -79,7 +79,7 @@ public final class Rewind {
                 .toList();
         var stats = clusters.target().readStats(indices);
         if (stats.size() < indices.size()) {
-            throw Obstacle.Kind.UNAVAILABLE
+            throw FailureCode.TRANSIENT
                     .exception("a shard has no active primary in " + clusters.target().client().name());
         }
         return stats.entrySet()
@@ -93,8 +93,7 @@ public final class Rewind {
      *
      * @param refill the indices to fill again even if they could be rewound
      */
-    public RewindPlan plan(Collection<String> refill, Progress progress)
-            throws ObstacleException, InterruptedException {
+    public RewindPlan plan(Collection<String> refill, Progress progress) throws ClusterException, InterruptedException {
         var steps = decide();
         int done = 0;
         for (var each : steps.entrySet()) {
@@ -110,15 +109,15 @@ public final class Rewind {
         return new RewindPlan(List.copyOf(entries));
     }
 
-    /** @throws ObstacleException if an index that a step must read is closed */
-    private SortedMap<String, RewindStep> decide() throws ObstacleException {
+    /** @throws ClusterException if an index that a step must read is closed */
+    private SortedMap<String, RewindStep> decide() throws ClusterException {
         var steps = rules.decide();
         for (var step : steps.entrySet()) {
             for (var catalog : List.of(rules.forward().source(), rules.forward().target())) {
                 var index = catalog.indices().get(step.getKey());
                 if (index != null && !index.isOpen() && !(step.getValue() instanceof RewindStep.Forget)) {
                     var cluster = catalog.equals(rules.forward().source()) ? clusters.source() : clusters.target();
-                    throw Obstacle.Kind.UNSAFE.exception(
+                    throw FailureCode.REWIND_IMPOSSIBLE.exception(
                             index.name() + " is closed in " + cluster.client().name() + ". Open it, or delete it");
                 }
             }
@@ -126,7 +125,7 @@ public final class Rewind {
         return steps;
     }
 
-    private void plan(String name, RewindStep step) throws ObstacleException, InterruptedException {
+    private void plan(String name, RewindStep step) throws ClusterException, InterruptedException {
         switch (step) {
             case RewindStep.Turn(var back, var source, var target) -> add(
                     new IndexRewind(clusters, service, source, target, back,
@@ -147,7 +146,7 @@ public final class Rewind {
     }
 
     /** Whether the source has rebuilt it, under its name or one of its aliases. */
-    private boolean hasSuccessor(IndexMetadata old) throws ObstacleException {
+    private boolean hasSuccessor(IndexMetadata old) throws ClusterException {
         for (var index : rules.forward().source().indices().values()) {
             if (index.isOpen() && index.names().anyMatch(name -> old.names().anyMatch(name::equals))
                     && Expiry.isComplete(clusters.source().count(index.name()), clusters.target().count(old.name()))) {
@@ -158,7 +157,7 @@ public final class Rewind {
     }
 
     /** @param doubt why a person must confirm it */
-    private void add(IndexRewind rewind, @Nullable String doubt) throws ObstacleException, InterruptedException {
+    private void add(IndexRewind rewind, @Nullable String doubt) throws ClusterException, InterruptedException {
         String name = rewind.target().name();
         var loss = rewind.findLoss();
         if (loss.isPresent()) {
@@ -170,7 +169,7 @@ public final class Rewind {
         }
     }
 
-    private void add(String name, RewindStep.Refill refill) throws ObstacleException {
+    private void add(String name, RewindStep.Refill refill) throws ClusterException {
         var source = rules.forward().source().indices().get(name);
         if (isCopyable(clusters.source(), source)
                 && isCopyable(clusters.target(), source == null ? refill.target() : null)) {
@@ -186,7 +185,7 @@ public final class Rewind {
     }
 
     /** An index that replication refuses is left as it is. */
-    private static boolean isCopyable(Cluster cluster, @Nullable IndexMetadata index) throws ObstacleException {
+    private static boolean isCopyable(Cluster cluster, @Nullable IndexMetadata index) throws ClusterException {
         return index == null || cluster.readDefinition(index).findRefusal().isEmpty();
     }
 
@@ -195,7 +194,7 @@ public final class Rewind {
      *
      * @param proceed throws if the rewind must end
      */
-    public void run(Limits.Work proceed) throws ObstacleException, InterruptedException {
+    public void run(Limits.Work proceed) throws ClusterException, InterruptedException {
         // Its last report may be from the time before it had the traffic.
         clusters.store()
                 .writeReport(service, rules.forward().selection(), Report.waiting(clusters.clock().instant(),
@@ -218,7 +217,7 @@ public final class Rewind {
         }
     }
 
-    private void forgetBack(String name) throws ObstacleException {
+    private void forgetBack(String name) throws ClusterException {
         var link = rules.findBack(name);
         if (link != null) {
             new StateStore(clusters.source().client()).update(registry -> registry.replaceLink(name, link, null));

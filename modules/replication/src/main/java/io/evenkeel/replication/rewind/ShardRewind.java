@@ -3,21 +3,21 @@ package io.evenkeel.replication.rewind;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.bulk.Write;
+import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Pager;
 import io.evenkeel.replication.cluster.PointInTime;
 import io.evenkeel.replication.cluster.Primary;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.Format;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.Listing;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.SeqNoRange;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.bulk.Write;
-import io.evenkeel.writer.elasticsearch.DocumentId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -61,11 +61,11 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
     @FunctionalInterface
     interface Visitor {
         /** @param writes by a key that is the same if the search is repeated */
-        void visit(Map<String, UnreplicatedWrite> writes) throws ObstacleException, InterruptedException;
+        void visit(Map<String, UnreplicatedWrite> writes) throws ClusterException, InterruptedException;
     }
 
     /** Returns the position from which the target follows, once each of the visited writes is saved. */
-    Position run(Visitor visitor) throws ObstacleException, InterruptedException {
+    Position run(Visitor visitor) throws ClusterException, InterruptedException {
         long end = target.awaitDurable().stats().maxSeqNo();
         var ids = new LinkedHashSet<DocumentId>();
         Visitor keepingIds = writes -> {
@@ -93,7 +93,7 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
             }
             long documents = inTarget.count(List.of(SeqNoRange.upTo(end))).getFirst();
             if (target.awaitDurable().stats().maxSeqNo() != end) {
-                throw Obstacle.Kind.UNAVAILABLE.exception(
+                throw FailureCode.TRANSIENT.exception(
                         target.index().name() + " still gets writes in " + clusters.target().client().name());
             }
             return fork.position().rewound(end, documents, ids);
@@ -104,20 +104,20 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
         return inTarget.seqNo() <= fork.position().target().ownUpTo();
     }
 
-    private PointInTime open(Primary shard) throws ObstacleException {
+    private PointInTime open(Primary shard) throws ClusterException {
         shard.cluster().index(shard.index().name()).refresh();
         return new PointInTime(shard, format.maxHits(), clusters.limits());
     }
 
     /** Counts cannot find them, because the deletes of both sides cancel out. But they can rule them out. */
-    private boolean mayHaveDeletes(PointInTime inTarget, long end) throws ObstacleException {
+    private boolean mayHaveDeletes(PointInTime inTarget, long end) throws ClusterException {
         return !fork.isExact() || !fork.differing().isEmpty()
                 || inTarget.count(List.of(new SeqNoRange(fork.deletedUpTo(), end))).getFirst() != end
                         - fork.deletedUpTo();
     }
 
     private Map<String, UnreplicatedWrite> findWrites(List<Hit> page, @Nullable PointInTime inSource)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var others = new HashMap<String, Hit>();
         if (inSource != null) {
             inSource.read(page.stream().map(Hit::id).toList(), format.inSource(),
@@ -127,7 +127,7 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
         for (var hit : page) {
             byte[] document = hit.source();
             if (document == null || document.length > UnreplicatedStore.LARGEST_DOCUMENT) {
-                throw Obstacle.Kind.UNSAFE.exception("document " + hit.id() + " of " + target.index().name()
+                throw FailureCode.REWIND_IMPOSSIBLE.exception("document " + hit.id() + " of " + target.index().name()
                         + " is too large to save. Save a copy, then delete it in " + clusters.target().client().name());
             }
             var other = others.get(hit.id());
@@ -138,7 +138,7 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
         return writes;
     }
 
-    private Map<String, UnreplicatedWrite> findDeletes(List<Hit> page, PointInTime inTarget) throws ObstacleException {
+    private Map<String, UnreplicatedWrite> findDeletes(List<Hit> page, PointInTime inTarget) throws ClusterException {
         var kept = new HashSet<>(inTarget.lookUp(page.stream().map(Hit::id).toList()).keySet());
         // The target has never had these.
         fork.position().findDiffering().forEach(id -> kept.add(id.id()));

@@ -3,9 +3,9 @@ package io.evenkeel.replication.rules;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.evenkeel.writer.definition.Canonical;
-import io.evenkeel.writer.elasticsearch.Sources;
-import io.evenkeel.writer.elasticsearch.Storage;
+import io.evenkeel.elasticsearch.client.Sources;
+import io.evenkeel.elasticsearch.definition.Canonical;
+import io.evenkeel.elasticsearch.index.Storage;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +27,10 @@ public record Definition(SortedMap<String, JsonNode> settings, JsonNode mapping)
                     + "|(analysis|analyze|similarity|sort|mapping|highlight|query|query_string|percolator)\\..+");
     private static final Pattern LIFECYCLE = Pattern.compile(
             "lifecycle\\.name|(plugins|opendistro)\\.index_state_management\\.(policy_id|rollover_alias|auto_manage)");
-    private static final String USE_THE_QUEUE = ". Write it through the queue, or restore snapshots";
+    private static final String USE_THE_QUEUE = "Write it through the queue, or restore snapshots";
+
+    /** Why the documents of an index cannot be copied exactly, and what to use instead. */
+    public record Refusal(String cause, String advice) {}
 
     /** @param described has {@code settings} and {@code mappings}, as in the cluster state */
     public static Definition of(JsonNode described) {
@@ -46,30 +49,31 @@ public record Definition(SortedMap<String, JsonNode> settings, JsonNode mapping)
         }
     }
 
-    /** Why its documents cannot be copied exactly, and what to use instead. */
-    public Optional<String> findRefusal() {
+    /** Empty if its documents can be copied exactly. */
+    public Optional<Refusal> findRefusal() {
         var source = mapping.path("_source");
-        String reason = null;
+        Refusal refusal = null;
         if (settings.entrySet()
                 .stream()
                 .anyMatch(setting -> LIFECYCLE.matcher(setting.getKey()).matches()
                         && !setting.getValue().asText().matches("|false"))) {
-            reason = "it has a lifecycle policy. Write logs through the queue, with mode: append";
+            refusal = new Refusal("it has a lifecycle policy", "Write logs through the queue, with mode: append");
         } else if (is("disable_sequence_numbers", "true")) {
-            reason = "it has no sequence numbers" + USE_THE_QUEUE;
+            refusal = new Refusal("it has no sequence numbers", USE_THE_QUEUE);
         } else if (!source.path("enabled").asBoolean(true) || is("mapping.source.mode", "disabled")) {
-            reason = "it stores no _source" + USE_THE_QUEUE;
+            refusal = new Refusal("it stores no _source", USE_THE_QUEUE);
         } else if (!source.path("includes").isEmpty() || !source.path("excludes").isEmpty()) {
-            reason = "its _source is filtered, so a copy would lack fields" + USE_THE_QUEUE;
+            refusal = new Refusal("its _source is filtered, so a copy would lack fields", USE_THE_QUEUE);
         } else if (source.path("mode").asText().equals("synthetic") || is("mapping.source.mode", "synthetic")
                 || is("mode", "logsdb|time_series") || is("derived_source.enabled", "true")) {
-            reason = "it rebuilds _source from its fields, so a copy would differ" + USE_THE_QUEUE;
+            refusal = new Refusal("it rebuilds _source from its fields, so a copy would differ", USE_THE_QUEUE);
         } else if (is("final_pipeline", "(?!_none$).+")) {
-            reason = "it has a final pipeline, which would run again in the target. Make that its default_pipeline";
+            refusal = new Refusal("it has a final pipeline, which would run again in the target",
+                    "Make that its default_pipeline");
         } else if (mapping.findValuesAsText("type").stream().anyMatch(type -> type.matches("semantic(_text)?"))) {
-            reason = "it has a semantic field, which the target would compute again" + USE_THE_QUEUE;
+            refusal = new Refusal("it has a semantic field, which the target would compute again", USE_THE_QUEUE);
         }
-        return Optional.ofNullable(reason);
+        return Optional.ofNullable(refusal);
     }
 
     private boolean is(String setting, String pattern) {

@@ -1,6 +1,6 @@
 package io.evenkeel.replication.rules;
 
-import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.elasticsearch.ClusterException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -77,7 +77,7 @@ public final class DeleteSearch {
      *
      * @param position read before both listings were opened
      */
-    public boolean run(Position position) throws ObstacleException, InterruptedException {
+    public boolean run(Position position) throws ClusterException, InterruptedException {
         var rejected = List.copyOf(position.rejected().keySet());
         ignoredInSource.add(source.lookUp(rejected));
         ignoredInTarget.add(target.lookUp(rejected));
@@ -89,7 +89,7 @@ public final class DeleteSearch {
     }
 
     /** Returns how many it has found. */
-    private long descend(List<Section> sections) throws ObstacleException, InterruptedException {
+    private long descend(List<Section> sections) throws ClusterException, InterruptedException {
         long found = 0;
         for (var part : sections.stream()
                 .filter(section -> section.surplus() > 0)
@@ -104,7 +104,7 @@ public final class DeleteSearch {
         return found;
     }
 
-    private List<Section> split(List<Section> sections) throws ObstacleException, InterruptedException {
+    private List<Section> split(List<Section> sections) throws ClusterException, InterruptedException {
         var pivots = target
                 .sample(sections.stream().map(Section::inTarget).toList(),
                         Math.max(FEWEST_PIVOTS, PIVOTS_PER_SECTION * sections.size()))
@@ -136,7 +136,7 @@ public final class DeleteSearch {
     }
 
     private List<Section> measure(List<SeqNoRange> inSource, List<SeqNoRange> inTarget)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var expected = source.count(inSource);
         var actual = target.count(inTarget);
         return IntStream.range(0, inSource.size()).mapToObj(i -> {
@@ -146,7 +146,7 @@ public final class DeleteSearch {
         }).toList();
     }
 
-    private long scan(List<Section> sections) throws ObstacleException, InterruptedException {
+    private long scan(List<Section> sections) throws ClusterException, InterruptedException {
         var found = new AtomicLong();
         target.list(sections.stream().map(Section::inTarget).toList(), page -> {
             var existing = source.lookUp(ids(page));

@@ -1,7 +1,7 @@
 package io.evenkeel.replication.rules;
 
-import io.evenkeel.writer.elasticsearch.Digester;
-import io.evenkeel.writer.elasticsearch.DocumentId;
+import io.evenkeel.elasticsearch.index.Digester;
+import io.evenkeel.elasticsearch.index.DocumentId;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,6 @@ package io.evenkeel.replication.rules;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -15,15 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record IndexRules(Selection selection, Catalog source, Catalog target, Registry registry) {
 
-    private static final Step.Stop RESTORED =
-            new Step.Stop("the source was restored from a snapshot, so the target may have newer documents");
-    private static final Step.Stop OTHER_CLUSTER =
-            new Step.Stop("the source is another cluster than the one that has filled the target");
-
-    /** Whether this reason for a stop leaves the copy intact. It may be the only good one then. */
-    public static boolean isLossOfSource(String reason) {
-        return List.of(RESTORED.reason(), OTHER_CLUSTER.reason(), Position.SOURCE_LOSS).contains(reason);
-    }
+    private static final Step.Stop RESTORED = new Step.Stop(FailureCode.SOURCE_LOST_WRITES
+            .because("the source was restored from a snapshot, so the target may have newer documents"));
+    private static final Step.Stop OTHER_CLUSTER = new Step.Stop(FailureCode.SOURCE_REPLACED
+            .because("the source is another cluster than the one that has filled the target"));
 
     /**
      * @param name one of {@link Selection#findNames}
@@ -35,7 +29,7 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
         var link = registry.links().get(name);
         var refusal = Optional.ofNullable(original).flatMap(selection::findRefusal);
         if (refusal.isPresent()) {
-            return new Step.Refuse(refusal.get());
+            return new Step.Refuse(FailureCode.UNSUPPORTED_INDEX.because(refusal.get()));
         }
         var retiring = Optional.ofNullable(copy).flatMap(found -> registry.findRetired(found.uuid()));
         if (retiring.isPresent()) {
@@ -48,10 +42,11 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
             return OTHER_CLUSTER;
         }
         if (link.isTurned()) {
-            return new Step.Stop(Position.TURNED);
+            return new Step.Stop(Position.REVERSED);
         }
         if (copy != null && link.targetUuid() != null && !copy.uuid().equals(link.targetUuid())) {
-            return new Step.Stop(Position.FOREIGN + "replaced the copy in the target");
+            return new Step.Stop(
+                    FailureCode.FOREIGN_WRITE.because("another program has replaced the copy in the target"));
         }
         if (original == null || !original.uuid().equals(link.sourceUuid())) {
             return afterDeletion(name, link, original, copy, isReady);
@@ -68,16 +63,20 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
     }
 
     private static Step create(IndexMetadata original, @Nullable IndexMetadata occupant) {
-        return original.isOpen() ? new Step.Create(original, occupant) : new Step.Wait("it is closed in the source");
+        return original.isOpen()
+                ? new Step.Create(original, occupant)
+                : new Step.Wait(FailureCode.INDEX_CLOSED.because("it is closed in the source"));
     }
 
     private static Step follow(IndexMetadata original, @Nullable IndexMetadata copy) {
         if (copy == null) {
-            return new Step.Stop(Position.FOREIGN + "deleted the copy in the target");
+            return new Step.Stop(
+                    FailureCode.FOREIGN_WRITE.because("another program has deleted the copy in the target"));
         }
         return original.isOpen() && copy.isOpen()
                 ? new Step.Follow(original, copy)
-                : new Step.Wait("it is closed in the " + (original.isOpen() ? "target" : "source"));
+                : new Step.Wait(FailureCode.INDEX_CLOSED
+                        .because("it is closed in the " + (original.isOpen() ? "target" : "source")));
     }
 
     private Step afterDeletion(String name, Link link, @Nullable IndexMetadata recreated, @Nullable IndexMetadata copy,

@@ -1,6 +1,6 @@
 package io.evenkeel.replication.rules;
 
-import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.elasticsearch.ClusterException;
 import java.util.List;
 import java.util.Map;
 
@@ -12,17 +12,17 @@ public interface Listing {
     @FunctionalInterface
     interface Visitor {
 
-        void visit(List<Hit> page) throws ObstacleException, InterruptedException;
+        void visit(List<Hit> page) throws ClusterException, InterruptedException;
     }
 
     /** The number of documents in each range. */
-    List<Long> count(List<SeqNoRange> ranges) throws ObstacleException, InterruptedException;
+    List<Long> count(List<SeqNoRange> ranges) throws ClusterException, InterruptedException;
 
     /** Up to so many random documents. */
-    List<Hit> sample(List<SeqNoRange> ranges, int size) throws ObstacleException, InterruptedException;
+    List<Hit> sample(List<SeqNoRange> ranges, int size) throws ClusterException, InterruptedException;
 
     /** The sequence numbers of those that exist. */
-    Map<String, Long> lookUp(List<String> ids) throws ObstacleException, InterruptedException;
+    Map<String, Long> lookUp(List<String> ids) throws ClusterException, InterruptedException;
 
-    void list(List<SeqNoRange> ranges, Visitor visitor) throws ObstacleException, InterruptedException;
+    void list(List<SeqNoRange> ranges, Visitor visitor) throws ClusterException, InterruptedException;
 }

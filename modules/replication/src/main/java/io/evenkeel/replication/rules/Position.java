@@ -1,7 +1,8 @@
 package io.evenkeel.replication.rules;
 
 import io.evenkeel.core.text.Counts;
-import io.evenkeel.writer.elasticsearch.DocumentId;
+import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.ShardStats;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -23,17 +24,15 @@ import org.jspecify.annotations.Nullable;
  * @param stopped why a person must decide; null while it may be copied
  */
 public record Position(Source source, Target target, Map<String, Rejected> rejected, List<DocumentId> outdated,
-        @Nullable Long rewoundAt, @Nullable String stopped) {
+        @Nullable Long rewoundAt, @Nullable Failure stopped) {
 
-    /** Of one shard. So many mean that the index is at fault, and not its documents. */
+    /** Maximum number of rejected documents per shard. More suggest a mapping problem, so replication stops. */
     public static final int MAX_REJECTED = 10_000;
 
-    public static final String SOURCE_LOSS =
-            "the source was restored or has lost writes, so the target may have newer documents";
-
-    /** How the reason for a stop begins if an application may be writing to the target. */
-    public static final String FOREIGN = "another program has ";
-    public static final String TURNED = "the direction has turned, so applications may have written to the target";
+    public static final Failure SOURCE_LOSS = FailureCode.SOURCE_LOST_WRITES
+            .because("the source was restored or has lost writes, so the target may have newer documents");
+    public static final Failure REVERSED =
+            FailureCode.REVERSED.because("replication has reversed, so applications may have written to the target");
 
     /** Of one shard. Each write of the position has them, so a rewind of more copies the whole shard again. */
     private static final int MAX_OUTDATED = 10_000;
@@ -71,11 +70,13 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
     }
 
     /** Why the shards no longer have what this position counts on. Read their statistics after the position. */
-    public Optional<String> findLoss(ShardStats inSource, ShardStats inTarget) {
+    public Optional<Failure> findLoss(ShardStats inSource, ShardStats inTarget) {
         if (!source.isKeptBy(inSource)) {
             return Optional.of(SOURCE_LOSS);
         }
-        return target.isKeptBy(inTarget) ? Optional.empty() : Optional.of("the target was restored or has lost writes");
+        return target.isKeptBy(inTarget)
+                ? Optional.empty()
+                : Optional.of(FailureCode.TARGET_LOST_WRITES.because("the target was restored or has lost writes"));
     }
 
     /** Whether the shards have only changed by new writes in the source. */
@@ -93,7 +94,7 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
     /** Empty if both shards have the same documents. Read their statistics after the position. */
     public Optional<String> findMissing(ShardStats inSource, long term, ShardStats inTarget) {
         if (stopped != null) {
-            return Optional.of(stopped);
+            return Optional.of(stopped.message());
         }
         if (!rejected.isEmpty()) {
             return Optional.of("the target rejects " + Counts.exact(rejected.size(), "document"));
@@ -179,7 +180,7 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
      */
     public Position turned(long term) {
         return new Position(new Source(target.history(), term, target.ownUpTo(), target.ownUpTo()),
-                new Target(source.history(), source.copiedUpTo(), 0, Claims.NONE), Map.of(), List.of(), null, TURNED);
+                new Target(source.history(), source.copiedUpTo(), 0, Claims.NONE), Map.of(), List.of(), null, REVERSED);
     }
 
     /**
@@ -215,8 +216,8 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
                 rewoundAt, stopped);
     }
 
-    public Position stop(String reason) {
-        return new Position(source, target, rejected, outdated, rewoundAt, reason);
+    public Position stop(Failure failure) {
+        return new Position(source, target, rejected, outdated, rewoundAt, failure);
     }
 
     private Position with(Source next) {

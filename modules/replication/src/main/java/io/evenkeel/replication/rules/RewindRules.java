@@ -105,9 +105,11 @@ public record RewindRules(IndexRules forward, Registry back) {
         if (next instanceof Step.Follow(var original, var copy)) {
             return Optional.of(new RewindStep.Resume(own, original, copy));
         }
-        if (next instanceof Step.Stop(String reason)) {
-            return Optional.of(new RewindStep.Refill(target, reason, target == null));
+        if (next instanceof Step.Stop(var failure)) {
+            return Optional.of(new RewindStep.Refill(target, failure.message(), target == null));
         }
-        return own.isTurned() ? Optional.of(new RewindStep.Refill(target, Position.TURNED, false)) : Optional.empty();
+        return own.isTurned()
+                ? Optional.of(new RewindStep.Refill(target, Position.REVERSED.message(), false))
+                : Optional.empty();
     }
 }

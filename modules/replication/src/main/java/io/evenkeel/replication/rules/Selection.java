@@ -2,7 +2,7 @@ package io.evenkeel.replication.rules;
 
 import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.policy.DirectIndex;
-import io.evenkeel.writer.elasticsearch.IndexState;
+import io.evenkeel.elasticsearch.index.Rollover;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,9 +67,7 @@ public record Selection(List<String> patterns, Set<String> queued) {
 
     /** The name that a user knows: that of the data stream for a backing index. */
     public static String label(String index) {
-        return index.startsWith(BACKING_INDEX)
-                ? IndexState.rolloverStem(index.substring(BACKING_INDEX.length()))
-                : index;
+        return index.startsWith(BACKING_INDEX) ? Rollover.stem(index.substring(BACKING_INDEX.length())) : index;
     }
 
     /** Why its name alone rules it out, and what to use instead. */

@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Step {
 
     /** The index cannot be copied exactly. */
-    record Refuse(String reason) implements Step {}
+    record Refuse(Failure failure) implements Step {}
 
     /** Copying could destroy data. A person must decide. */
-    record Stop(String reason) implements Step {}
+    record Stop(Failure failure) implements Step {}
 
-    record Wait(String reason) implements Step {}
+    record Wait(Failure failure) implements Step {}
 
     /** @param occupant an index that the target already has under this name. It must be empty */
     record Create(IndexMetadata source, @Nullable IndexMetadata occupant) implements Step {}

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.writer.bulk.Write;
-import io.evenkeel.writer.elasticsearch.Digester;
-import io.evenkeel.writer.elasticsearch.DocumentId;
+import io.evenkeel.elasticsearch.bulk.Write;
+import io.evenkeel.elasticsearch.index.Digester;
+import io.evenkeel.elasticsearch.index.DocumentId;
 import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

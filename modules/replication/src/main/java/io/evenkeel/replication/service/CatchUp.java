@@ -1,12 +1,12 @@
 package io.evenkeel.replication.service;
 
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
-import io.evenkeel.writer.ObstacleException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,14 +16,14 @@ import java.util.Set;
 record CatchUp(Clusters clusters, Selection selection) {
 
     /** The first thing that is missing. */
-    Optional<String> findMissing() throws ObstacleException {
+    Optional<String> findMissing() throws ClusterException {
         var rules = new CatalogReader(clusters, selection, Set.of()).read();
         for (String name : selection.findNames(rules.source(), rules.registry())) {
             var missing = switch (rules.next(name, _ -> true)) {
                 case Step.Follow(var source, var copy) -> findMissing(source, copy);
-                case Step.Refuse(String reason) -> Optional.of(reason);
-                case Step.Stop(String reason) -> Optional.of(reason);
-                case Step.Wait(String reason) -> Optional.of(reason);
+                case Step.Refuse(var failure) -> Optional.of(failure.message());
+                case Step.Stop(var failure) -> Optional.of(failure.message());
+                case Step.Wait(var failure) -> Optional.of(failure.message());
                 case Step.Create _ -> Optional.of("it is not copied yet");
                 case Step.AwaitSuccessor _,
                         Step.Retire _,
@@ -37,7 +37,7 @@ record CatchUp(Clusters clusters, Selection selection) {
         return Optional.empty();
     }
 
-    private Optional<String> findMissing(IndexMetadata source, IndexMetadata copy) throws ObstacleException {
+    private Optional<String> findMissing(IndexMetadata source, IndexMetadata copy) throws ClusterException {
         var positions = new ArrayList<Position>();
         for (int shard = 0; shard < copy.shards(); shard++) {
             var stored = clusters.store().readPosition(copy.uuid(), shard, null);

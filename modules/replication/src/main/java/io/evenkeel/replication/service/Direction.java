@@ -4,14 +4,16 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.time.Durations;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rewind.Rewind;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.Report;
-import io.evenkeel.writer.Deadline;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.Progress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -65,7 +67,7 @@ final class Direction implements AutoCloseable {
     }
 
     /** Does what is due, and stores the report. */
-    void advance() throws ObstacleException, InterruptedException {
+    void advance() throws ClusterException, InterruptedException {
         var earlier = readReport();
         if (earlier == null || (!earlier.hasCaughtUp() && permit.get().mode() == RewindPermit.Mode.STOPPED)
                 || hasMissedTurn(earlier)) {
@@ -76,10 +78,10 @@ final class Direction implements AutoCloseable {
     }
 
     /** A target that is away may return as another cluster, which must not be filled before a person accepts it. */
-    private @Nullable Report readReport() throws ObstacleException {
+    private @Nullable Report readReport() throws ClusterException {
         try {
             return clusters.store().readReport(service.id(), service.selection());
-        } catch (ObstacleException failed) {
+        } catch (ClusterException failed) {
             close();
             throw failed;
         }
@@ -90,16 +92,16 @@ final class Direction implements AutoCloseable {
         try {
             return replicator != null && earlier.state() != ReplicationReading.State.COPYING
                     && readRewind().isTurning();
-        } catch (ObstacleException _) {
+        } catch (ClusterException _) {
             return false;
         }
     }
 
-    private Rewind readRewind() throws ObstacleException {
+    private Rewind readRewind() throws ClusterException {
         return new Rewind(clusters, service.id(), service.selection(), this::log);
     }
 
-    private void store(Report report) throws ObstacleException {
+    private void store(Report report) throws ClusterException {
         clusters.store().writeReport(service.id(), service.selection(), report);
     }
 
@@ -113,14 +115,14 @@ final class Direction implements AutoCloseable {
                 return rewind(rewind);
             }
             return follow(known);
-        } catch (ObstacleException failed) {
+        } catch (ClusterException failed) {
             return new Report(clock.instant(),
-                    failed.obstacle().kind() == Obstacle.Kind.UNSAFE ? ReplicationReading.State.STOPPED : known.state(),
-                    known.completeAsOf(), known.hasCaughtUp(), failed.obstacle().text(), known.rejected());
+                    Failure.of(failed).effect() == Effect.REFUSE ? ReplicationReading.State.STOPPED : known.state(),
+                    known.completeAsOf(), known.hasCaughtUp(), failed.getMessage(), known.rejected());
         }
     }
 
-    private Report follow(Report earlier) throws ObstacleException {
+    private Report follow(Report earlier) throws ClusterException {
         reporter = new Reporter(earlier);
         var now = permit.get();
         if (!earlier.hasCaughtUp() && now.mode() == RewindPermit.Mode.STOPPED) {
@@ -131,13 +133,13 @@ final class Direction implements AutoCloseable {
         try {
             replicator.start();
             return reporter.report(replicator.status(), clock.instant());
-        } catch (ObstacleException failed) {
+        } catch (ClusterException failed) {
             close();
             throw failed;
         }
     }
 
-    private Report rewind(Rewind rewind) throws ObstacleException, InterruptedException {
+    private Report rewind(Rewind rewind) throws ClusterException, InterruptedException {
         noteWrites(rewind.readWrites());
         var now = permit.get();
         if (!quietAt.hasPassed() && wasWritten) {
@@ -167,14 +169,14 @@ final class Direction implements AutoCloseable {
     }
 
     /** Null if it may run by itself. */
-    private static @Nullable String plan(Rewind rewind) throws ObstacleException, InterruptedException {
+    private static @Nullable String plan(Rewind rewind) throws ClusterException, InterruptedException {
         try {
             return rewind.plan(List.of(), Progress.NONE).findDoubt().orElse(null);
-        } catch (ObstacleException failed) {
-            if (failed.obstacle().kind() != Obstacle.Kind.UNSAFE) {
+        } catch (ClusterException failed) {
+            if (Failure.of(failed).effect() != Effect.REFUSE) {
                 throw failed;
             }
-            return failed.obstacle().text();
+            return failed.getMessage();
         }
     }
 
@@ -187,10 +189,10 @@ final class Direction implements AutoCloseable {
         }
     }
 
-    private void requirePermit() throws ObstacleException {
+    private void requirePermit() throws ClusterException {
         var now = permit.get();
         if (now.mode() != RewindPermit.Mode.AUTOMATIC) {
-            throw Obstacle.Kind.REFUSED.exception(String.valueOf(now.reason()));
+            throw FailureCode.BLOCKED.exception(String.valueOf(now.reason()));
         }
     }
 

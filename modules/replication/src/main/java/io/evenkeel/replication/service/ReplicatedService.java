@@ -8,6 +8,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
@@ -15,7 +16,6 @@ import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.rules.Report;
 import io.evenkeel.replication.rules.Selection;
-import io.evenkeel.writer.ObstacleException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -65,8 +65,8 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, C
                             () -> Report.waiting(clock.instant(), ReplicationReading.State.COPYING,
                                     "no 'evenkeel writer' has started to copy"))
                     .toReading(id(), cluster, unreplicated, clock.instant());
-        } catch (ObstacleException failed) {
-            return ReplicationReading.failed(id(), cluster, failed.obstacle().text());
+        } catch (ClusterException failed) {
+            return ReplicationReading.failed(id(), cluster, failed.getMessage());
         }
     }
 
@@ -76,13 +76,13 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, C
             return new CatchUp(from(from, InstantSource.system()), selection()).findMissing()
                     .<CallResult>map(CallResult.Pending::new)
                     .orElseGet(() -> new CallResult.Done(service.other(from) + " has all writes, deletes and aliases"));
-        } catch (ObstacleException failed) {
-            return new CallResult.TryLater(failed.obstacle().text());
+        } catch (ClusterException failed) {
+            return new CallResult.TryLater(failed.getMessage());
         }
     }
 
     /** Removes the saved writes of one index from both clusters. */
-    public void discardUnreplicated(String index) throws ObstacleException, InterruptedException {
+    public void discardUnreplicated(String index) throws ClusterException, InterruptedException {
         for (var cluster : clusters.values()) {
             var store = new UnreplicatedStore(cluster);
             store.forEach(id(), (key, write) -> {

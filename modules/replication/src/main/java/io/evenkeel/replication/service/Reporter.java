@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.ReplicationStatus;
-import io.evenkeel.replication.rules.IndexRules;
-import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Report;
 import java.time.Instant;
 import java.util.Comparator;
@@ -21,6 +21,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the statuses of one replication into {@link Report}s. No I/O. For one thread. */
 final class Reporter {
+
+    /** The stops after which the copy still has what was replicated. Any other stop is reported as STOPPED. */
+    private static final Map<FailureCode, ReplicationReading.State> STOPS =
+            Map.of(FailureCode.SOURCE_LOST_WRITES, ReplicationReading.State.SOURCE_LOST, FailureCode.SOURCE_REPLACED,
+                    ReplicationReading.State.SOURCE_LOST, FailureCode.FOREIGN_WRITE, ReplicationReading.State.WRITTEN);
 
     /** By index, up to when it is known to be complete. */
     private Map<String, Instant> known = Map.of();
@@ -51,9 +56,9 @@ final class Reporter {
         hasCaughtUp |= complete != null;
         var worst = status.indices()
                 .stream()
-                .max(Comparator.comparing(Reporter::state).thenComparing(index -> index.reason() != null));
+                .max(Comparator.comparing(Reporter::state).thenComparing(index -> index.failure() != null));
         var problem = worst.flatMap(Reporter::describe)
-                .or(() -> Optional.ofNullable(status.failure()))
+                .or(() -> Optional.ofNullable(status.failure()).map(Failure::message))
                 .or(() -> status.problems().stream().findFirst());
         return new Report(now, worst.map(Reporter::state).orElse(ReplicationReading.State.COPYING), complete,
                 hasCaughtUp, problem.orElse(null),
@@ -73,15 +78,8 @@ final class Reporter {
 
     private static ReplicationReading.State state(IndexStatus index) {
         return switch (index.state()) {
-            case STOPPED -> {
-                String reason = requireNonNull(index.reason());
-                if (IndexRules.isLossOfSource(reason)) {
-                    yield ReplicationReading.State.SOURCE_LOST;
-                }
-                yield reason.startsWith(Position.FOREIGN)
-                        ? ReplicationReading.State.WRITTEN
-                        : ReplicationReading.State.STOPPED;
-            }
+            case STOPPED ->
+                STOPS.getOrDefault(requireNonNull(index.failure()).code(), ReplicationReading.State.STOPPED);
             case REFUSED -> ReplicationReading.State.STOPPED;
             case FILLING, FOLLOWING, DELETED, WAITING ->
                 index.hasFewRejected() ? ReplicationReading.State.COPYING : ReplicationReading.State.STOPPED;
@@ -89,7 +87,8 @@ final class Reporter {
     }
 
     private static Optional<String> describe(IndexStatus index) {
-        return Optional.ofNullable(index.reason())
+        return Optional.ofNullable(index.failure())
+                .map(Failure::message)
                 .or(() -> index.progress().examples().stream().findFirst().map("the target rejects "::concat))
                 .map(reason -> index.index() + ": " + reason);
     }

@@ -5,13 +5,13 @@ import static java.util.Objects.requireNonNull;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaClients;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.RestartingWorker;
 import io.evenkeel.events.kafka.TopicReader;
 import io.evenkeel.events.serde.EventSerdes;
-import io.evenkeel.writer.ObstacleException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -133,7 +133,7 @@ public final class ServiceReplication implements AutoCloseable {
                 direction.advance();
             }
             isFailing = false;
-        } catch (ObstacleException failed) {
+        } catch (ClusterException failed) {
             // The lag grows meanwhile, and that raises an alert.
             warn(failed.getMessage());
         } catch (RuntimeException bug) {

@@ -1,14 +1,14 @@
 package io.evenkeel.replication.shard;
 
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.bulk.Write;
+import io.evenkeel.elasticsearch.bulk.WriteOutcome;
+import io.evenkeel.elasticsearch.index.Digester;
+import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.replication.rules.Claim;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.Position;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.bulk.Write;
-import io.evenkeel.writer.bulk.WriteOutcome;
-import io.evenkeel.writer.elasticsearch.Digester;
-import io.evenkeel.writer.elasticsearch.DocumentId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +38,9 @@ record Batch(Position position, List<Hit> documents, List<DocumentId> deletes) {
      *
      * @param existing those of {@link #toLookUp} that the target has
      */
-    List<Write> writes(Map<String, Hit> existing) throws ObstacleException {
+    List<Write> writes(Map<String, Hit> existing) throws ClusterException {
         if (existing.values().stream().anyMatch(hit -> hit.seqNo() > position.target().ownUpTo())) {
-            throw Obstacle.Kind.UNAVAILABLE.exception("the target has new writes, which must be checked first");
+            throw FailureCode.TRANSIENT.exception("the target has new writes, which must be checked first");
         }
         Function<String, Write.Condition> condition = id -> Optional
                 .ofNullable(existing.get(id)).<Write

@@ -1,5 +1,8 @@
 package io.evenkeel.replication.shard;
 
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.DocumentReader;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Pager;
 import io.evenkeel.replication.cluster.PointInTime;
@@ -7,14 +10,12 @@ import io.evenkeel.replication.cluster.Primary;
 import io.evenkeel.replication.cluster.Searchable;
 import io.evenkeel.replication.definition.IndexDefinition;
 import io.evenkeel.replication.rules.DeleteSearch;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.SeqNoRange;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.DocumentId;
-import io.evenkeel.writer.elasticsearch.DocumentReader;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +24,6 @@ import java.util.stream.Gatherers;
 
 /** Follows one shard. One thread may copy while another one searches for deletes. */
 public final class ShardCopy {
-
-    /** Another process has moved the position. */
-    public static final Obstacle TAKEN = Obstacle.Kind.STALLED.because("another process is copying it");
 
     private static final int IDS_AT_ONCE = 1_000;
 
@@ -53,7 +51,7 @@ public final class ShardCopy {
     }
 
     /** Reads the position, and checks that both shards have kept their histories. It only writes the position. */
-    public void verify(Primary source, Primary target) throws ObstacleException {
+    public void verify(Primary source, Primary target) throws ClusterException {
         synchronized (writer) {
             writer.load(Position.start(source.stats(), source.term(), target.stats()));
             var position = writer.position();
@@ -66,7 +64,7 @@ public final class ShardCopy {
         }
     }
 
-    private void requireHistories(Primary source, Primary target) throws ObstacleException {
+    private void requireHistories(Primary source, Primary target) throws ClusterException {
         var known = writer.position().source();
         var loss = writer.position().findLoss(source.stats(), target.stats());
         if (loss.isPresent()) {
@@ -79,14 +77,14 @@ public final class ShardCopy {
     }
 
     /** Stops if another program has written to the target. */
-    public void audit(Primary source, Primary target) throws ObstacleException, InterruptedException {
+    public void audit(Primary source, Primary target) throws ClusterException, InterruptedException {
         if (target.stats().maxSeqNo() > writer.position().target().ownUpTo()) {
             writer.audit(target.index(), definition.follow(source.index(), target.index()));
         }
     }
 
     /** Copies the documents up to the global checkpoint. Refresh the source between reading that and this call. */
-    public void copy(Primary source, Primary target) throws ObstacleException, InterruptedException {
+    public void copy(Primary source, Primary target) throws ClusterException, InterruptedException {
         if (source.term() != writer.position().source().term()) {
             throw source.replaced();
         }
@@ -106,12 +104,12 @@ public final class ShardCopy {
     }
 
     private void write(Primary source, Primary target, List<Hit> documents, UnaryOperator<Position> advance)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var format = definition.follow(source.awaitDurable().index(), target.index());
         try {
             writer.write(target, format, documents, List.of(), advance);
-        } catch (ObstacleException failed) {
-            if (failed.obstacle().kind() == Obstacle.Kind.STALLED) {
+        } catch (ClusterException failed) {
+            if (Failure.of(failed).code() == FailureCode.BATCH_DEFERRED) {
                 pager.shrink();
             }
             throw failed;
@@ -119,12 +117,12 @@ public final class ShardCopy {
     }
 
     /** Sends the rejected documents again. */
-    public void retryRejected(Primary source, Primary target) throws ObstacleException, InterruptedException {
+    public void retryRejected(Primary source, Primary target) throws ClusterException, InterruptedException {
         sendAgain(source, target, writer.position().rejectedIds());
     }
 
     /** Undoes the writes that a rewind has saved. Refresh the source before this call. */
-    public void replaceOutdated(Primary source, Primary target) throws ObstacleException, InterruptedException {
+    public void replaceOutdated(Primary source, Primary target) throws ClusterException, InterruptedException {
         while (!writer.position().outdated().isEmpty()) {
             var part = writer.position().outdated().stream().limit(IDS_AT_ONCE).toList();
             sendAgain(source, target, part);
@@ -134,7 +132,7 @@ public final class ShardCopy {
 
     /** As the source has them now. It leaves those above the position to {@link #copy}. */
     private void sendAgain(Primary source, Primary target, List<DocumentId> ids)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         for (var part : ids.stream().gather(Gatherers.windowFixed(IDS_AT_ONCE)).toList()) {
             clusters.limits().runBatch(() -> {
                 deleteIfGone(source, target, part);
@@ -149,7 +147,7 @@ public final class ShardCopy {
 
     /** @param began read before the last refresh of the target */
     public void searchForDeletes(IndexMetadata original, IndexMetadata copy, Position began)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         int maxHits = definition.follow(original, copy).maxHits();
         var source = Primary.read(clusters.source(), original, number);
         var target = Primary.read(clusters.target(), copy, number);
@@ -169,7 +167,7 @@ public final class ShardCopy {
             deleteIfGone(source, target, List.copyOf(gone));
             var _ = source.awaitDurable();
             if (!isExplained) {
-                throw Obstacle.Kind.NEEDS_RESTORE
+                throw FailureCode.TARGET_LOST_WRITES
                         .exception("shard " + number + " of the target lacks documents that were copied");
             }
         }
@@ -178,7 +176,7 @@ public final class ShardCopy {
 
     /** The lock keeps a document that is created again from being copied between the get and the delete. */
     private void deleteIfGone(Primary source, Primary target, List<DocumentId> ids)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         synchronized (writer) {
             var existing = source.get(ids);
             var gone = ids.stream().filter(id -> !existing.containsKey(id.id())).toList();

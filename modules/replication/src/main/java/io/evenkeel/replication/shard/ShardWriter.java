@@ -4,6 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.text.Counts;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.bulk.BulkRequest;
+import io.evenkeel.elasticsearch.bulk.Write;
+import io.evenkeel.elasticsearch.bulk.WriteOutcome;
+import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Pager;
 import io.evenkeel.replication.cluster.PointInTime;
@@ -12,16 +17,12 @@ import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.definition.Format;
 import io.evenkeel.replication.rules.Audit;
 import io.evenkeel.replication.rules.Claim;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.SeqNoRange;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.bulk.BulkRequest;
-import io.evenkeel.writer.bulk.Write;
-import io.evenkeel.writer.bulk.WriteOutcome;
-import io.evenkeel.writer.elasticsearch.DocumentId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -66,10 +67,10 @@ final class ShardWriter {
     }
 
     /**
-     * @throws ObstacleException also if another process has moved the position since the last call, so that only one
+     * @throws ClusterException also if another process has moved the position since the last call, so that only one
      *     works
      */
-    synchronized void load(Position start) throws ObstacleException {
+    synchronized void load(Position start) throws ClusterException {
         var known = stored;
         var found = clusters.store().readPosition(copyUuid, number, known);
         if (found == null) {
@@ -80,35 +81,39 @@ final class ShardWriter {
         stored = found;
         mayBeOutdated = false;
         if (known != null && !known.version().equals(found.version())) {
-            throw new ObstacleException(ShardCopy.TAKEN);
+            throw takenOver();
         }
     }
 
-    void requireNotStopped() throws ObstacleException {
-        String reason = position().stopped();
-        if (reason != null) {
-            throw Obstacle.Kind.NEEDS_RESTORE.exception(reason);
+    private static ClusterException takenOver() {
+        return FailureCode.TAKEN_OVER.exception("another process is copying it");
+    }
+
+    void requireNotStopped() throws ClusterException {
+        var failure = position().stopped();
+        if (failure != null) {
+            throw failure.exception();
         }
     }
 
-    synchronized void update(UnaryOperator<Position> change) throws ObstacleException {
+    synchronized void update(UnaryOperator<Position> change) throws ClusterException {
         store(change.apply(position()));
     }
 
-    private void store(Position next) throws ObstacleException {
+    private void store(Position next) throws ClusterException {
         mayBeOutdated = true;
         var written = clusters.store().writePosition(copyUuid, number, next, stored);
         if (written == null) {
-            throw new ObstacleException(ShardCopy.TAKEN);
+            throw takenOver();
         }
         stored = written;
         mayBeOutdated = false;
     }
 
     /** The write is conditional, so a conclusion from an outdated position stops nothing. */
-    synchronized ObstacleException stop(String reason) throws ObstacleException {
-        store(position().stop(reason));
-        return Obstacle.Kind.NEEDS_RESTORE.exception(reason);
+    synchronized ClusterException stop(Failure failure) throws ClusterException {
+        store(position().stop(failure));
+        return failure.exception();
     }
 
     /**
@@ -117,7 +122,7 @@ final class ShardWriter {
      * @param advance changes the position once each write is applied or rejected
      */
     synchronized void write(Primary target, Format format, List<Hit> documents, List<DocumentId> deletes,
-            UnaryOperator<Position> advance) throws ObstacleException, InterruptedException {
+            UnaryOperator<Position> advance) throws ClusterException, InterruptedException {
         requireNotStopped();
         var batch = new Batch(position(), documents, deletes);
         var existing = target.get(batch.toLookUp(expectsRepeats));
@@ -125,21 +130,19 @@ final class ShardWriter {
         var sent = writes.isEmpty() ? new Sent(position(), List.of()) : send(target, format, writes);
         var deferred = sent.outcomes()
                 .stream()
-                .flatMap(outcome -> outcome instanceof WriteOutcome.Deferred(var obstacle)
-                        ? Stream.of(obstacle)
-                        : Stream.empty())
+                .flatMap(outcome -> outcome instanceof WriteOutcome.Deferred each ? Stream.of(each) : Stream.empty())
                 .findFirst();
         expectsRepeats = deferred.isPresent()
                 || (expectsRepeats && documents.stream().allMatch(hit -> existing.containsKey(hit.id())));
         if (deferred.isPresent()) {
             store(sent.position());
-            throw new ObstacleException(deferred.get());
+            throw deferred.get().exception();
         }
         var rejected = batch.rejected(writes, sent.outcomes());
         var next = sent.position().withRejected(batch.ids(), rejected);
         if (next.rejected().size() > Position.MAX_REJECTED) {
             store(sent.position());
-            throw Obstacle.Kind.NEEDS_RESTORE.exception("the target rejects more than "
+            throw FailureCode.TOO_MANY_REJECTED.exception("the target rejects more than "
                     + Counts.exact(Position.MAX_REJECTED) + " documents of one shard: "
                     + rejected.values().iterator().next().reason() + ". Remove that cause, and replication continues");
         }
@@ -149,8 +152,7 @@ final class ShardWriter {
     /** @param position knows which of the writes the target has. It is not stored yet */
     private record Sent(Position position, List<WriteOutcome> outcomes) {}
 
-    private Sent send(Primary target, Format format, List<Write> writes)
-            throws ObstacleException, InterruptedException {
+    private Sent send(Primary target, Format format, List<Write> writes) throws ClusterException, InterruptedException {
         var now = clusters.clock().instant();
         var before = position().target();
         var claims = writes.stream().map(write -> Batch.claim(write, format.digester())).toList();
@@ -172,13 +174,13 @@ final class ShardWriter {
     }
 
     /** Explains the sequence numbers that the target has used since the position was stored, or stops. */
-    synchronized void audit(IndexMetadata copy, Format format) throws ObstacleException, InterruptedException {
+    synchronized void audit(IndexMetadata copy, Format format) throws ClusterException, InterruptedException {
         store(audit(copy, format, List.of()));
     }
 
     /** @param applied the writes that the target has just acknowledged */
     private Position audit(IndexMetadata copy, Format format, List<Claim> applied)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var before = position().target();
         var target = Primary.read(clusters.target(), copy, number).awaitDurable();
         long end = target.stats().maxSeqNo();
@@ -189,7 +191,8 @@ final class ShardWriter {
                 for (var hit : page) {
                     if (hit.source() == null
                             || !audit.accept(hit.id(), format.digester().digest(hit.source()).digest())) {
-                        throw stop(Position.FOREIGN + "written document " + hit.id() + " in the target");
+                        throw stop(FailureCode.FOREIGN_WRITE
+                                .because("another program has written document " + hit.id() + " in the target"));
                     }
                 }
             });
@@ -198,10 +201,10 @@ final class ShardWriter {
             boolean isQuiet = target.awaitDurable().stats().maxSeqNo() == end;
             if (proved.isEmpty()
                     || applied.stream().anyMatch(claim -> claim.digest() != null && !audit.hasSeen(claim.id()))) {
-                throw stop(Position.FOREIGN + "deleted documents in the target");
+                throw stop(FailureCode.FOREIGN_WRITE.because("another program has deleted documents in the target"));
             }
             if (!isQuiet) {
-                throw Obstacle.Kind.UNAVAILABLE.exception("the target is still applying earlier writes");
+                throw FailureCode.TRANSIENT.exception("the target is still applying earlier writes");
             }
             return position().with(proved.get()).needingSearchForDeletes();
         }

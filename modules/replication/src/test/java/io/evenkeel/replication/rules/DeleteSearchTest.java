@@ -2,7 +2,7 @@ package io.evenkeel.replication.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.elasticsearch.ClusterException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,7 @@ final class DeleteSearchTest {
         }
 
         @Override
-        public void list(List<SeqNoRange> ranges, Visitor visitor) throws ObstacleException, InterruptedException {
+        public void list(List<SeqNoRange> ranges, Visitor visitor) throws ClusterException, InterruptedException {
             for (var range : ranges) {
                 listed += hits(range).size();
                 visitor.visit(hits(range));

@@ -70,8 +70,9 @@ final class IndexRulesTest {
 
     @Test
     void aStoppedCopyKeepsItsAliases() {
-        assertThat(new AliasRules(cluster("another"), cluster("target", COPY), Map.of("shop-1", new Step.Stop("")),
-                _ -> true).decide()).containsExactly(new AliasRules.Wait("shop", Set.of("shop-1")));
+        assertThat(new AliasRules(cluster("another"), cluster("target", COPY),
+                Map.of("shop-1", new Step.Stop(Position.SOURCE_LOSS)), _ -> true).decide())
+                .containsExactly(new AliasRules.Wait("shop", Set.of("shop-1")));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.evenkeel.replication.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.elasticsearch.index.ShardStats;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,10 @@ final class PositionTest {
         assertThat(position.findLoss(stats("a", 20), stats("b", 9))).isEmpty();
         assertThat(position.findLoss(stats("x", 20), stats("b", 9))).contains(Position.SOURCE_LOSS);
         assertThat(position.findLoss(stats("a", 8), stats("b", 9))).contains(Position.SOURCE_LOSS);
-        assertThat(position.findLoss(stats("a", 9), stats("x", 9))).get().asString().startsWith("the target");
-        assertThat(position.findLoss(stats("a", 9), stats("b", 8))).get().asString().startsWith("the target");
+        assertThat(position.findLoss(stats("a", 9), stats("x", 9))).map(Failure::code)
+                .contains(FailureCode.TARGET_LOST_WRITES);
+        assertThat(position.findLoss(stats("a", 9), stats("b", 8))).map(Failure::code)
+                .contains(FailureCode.TARGET_LOST_WRITES);
     }
 
     @Test

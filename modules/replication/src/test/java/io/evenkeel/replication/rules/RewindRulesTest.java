@@ -3,9 +3,9 @@ package io.evenkeel.replication.rules;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.writer.bulk.Write;
-import io.evenkeel.writer.elasticsearch.Digester;
-import io.evenkeel.writer.elasticsearch.DocumentId;
+import io.evenkeel.elasticsearch.bulk.Write;
+import io.evenkeel.elasticsearch.index.Digester;
+import io.evenkeel.elasticsearch.index.DocumentId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ final class RewindRulesTest {
     @Test
     void aProcessOfTheFormerDirectionStopsAtATurnedLink() {
         assertThat(flipped(BACK.turned(true), null).forward().next("shop", _ -> true))
-                .isEqualTo(new Step.Stop(Position.TURNED));
+                .isEqualTo(new Step.Stop(Position.REVERSED));
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.IndexStatus.State;
 import io.evenkeel.replication.ReplicationStatus;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Report;
 import java.time.Duration;
@@ -15,6 +17,8 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ReporterTest {
 
@@ -22,8 +26,8 @@ final class ReporterTest {
         return Instant.EPOCH.plusSeconds(second);
     }
 
-    private static IndexStatus index(String name, State state, @Nullable Instant complete, @Nullable String reason) {
-        return new IndexStatus(name, state, new IndexStatus.Progress(100, 0, 0, complete, 0, List.of()), reason);
+    private static IndexStatus index(String name, State state, @Nullable Instant complete, @Nullable Failure failure) {
+        return new IndexStatus(name, state, new IndexStatus.Progress(100, 0, 0, complete, 0, List.of()), failure);
     }
 
     private static Report report(Reporter reporter, int second, IndexStatus... indices) {
@@ -56,8 +60,8 @@ final class ReporterTest {
 
     @Test
     void aRefusedIndexIsNeverCompleteAndAForeignWriteIsMoreUrgent() {
-        var refused = index("a", State.REFUSED, null, "it has a final pipeline");
-        var written = index("b", State.STOPPED, at(1), Position.FOREIGN + "written");
+        var refused = index("a", State.REFUSED, null, FailureCode.UNSUPPORTED_INDEX.because("it has a final pipeline"));
+        var written = index("b", State.STOPPED, at(1), FailureCode.FOREIGN_WRITE.because("written"));
 
         assertThat(report(new Reporter(null), 2, refused, index("b", State.FOLLOWING, at(1), null))).isEqualTo(
                 new Report(at(2), ReplicationReading.State.STOPPED, null, false, "a: it has a final pipeline", 0));
@@ -72,6 +76,16 @@ final class ReporterTest {
 
         assertThat(report.state()).isEqualTo(ReplicationReading.State.SOURCE_LOST);
         assertThat(report.completeAsOf()).isEqualTo(at(1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FOREIGN_WRITE, reworded, WRITTEN", "SOURCE_LOST_WRITES, reworded, SOURCE_LOST",
+            "SOURCE_REPLACED, reworded, SOURCE_LOST", "REVERSED, another program has written, STOPPED",
+            "UNKNOWN, another program has written, STOPPED"})
+    void onlyTheCodeOfAStopDecidesTheState(FailureCode code, String message, ReplicationReading.State expected) {
+        var stopped = index("a", State.STOPPED, at(1), code.because(message));
+
+        assertThat(report(new Reporter(null), 2, stopped).state()).isEqualTo(expected);
     }
 
     @Test

@@ -1,19 +1,19 @@
 package io.evenkeel.server.access;
 
-import io.evenkeel.server.config.ClusterLogin;
-import java.util.ArrayList;
-import java.util.TreeMap;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.events.login.Login;
+import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.RetiredCopy;
+import io.evenkeel.server.config.ClusterLogin;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.Writes;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The indices, roles and logins that a configuration needs in one of its clusters. */

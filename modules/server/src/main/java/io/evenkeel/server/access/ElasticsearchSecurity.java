@@ -1,14 +1,13 @@
 package io.evenkeel.server.access;
 
-import static io.evenkeel.writer.elasticsearch.TargetIndex.encode;
+import static io.evenkeel.elasticsearch.index.IndexClient.encode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.ClusterClient;
-import io.evenkeel.events.login.Login;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.login.Login;
 import java.util.Base64;
 
 /** The native realm of Elasticsearch, and its API keys. */
@@ -30,8 +29,8 @@ final class ElasticsearchSecurity extends SecurityApi {
     }
 
     @Override
-    boolean assign(String user, String role) throws ObstacleException {
-        var definition = find(USERS, user).orElseThrow(() -> Obstacle.Kind.REFUSED
+    boolean assign(String user, String role) throws ClusterException {
+        var definition = find(USERS, user).orElseThrow(() -> ClusterException.Kind.REFUSED
                 .exception("the native realm has no user " + user + ". Create it, or give it the role yourself"));
         if (RoleFormat.texts(definition.path("roles")).contains(role)) {
             return false;
@@ -47,20 +46,20 @@ final class ElasticsearchSecurity extends SecurityApi {
     }
 
     /** @return its value {@code encoded} */
-    String createKey(String role, Privileges wanted) throws ObstacleException {
+    String createKey(String role, Privileges wanted) throws ClusterException {
         var key = JsonNodeFactory.instance.objectNode().put("name", role);
         RoleFormat.ELASTICSEARCH.extend(key.putObject(DESCRIPTORS).putObject(role), wanted);
         return client.send("POST", KEYS, key.toString()).orThrow().path("encoded").asText();
     }
 
     /** A key has no privilege that its owner lacks, whatever its descriptors say. */
-    void requirePrivileges(Login key, Privileges wanted) throws ObstacleException {
+    void requirePrivileges(Login key, Privileges wanted) throws ClusterException {
         var question = wanted.asQuestion().getBytes(UTF_8);
         if (!client.postOnce(USERS + "_has_privileges", question, key)
                 .orThrow()
                 .path("has_all_requested")
                 .asBoolean()) {
-            throw Obstacle.Kind.REFUSED.exception("the key lacks privileges, because its owner does. "
+            throw ClusterException.Kind.REFUSED.exception("the key lacks privileges, because its owner does. "
                     + "Delete its file, and run this again as a superuser");
         }
     }
@@ -71,7 +70,7 @@ final class ElasticsearchSecurity extends SecurityApi {
      * @param encoded a key that the cluster accepts
      * @return whether it has changed
      */
-    boolean extendKey(String encoded, String role, Privileges wanted) throws ObstacleException {
+    boolean extendKey(String encoded, String role, Privileges wanted) throws ClusterException {
         String id = new String(Base64.getDecoder().decode(encoded), UTF_8).split(":", 2)[0];
         var found = client.get(KEYS + "?id=" + encode(id)).orThrow().at("/api_keys/0/" + DESCRIPTORS);
         // A key without descriptors has all privileges of its owner. A first one would take them away.

@@ -1,12 +1,12 @@
 package io.evenkeel.server.access;
 
-import java.nio.file.LinkOption;
-import static io.evenkeel.writer.Obstacle.Kind.REFUSED;
+import static io.evenkeel.elasticsearch.ClusterException.Kind.REFUSED;
 
 import io.evenkeel.channels.Secret;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.server.config.ClusterLogin;
-import io.evenkeel.writer.ObstacleException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -28,7 +28,7 @@ record LoginSetup(SecurityApi api, ClusterLogin login, String role) {
         return Optional.ofNullable(secret.file()).filter(file -> Files.notExists(file, LinkOption.NOFOLLOW_LINKS));
     }
 
-    Outcome ensureUser(String user) throws ObstacleException {
+    Outcome ensureUser(String user) throws ClusterException {
         var missing = missingFile(login.secret());
         var roles = missing.isPresent() ? Optional.<List<String>>empty() : api.findRolesOf(login);
         if (roles.isPresent()) {
@@ -49,12 +49,12 @@ record LoginSetup(SecurityApi api, ClusterLogin login, String role) {
         return Outcome.CREATED;
     }
 
-    ObstacleException withoutPassword(String user) {
+    ClusterException withoutPassword(String user) {
         return REFUSED.exception("the user " + user + " exists, but its password is not in " + login.secret().source()
                 + ". Put the right one there, or delete the user. It may also be disabled");
     }
 
-    Outcome ensureKey(Privileges wanted) throws ObstacleException {
+    Outcome ensureKey(Privileges wanted) throws ClusterException {
         if (!(api instanceof ElasticsearchSecurity keys)) {
             throw REFUSED.exception("OpenSearch has no API keys. Set user and password instead");
         }

@@ -2,8 +2,8 @@ package io.evenkeel.server.access;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.ClusterClient;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterClient;
 
 /** The security plugin of OpenSearch. */
 final class OpenSearchSecurity extends SecurityApi {
@@ -21,7 +21,7 @@ final class OpenSearchSecurity extends SecurityApi {
     }
 
     @Override
-    boolean assign(String user, String role) throws ObstacleException {
+    boolean assign(String user, String role) throws ClusterException {
         var mapping = find(MAPPINGS, role).orElseGet(JsonNodeFactory.instance::objectNode);
         if (RoleFormat.texts(mapping.path("users")).contains(user)) {
             return false;

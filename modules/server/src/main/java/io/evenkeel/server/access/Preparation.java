@@ -1,23 +1,22 @@
 package io.evenkeel.server.access;
 
-import java.io.IOException;
-import static io.evenkeel.writer.Obstacle.Kind.REFUSED;
-
-import static io.evenkeel.writer.elasticsearch.TargetIndex.encode;
+import static io.evenkeel.elasticsearch.ClusterException.Kind.REFUSED;
+import static io.evenkeel.elasticsearch.index.IndexClient.encode;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.actions.aws.SigV4Login;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Mark;
-import io.evenkeel.events.login.Login;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterAccess;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.TlsTrust;
 import io.evenkeel.server.config.ClusterLogin;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.EvenkeelConfig.Cluster;
-import io.evenkeel.writer.ClusterAccess;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.ClusterClient;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +44,7 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
 
     @FunctionalInterface
     private interface Action {
-        Outcome run(Session session) throws ObstacleException;
+        Outcome run(Session session) throws ClusterException;
     }
 
     private record Step(String kind, String name, List<String> details, Action action) {
@@ -81,10 +80,10 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
         var client = new ClusterClient(access, cluster.id().value());
         try {
             return new Session(client, SecurityApi.of(client));
-        } catch (ObstacleException failed) {
+        } catch (ClusterException failed) {
             client.close();
-            throw new IllegalStateException(failed.obstacle().text() + ". Nothing was changed. "
-                    + (failed.obstacle().kind() == REFUSED
+            throw new IllegalStateException(failed.getMessage() + ". Nothing was changed. "
+                    + (failed.kind() == REFUSED
                             ? "Log in as an administrator, with --user or --api-key-file"
                             : "Check the address and caCertificate, or name only the other clusters"),
                     failed);
@@ -99,14 +98,14 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
                 out.accept(isGone
                         ? step.toItem(cluster, Outcome.SKIPPED, List.of("the cluster does not answer"))
                         : run(step, cluster, session));
-            } catch (ObstacleException failed) {
+            } catch (ClusterException failed) {
                 isGone = failed.getCause() instanceof IOException;
-                out.accept(step.toItem(cluster, Outcome.FAILED, List.of(failed.obstacle().text())));
+                out.accept(step.toItem(cluster, Outcome.FAILED, List.of(failed.getMessage())));
             }
         }
     }
 
-    private static Item run(Step step, Cluster cluster, Session session) throws ObstacleException {
+    private static Item run(Step step, Cluster cluster, Session session) throws ClusterException {
         if (!step.kind().equals("index") && session.security().isEmpty()) {
             return step.toItem(cluster, Outcome.SKIPPED, List.of("the cluster has no security"));
         }
@@ -138,7 +137,7 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
         return steps;
     }
 
-    private static Outcome assign(SecurityApi api, String user, ClusterRole role) throws ObstacleException {
+    private static Outcome assign(SecurityApi api, String user, ClusterRole role) throws ClusterException {
         if (!api.hasUser(user)) {
             throw REFUSED.exception("the cluster has no internal user " + user + ". Create it, or give it "
                     + role.roleName() + " yourself");
@@ -159,12 +158,12 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
         });
     }
 
-    private static boolean exists(ClusterClient client, String index) throws ObstacleException {
+    private static boolean exists(ClusterClient client, String index) throws ClusterException {
         var answer = client.get("/" + encode(index) + "/_settings");
         return answer.status() != 404 && !answer.orThrow().isMissingNode();
     }
 
-    private static Outcome ensureIndex(ClusterClient client, String name, String replicas) throws ObstacleException {
+    private static Outcome ensureIndex(ClusterClient client, String name, String replicas) throws ClusterException {
         if (exists(client, name)) {
             return Outcome.EXISTS;
         }
@@ -208,7 +207,7 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
 
     /** A new password would not fit a cluster that has this user already, with the same file. */
     private static void requireNewInAll(EvenkeelConfig config, ClusterRole role, LoginSetup setup,
-            Map<ClusterId, Session> sessions) throws ObstacleException {
+            Map<ClusterId, Session> sessions) throws ClusterException {
         for (var cluster : config.clusters()) {
             if (new ClusterNeeds(config, cluster).login(role) instanceof ClusterLogin(var user, var secret)
                     && user != null && secret.source().equals(setup.login().secret().source())) {

@@ -1,9 +1,8 @@
 package io.evenkeel.server.access;
 
-import java.nio.file.FileAlreadyExistsException;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.elasticsearch.ClusterException;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -18,13 +17,13 @@ final class SecretFile {
 
     @FunctionalInterface
     interface Source {
-        String create() throws ObstacleException;
+        String create() throws ClusterException;
     }
 
     private SecretFile() {}
 
     /** Calls the source only if the folder can be written, so that no secret is created and then lost. */
-    static void write(Path file, Source source) throws ObstacleException {
+    static void write(Path file, Source source) throws ClusterException {
         var folder = file.toAbsolutePath().resolveSibling(".").normalize();
         try {
             // Only its owner can read a temporary file.
@@ -36,10 +35,11 @@ final class SecretFile {
                 Files.deleteIfExists(draft);
             }
         } catch (FileAlreadyExistsException _) {
-            throw Obstacle.Kind.REFUSED.exception("another program has just written " + file + ". Run this again");
+            throw ClusterException.Kind.REFUSED
+                    .exception("another program has just written " + file + ". Run this again");
         } catch (IOException failed) {
-            throw Obstacle.Kind.REFUSED.exception("failed to write " + file + " (" + failed.getClass().getSimpleName()
-                    + "). Run this command as a user who may write to " + folder);
+            throw ClusterException.Kind.REFUSED.exception("failed to write " + file + " ("
+                    + failed.getClass().getSimpleName() + "). Run this command as a user who may write to " + folder);
         }
     }
 

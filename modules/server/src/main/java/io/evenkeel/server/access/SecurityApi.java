@@ -1,14 +1,13 @@
 package io.evenkeel.server.access;
 
-import static io.evenkeel.writer.elasticsearch.TargetIndex.encode;
+import static io.evenkeel.elasticsearch.index.IndexClient.encode;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.evenkeel.events.login.Login;
-import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.ClusterClient;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.login.Login;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +32,7 @@ abstract sealed class SecurityApi permits ElasticsearchSecurity, OpenSearchSecur
     }
 
     /** Empty if the cluster has no security. */
-    static Optional<SecurityApi> of(ClusterClient client) throws ObstacleException {
+    static Optional<SecurityApi> of(ClusterClient client) throws ClusterException {
 
         client.get(HEALTH).orThrow();
         for (var api : List.of(new ElasticsearchSecurity(client), new OpenSearchSecurity(client))) {
@@ -42,14 +41,14 @@ abstract sealed class SecurityApi permits ElasticsearchSecurity, OpenSearchSecur
             }
         }
         if (!client.get(HEALTH, Login.NONE).isSuccess()) {
-            throw Obstacle.Kind.REFUSED.exception(client.name()
+            throw ClusterException.Kind.REFUSED.exception(client.name()
                     + " needs a login, but does not serve the security API of Elasticsearch or OpenSearch");
         }
         return Optional.empty();
     }
 
     /** Creates the role, or adds what it lacks. */
-    Outcome ensureRole(String name, Privileges wanted) throws ObstacleException {
+    Outcome ensureRole(String name, Privileges wanted) throws ClusterException {
         var found = find(roles, name);
         var role = found.orElseGet(JsonNodeFactory.instance::objectNode);
         if (!format.extend(role, translate(wanted))) {
@@ -60,47 +59,47 @@ abstract sealed class SecurityApi permits ElasticsearchSecurity, OpenSearchSecur
     }
 
     /** Empty if the cluster refuses this login. */
-    Optional<List<String>> findRolesOf(Login login) throws ObstacleException {
+    Optional<List<String>> findRolesOf(Login login) throws ClusterException {
         var answer = client.get(identity, login);
         if (answer.status() == 429 || answer.status() > 500) {
-            throw new ObstacleException(answer.obstacle());
+            throw answer.failure();
         }
         return Optional.of(answer.body().path("roles")).filter(JsonNode::isArray).map(RoleFormat::texts);
     }
 
-    boolean hasUser(String name) throws ObstacleException {
+    boolean hasUser(String name) throws ClusterException {
         return find(users, name).isPresent();
     }
 
     /** It has no role yet. */
-    void createUser(String name, String password) throws ObstacleException {
+    void createUser(String name, String password) throws ClusterException {
         put(users, name, newUser().put("password", password));
     }
 
     abstract ObjectNode newUser();
 
     /** @return whether the user lacked the role */
-    abstract boolean assign(String user, String role) throws ObstacleException;
+    abstract boolean assign(String user, String role) throws ClusterException;
 
     /** From the privileges of Elasticsearch to those of this engine. */
     abstract Privileges translate(Privileges privileges);
 
     /** Without the fields that OpenSearch returns, but does not accept. */
-    Optional<ObjectNode> find(String path, String name) throws ObstacleException {
+    Optional<ObjectNode> find(String path, String name) throws ClusterException {
         var answer = client.get(path + encode(name));
         return answer.status() != 404 && answer.orThrow().path(name) instanceof ObjectNode found
                 ? Optional.of(found.remove(List.of("reserved", "hidden", "static")))
                 : Optional.empty();
     }
 
-    void put(String path, String name, JsonNode definition) throws ObstacleException {
+    void put(String path, String name, JsonNode definition) throws ClusterException {
         var answer = client.send("PUT", path + encode(name), definition.toString());
         if (!answer.isSuccess()) {
             // OpenSearch's security plugin has errors of its own format.
-            throw new ObstacleException(answer.obstacle()
-                    .kind()
-                    .because((answer.obstacle().text() + " " + answer.body().path("message").asText()
-                            + answer.body().path("reason").asText()).strip()));
+            var failure = answer.failure();
+            throw failure.kind()
+                    .exception((failure.getMessage() + " " + answer.body().path("message").asText()
+                            + answer.body().path("reason").asText()).strip());
         }
     }
 

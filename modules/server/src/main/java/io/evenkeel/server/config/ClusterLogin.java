@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.evenkeel.actions.aws.SigV4Login;
 import io.evenkeel.channels.Secret;
-import io.evenkeel.events.login.Login;
+import io.evenkeel.elasticsearch.login.Login;
 import java.net.URI;
 import java.util.Base64;
 import java.util.Map;

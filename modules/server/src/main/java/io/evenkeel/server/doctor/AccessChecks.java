@@ -1,19 +1,14 @@
 package io.evenkeel.server.doctor;
 
-import io.evenkeel.channels.secret.EmptySecretException;
-import io.evenkeel.server.access.ClusterNeeds;
-import io.evenkeel.server.access.ClusterRole;
-import io.evenkeel.server.access.Privileges;
-import io.evenkeel.server.config.ClusterLogin;
-import java.util.Base64;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.actions.aws.SigV4Login;
+import io.evenkeel.channels.secret.EmptySecretException;
+import io.evenkeel.elasticsearch.login.AwsRefusal;
+import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.events.json.Json;
-import io.evenkeel.events.login.AwsRefusal;
-import io.evenkeel.events.login.Login;
 import io.evenkeel.probe.data.IndexReader;
 import io.evenkeel.probe.discovery.DiscoverySettings;
 import io.evenkeel.probe.facts.FactReader;
@@ -21,12 +16,17 @@ import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.server.access.ClusterNeeds;
+import io.evenkeel.server.access.ClusterRole;
+import io.evenkeel.server.access.Privileges;
+import io.evenkeel.server.config.ClusterLogin;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.EvenkeelConfig.Cluster;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 
 /**

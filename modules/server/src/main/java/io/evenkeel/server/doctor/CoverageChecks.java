@@ -1,16 +1,16 @@
 package io.evenkeel.server.doctor;
 
-import io.evenkeel.server.access.ClusterNeeds;
-import io.evenkeel.core.decision.policy.DirectIndex;
-import io.evenkeel.events.login.Login;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.server.access.ClusterNeeds;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.EvenkeelConfig.Cluster;
 import io.evenkeel.server.config.EvenkeelConfig.Service;

@@ -7,15 +7,15 @@ import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Plural;
 import io.evenkeel.core.text.ReportTimes;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.definition.IndexGroup;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.writer.WriterSetup;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.apply.CopyStatus;
 import io.evenkeel.writer.checkpoint.Inspector;
 import io.evenkeel.writer.checkpoint.WriterClients;
-import io.evenkeel.writer.definition.IndexGroup;
 import io.evenkeel.writer.lag.QueueReader;
 import io.evenkeel.writer.rejected.RejectedWrites;
 import io.evenkeel.writer.restore.SnapshotAges;
@@ -60,14 +60,14 @@ record WriterChecks(EvenkeelConfig config, KafkaAccess kafka) {
             var reading = new KnownQueue(new QueueReader(clients).read(copy), Instant.now());
             return List.of(findProblem(copy, reading).orElseGet(() -> Finding.ok(lag + " writes behind")),
                     checkMapping(clients, copy));
-        } catch (ObstacleException blocked) {
-            boolean needsRestore = blocked.obstacle().kind() == Obstacle.Kind.NEEDS_RESTORE;
-            return List.of(Finding.failed(blocked.obstacle().describe(),
+        } catch (ClusterException blocked) {
+            boolean needsRestore = Obstacle.of(blocked).kind() == Obstacle.Kind.NEEDS_RESTORE;
+            return List.of(Finding.failed(Obstacle.of(blocked).describe(),
                     needsRestore ? CommandLine.of(new Remedy.Restore(copy.cluster())) : null));
         }
     }
 
-    private static Finding checkMapping(WriterClients clients, IndexCopy copy) throws ObstacleException {
+    private static Finding checkMapping(WriterClients clients, IndexCopy copy) throws ClusterException {
         boolean isDynamic = false;
         for (var index : IndexGroup.read(clients.cluster(copy.cluster()), copy.index().name()).values()) {
             isDynamic |= IndexGroup.isDynamic(index.readMapping());

@@ -2,10 +2,10 @@ package io.evenkeel.server.run;
 
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.DefinitionReading;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.writer.ClusterPair;
 import io.evenkeel.server.writer.WriterSetup;
-import io.evenkeel.writer.ObstacleException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -65,7 +65,7 @@ final class DefinitionWatch implements AutoCloseable {
             listener.accept(DefinitionReading.of(service.id(),
                     clusters.compareDefinitions(service.indexNames()).differences()));
             return true;
-        } catch (ObstacleException | RuntimeException failed) {
+        } catch (ClusterException | RuntimeException failed) {
             LOG.atDebug()
                     .setCause(failed)
                     .addKeyValue("service", service.id())

@@ -1,11 +1,11 @@
 package io.evenkeel.server.writer;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.writer.ClusterAccess;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.compare.DirectComparison;
-import io.evenkeel.writer.definition.DefinitionComparison;
-import io.evenkeel.writer.elasticsearch.ClusterClient;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterAccess;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.compare.DirectComparison;
+import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import java.util.List;
 import java.util.function.Function;
 
@@ -21,7 +21,7 @@ public record ClusterPair(DirectComparison.Names names, ClusterClient primary, C
     }
 
     /** @param indices names or patterns */
-    public DefinitionComparison.Result compareDefinitions(List<String> indices) throws ObstacleException {
+    public DefinitionComparison.Result compareDefinitions(List<String> indices) throws ClusterException {
         return new DefinitionComparison(primary, standby).compare(indices);
     }
 

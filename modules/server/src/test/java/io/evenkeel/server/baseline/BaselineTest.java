@@ -19,6 +19,7 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.events.registry.RegistryClient;
 import io.evenkeel.events.registry.SchemaRegistration;
+import io.evenkeel.replication.cluster.StoredJson;
 import io.evenkeel.topology.run.Changelogs;
 import io.evenkeel.topology.state.StateJson;
 import io.evenkeel.writer.checkpoint.CheckpointRecord;
@@ -126,15 +127,16 @@ final class BaselineTest {
     }
 
     private static Map<String, Map<String, String>> storedTypes() throws ClassNotFoundException {
-        return new StoredTypes().addStore("health", new ClusterHealth(new ClusterId("primary")).tables())
+        var types = new StoredTypes().addStore("health", new ClusterHealth(new ClusterId("primary")).tables())
                 .addStore("decision", new DecisionState(_ -> 0).tables())
                 .addStore("alert", new AlertState(_ -> 0).tables())
                 .addStore("notification", new NotificationState().tables())
                 .add("checkpoint", CheckpointRecord.class)
                 .add("tick", Tick.PolicyPointer.class)
                 .add("policy", Class.forName("io.evenkeel.topology.policy.PolicyJson$Content"))
-                .add("position", Class.forName("io.evenkeel.topology.position.Position"))
-                .members();
+                .add("position", Class.forName("io.evenkeel.topology.position.Position"));
+        new TreeMap<>(StoredJson.TYPES).forEach((name, type) -> types.add("replication/" + name, type));
+        return types.members();
     }
 
     private static Map<String, String> topics() {

@@ -2,6 +2,7 @@ package io.evenkeel.server.baseline;
 
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.state.Tables;
+import io.evenkeel.replication.rules.FailureCode;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -30,6 +31,8 @@ final class StoredTypes {
     private static final String CASE = "case ";
     /** Its members are the stores, and the other places that have JSON. */
     private static final String ROOT = "stored";
+    /** Their readers turn an unknown constant into UNKNOWN, so a new constant is compatible. */
+    private static final Set<Class<?>> OPEN_ENUMS = Set.of(GateName.class, FailureCode.class);
     private static final Pattern WORD = Pattern.compile("[\\w$.]+");
 
     private final SortedMap<String, Map<String, String>> members = new TreeMap<>(Map.of(ROOT, new TreeMap<>()));
@@ -76,7 +79,7 @@ final class StoredTypes {
                         + (field.getAnnotatedType().isAnnotationPresent(Nullable.class) ? OPTIONAL : ""));
             }
         } else if (type.isEnum()) {
-            String kind = type == GateName.class ? CASE + "constant" + OPTIONAL : CASE + "constant";
+            String kind = OPEN_ENUMS.contains(type) ? CASE + "constant" + OPTIONAL : CASE + "constant";
             Stream.of(type.getEnumConstants()).forEach(constant -> own.put(((Enum<?>) constant).name(), kind));
         } else {
             Stream.of(Objects.requireNonNull(type.getPermittedSubclasses(), type + " is no record"))

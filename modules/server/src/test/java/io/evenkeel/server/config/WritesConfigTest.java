@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.WriteQueue;
+import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
-import io.evenkeel.events.login.Login;
 import io.evenkeel.writer.IndexCopy;
 import java.net.URI;
 import java.time.Duration;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.evenkeel.events.login.Login;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterAccess;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.TlsTrust;
 import io.evenkeel.testkit.process.ServerCertificate;
-import io.evenkeel.writer.ClusterAccess;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.ClusterClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,10 +28,10 @@ class ClusterTlsTest {
     void aTrustedCertificateOfAnotherHostIsRefused(@TempDir Path folder) throws Exception {
         var certificate = new ServerCertificate(folder);
         assertThat(ask(certificate, "127.0.0.1")).isEqualTo(204);
-        assertThatThrownBy(() -> ask(certificate, "127.0.0.2")).isInstanceOf(ObstacleException.class);
+        assertThatThrownBy(() -> ask(certificate, "127.0.0.2")).isInstanceOf(ClusterException.class);
     }
 
-    private static int ask(ServerCertificate certificate, String host) throws IOException, ObstacleException {
+    private static int ask(ServerCertificate certificate, String host) throws IOException, ClusterException {
         var server = HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral(host), 0), 0, "/",
                 exchange -> exchange.sendResponseHeaders(204, -1));
         server.setHttpsConfigurator(new HttpsConfigurator(certificate.context()));

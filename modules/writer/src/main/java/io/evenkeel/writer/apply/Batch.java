@@ -1,8 +1,8 @@
 package io.evenkeel.writer.apply;
 
+import io.evenkeel.elasticsearch.bulk.WriteOutcome;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.bulk.RecordFormat;
-import io.evenkeel.writer.bulk.WriteOutcome;
 import io.evenkeel.writer.checkpoint.Position;
 import io.evenkeel.writer.rejected.Rejection;
 import java.util.ArrayList;
@@ -54,8 +54,8 @@ final class Batch {
                 continue;
             }
             var outcome = remaining.next();
-            if (outcome instanceof WriteOutcome.Deferred(var obstacle)) {
-                return new Result(finished, rejections, obstacle.kind().because(waits(record) + obstacle.text()));
+            if (outcome instanceof WriteOutcome.Deferred(var kind, var reason)) {
+                return new Result(finished, rejections, Obstacle.Kind.of(kind).because(waits(record) + reason));
             }
             if (outcome instanceof WriteOutcome.Refused(var reason)) {
                 return new Result(finished, rejections,

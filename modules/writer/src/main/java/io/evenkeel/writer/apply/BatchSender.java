@@ -1,15 +1,16 @@
 package io.evenkeel.writer.apply;
 
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.bulk.WriteOutcome;
 import io.evenkeel.writer.IndexCopy;
-import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.bulk.BulkTarget;
 import io.evenkeel.writer.bulk.RecordFormat;
-import io.evenkeel.writer.bulk.WriteOutcome;
 import io.evenkeel.writer.checkpoint.CheckpointRules;
 import io.evenkeel.writer.checkpoint.Inspection;
 import io.evenkeel.writer.checkpoint.TopicScan;
 import io.evenkeel.writer.checkpoint.TopicState;
 import io.evenkeel.writer.checkpoint.WriterClients;
+import io.evenkeel.writer.index.TargetIndex;
 import io.evenkeel.writer.rejected.RejectedWrites;
 import io.evenkeel.writer.rejected.Rejection;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ final class BatchSender {
      * Sends the first pending records. The finished ones may be committed: they are in the index, or are dead letters.
      */
     Batch.Result send(List<ConsumerRecord<byte[], byte[]>> pending, Inspection inspection, GroupMember member)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var channel = new Channel(new BulkTarget(clients.index(copy), inspection.index().name(), false), member);
         int size = Math.min(limit, pending.size());
         var batch = new Batch(format, pending.subList(0, size));
@@ -77,17 +78,17 @@ final class BatchSender {
     }
 
     /** A pipeline may set a routing, and a delete would then miss its document. This stops before the commit. */
-    private void requireDefaultRouting(Inspection inspection) throws ObstacleException {
+    private void requireDefaultRouting(Inspection inspection) throws ClusterException {
         if (!copy.index().appends() && !inspection.index().pipelines().isEmpty()
                 && !inspection.equals(checkedForRouting)) {
-            clients.index(copy).requireDefaultRouting();
+            new TargetIndex(clients.index(copy)).requireDefaultRouting();
             checkedForRouting = inspection;
         }
     }
 
     /** Rejects the records that fail the test, and returns the outcomes of the others. */
     private List<WriteOutcome> testRefused(Batch batch, List<WriteOutcome> outcomes, Channel channel)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         if (outcomes.stream().allMatch(WriteOutcome::isTaken)) {
             return outcomes;
         }
@@ -124,13 +125,13 @@ final class BatchSender {
 
     /** The newest records are good again once the producer is corrected, however many bad ones precede them. */
     private Optional<ConsumerRecord<byte[], byte[]>> findLaterControl(Channel channel)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var ends = clients.readTopic(copy).ends();
         var next = channel.member().unfinishedOr(ends);
         var afterNext = TopicState.combine(next, ends, (offset, end) -> Math.min(offset + CONTROLS, end));
         var newest = TopicState.combine(afterNext, ends, (offset, end) -> Math.max(offset, end - CONTROLS));
         var found = new ArrayList<ConsumerRecord<byte[], byte[]>>();
-        TopicScan.Visitor<ObstacleException> attempt = record -> {
+        TopicScan.Visitor<ClusterException> attempt = record -> {
             if (found.isEmpty() && canBeControl(record) && requestAlone(record, channel).isTaken()) {
                 found.add(record);
             }
@@ -144,12 +145,12 @@ final class BatchSender {
     }
 
     private WriteOutcome requestAlone(ConsumerRecord<byte[], byte[]> record, Channel channel)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         return request(List.of(record), channel).getFirst();
     }
 
     private List<WriteOutcome> request(List<ConsumerRecord<byte[], byte[]>> records, Channel channel)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var outcomes =
                 channel.target().send(records.stream().map(format::write).toList(), channel.member()::confirmOwnership);
         if (outcomes.stream().noneMatch(WriteOutcome.Outdated.class::isInstance)) {

@@ -1,10 +1,10 @@
 package io.evenkeel.writer.apply;
 
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.writer.Deadline;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.checkpoint.Checkpoint;
 import io.evenkeel.writer.checkpoint.CheckpointLog;
@@ -62,8 +62,8 @@ final class CopyWorker {
                 step();
             } catch (CommitFailedException | RebalanceInProgressException rebalance) {
                 LOG.atDebug().setCause(rebalance).log("the next poll drops the records of lost partitions");
-            } catch (ObstacleException blocked) {
-                retryLater(blocked.obstacle());
+            } catch (ClusterException blocked) {
+                retryLater(Obstacle.of(blocked));
             } catch (InterruptedException _) {
                 stopping = true;
             } catch (RuntimeException | Error failed) {
@@ -86,7 +86,7 @@ final class CopyWorker {
         return leads;
     }
 
-    private void step() throws ObstacleException, InterruptedException {
+    private void step() throws ClusterException, InterruptedException {
         if (inspection == null) {
             awaitBackoff();
         }
@@ -115,7 +115,7 @@ final class CopyWorker {
         }
     }
 
-    private Inspection inspect() throws ObstacleException, InterruptedException {
+    private Inspection inspect() throws ClusterException, InterruptedException {
         var inspected = inspector.inspect();
         boolean isDue = nextCheckpoint.hasPassed();
         if (inspected.startsOver() || (isDue && leads)) {

@@ -1,8 +1,8 @@
 package io.evenkeel.writer.apply;
 
+import io.evenkeel.elasticsearch.bulk.WriteOutcome;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.bulk.RecordFormat;
-import io.evenkeel.writer.bulk.WriteOutcome;
 import io.evenkeel.writer.checkpoint.CheckpointRules;
 import io.evenkeel.writer.checkpoint.TopicState;
 import io.evenkeel.writer.checkpoint.WriterClients;

@@ -1,9 +1,9 @@
 package io.evenkeel.writer.apply;
 
+import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.events.TopicContents;
 import io.evenkeel.events.kafka.KafkaClients;
 import io.evenkeel.events.kafka.KafkaSettings;
-import io.evenkeel.writer.Deadline;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.bulk.BulkTarget;
 import io.evenkeel.writer.checkpoint.Checkpoint;

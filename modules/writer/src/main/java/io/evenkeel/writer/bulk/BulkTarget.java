@@ -1,7 +1,11 @@
 package io.evenkeel.writer.bulk;
 
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.TargetIndex;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.bulk.BulkRequest;
+import io.evenkeel.elasticsearch.bulk.Write;
+import io.evenkeel.elasticsearch.bulk.WriteOutcome;
+import io.evenkeel.elasticsearch.index.IndexClient;
+import io.evenkeel.writer.index.TargetIndex;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +16,7 @@ import java.util.List;
  * @param inspected the name of the index itself
  * @param skipsPipeline for documents that have passed the default pipeline in the other cluster
  */
-public record BulkTarget(TargetIndex index, String inspected, boolean skipsPipeline) {
+public record BulkTarget(IndexClient index, String inspected, boolean skipsPipeline) {
 
     public static final int MAX_WRITES = 2_000;
     private static final int FULL_BYTES = 4 << 20;
@@ -24,7 +28,7 @@ public record BulkTarget(TargetIndex index, String inspected, boolean skipsPipel
     @FunctionalInterface
     public interface Filter {
         /** Returns those that must still be sent, in their order. */
-        List<Write> keep(List<Write> writes) throws ObstacleException, InterruptedException;
+        List<Write> keep(List<Write> writes) throws ClusterException, InterruptedException;
     }
 
     /** Whether a request should take no further write. */
@@ -37,13 +41,13 @@ public record BulkTarget(TargetIndex index, String inspected, boolean skipsPipel
      *
      * @param fence runs right before the request, and throws if the writes must no longer be sent
      */
-    public List<WriteOutcome> send(List<Write> writes, Runnable fence) throws ObstacleException {
+    public List<WriteOutcome> send(List<Write> writes, Runnable fence) throws ClusterException {
         if (writes.isEmpty()) {
             return List.of();
         }
         var request = new BulkRequest(writes, inspected, index.appends());
         byte[] body = request.body();
-        index.requireResolvesTo(inspected);
+        new TargetIndex(index).requireResolvesTo(inspected);
         fence.run();
         return request.evaluate(
                 index.cluster().postOnce(index.path() + PATH + (skipsPipeline ? "&pipeline=_none" : ""), body));
@@ -53,18 +57,18 @@ public record BulkTarget(TargetIndex index, String inspected, boolean skipsPipel
      * For commands: sends deferred writes again at once, in order and in smaller requests.
      *
      * @param filter runs before each request
-     * @throws ObstacleException if the cluster defers even a single write
+     * @throws ClusterException if the cluster defers even a single write
      */
-    public List<Sent> sendAll(List<Write> writes, Filter filter) throws ObstacleException, InterruptedException {
+    public List<Sent> sendAll(List<Write> writes, Filter filter) throws ClusterException, InterruptedException {
         var finished = new ArrayList<Sent>();
         var pending = new ArrayDeque<>(writes);
         for (int limit = writes.size(); !pending.isEmpty();) {
             pending = new ArrayDeque<>(filter.keep(List.copyOf(pending)));
             var part = pending.stream().limit(limit).toList();
             for (var outcome : send(part, () -> {})) {
-                if (outcome instanceof WriteOutcome.Deferred(var obstacle)) {
+                if (outcome instanceof WriteOutcome.Deferred deferred) {
                     if (part.size() == 1) {
-                        throw new ObstacleException(obstacle);
+                        throw deferred.exception();
                     }
                     limit = part.size() / 2;
                     break;

@@ -1,14 +1,15 @@
 package io.evenkeel.writer.bulk;
 
-import com.fasterxml.jackson.core.JsonParser;
-import java.util.Collections;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.writer.QueuedIndex;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

@@ -1,4 +1,4 @@
-/** Turns records into bulk requests, and reads the answers. */
+/** Turns Kafka records into writes, and sends them to an inspected index. */
 @NullMarked
 package io.evenkeel.writer.bulk;
 

@@ -5,10 +5,11 @@ import static io.evenkeel.writer.Obstacle.Kind.UNSAFE;
 
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.index.Rollover;
 import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.QueuedIndex;
-import io.evenkeel.writer.elasticsearch.IndexState;
+import io.evenkeel.writer.index.IndexState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -35,7 +36,7 @@ public final class CheckpointRules {
 
     /** The checkpoint that holds now. */
     static Checkpoint next(QueuedIndex queued, @Nullable Checkpoint last, TopicState topic, IndexState index)
-            throws ObstacleException {
+            throws ClusterException {
         long generation = last == null ? Checkpoint.FIRST_GENERATION : last.generation();
         var offsets = topic.reached(last);
         if (last != null) {
@@ -66,13 +67,13 @@ public final class CheckpointRules {
     }
 
     private static void requireSameShards(QueuedIndex queued, Checkpoint last, IndexState index)
-            throws ObstacleException {
+            throws ClusterException {
         if (index.name().equals(last.index())) {
             require(index.histories().equals(last.histories()), NEEDS_RESTORE,
                     "the index has a new history: it was created again, was restored, or has lost a shard");
         } else if (queued.appends()) {
             require(index.members().containsKey(last.index())
-                    || IndexState.rolloverNumber(index.name()) > IndexState.rolloverNumber(last.index()), NEEDS_RESTORE,
+                    || Rollover.number(index.name()) > Rollover.number(last.index()), NEEDS_RESTORE,
                     "index " + last.index() + " is gone, and " + index.name() + " is no rollover of it");
         } else {
             throw NEEDS_RESTORE.exception("the name now stands for " + index.name()
@@ -83,7 +84,7 @@ public final class CheckpointRules {
 
     /** Checks that each new record of the topic wins against the earlier writes of its document. */
     public static void requireOrdered(QueuedIndex queued, @Nullable Checkpoint last, TopicState topic)
-            throws ObstacleException {
+            throws ClusterException {
         String name = "topic " + queued.topic().name();
         if (last != null) {
             boolean isNew = !topic.id().equals(last.topicId());
@@ -115,7 +116,7 @@ public final class CheckpointRules {
                 + (QueuedIndex.epochOf(version) + 1);
     }
 
-    private static void require(boolean condition, Obstacle.Kind kind, String otherwise) throws ObstacleException {
+    private static void require(boolean condition, Obstacle.Kind kind, String otherwise) throws ClusterException {
         if (!condition) {
             throw kind.exception(otherwise);
         }

@@ -1,6 +1,6 @@
 package io.evenkeel.writer.checkpoint;
 
-import io.evenkeel.writer.elasticsearch.IndexState;
+import io.evenkeel.writer.index.IndexState;
 
 /**
  * A copy that has all writes up to its offsets, and can take more.

@@ -1,9 +1,10 @@
 package io.evenkeel.writer.checkpoint;
 
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.IndexState;
+import io.evenkeel.writer.index.IndexState;
+import io.evenkeel.writer.index.TargetIndex;
 import java.util.Collections;
 import java.util.function.LongConsumer;
 
@@ -18,8 +19,8 @@ public record Inspector(WriterClients clients, IndexCopy copy, LongConsumer lagL
         this(clients, copy, _ -> {});
     }
 
-    /** @throws ObstacleException if the copy must not get writes now */
-    public Inspection inspect() throws ObstacleException, InterruptedException {
+    /** @throws ClusterException if the copy must not get writes now */
+    public Inspection inspect() throws ClusterException, InterruptedException {
         var inspection = inspect(true);
         if (inspection.startsOver() && copy.hasOwnGroup() && !copy.index().appends()) {
             requireReplaceableDocuments(inspection.index());
@@ -30,13 +31,13 @@ public record Inspector(WriterClients clients, IndexCopy copy, LongConsumer lagL
     /**
      * For readers. A changed topic stops the writes of both copies, but takes nothing from either.
      *
-     * @throws ObstacleException if the copy may lack writes below its offsets
+     * @throws ClusterException if the copy may lack writes below its offsets
      */
-    public Inspection inspectData() throws ObstacleException, InterruptedException {
+    public Inspection inspectData() throws ClusterException, InterruptedException {
         return inspect(false);
     }
 
-    private Inspection inspect(boolean forWrites) throws ObstacleException, InterruptedException {
+    private Inspection inspect(boolean forWrites) throws ClusterException, InterruptedException {
         var last = clients.checkpoints().last(copy).orElse(null);
         var topic = clients.readTopic(copy);
         lagListener.accept(topic.lag(topic.reached(last)));
@@ -44,8 +45,7 @@ public record Inspector(WriterClients clients, IndexCopy copy, LongConsumer lagL
             CheckpointRules.requireOrdered(copy.index(), last, topic);
         }
         // After the offsets: if the history is still the same now, these shards got all writes below them.
-        var index = clients.index(copy)
-                .read()
+        var index = new TargetIndex(clients.index(copy)).read()
                 .orElseThrow(() -> Obstacle.Kind.NEEDS_RESTORE
                         .exception("the index does not exist, and the writer never creates one"));
         var next = CheckpointRules.next(copy.index(), last == null ? null : followSwap(last, index), topic, index);
@@ -64,8 +64,8 @@ public record Inspector(WriterClients clients, IndexCopy copy, LongConsumer lagL
                 .orElse(last);
     }
 
-    private void requireReplaceableDocuments(IndexState state) throws ObstacleException, InterruptedException {
-        var index = clients.index(copy);
+    private void requireReplaceableDocuments(IndexState state) throws ClusterException, InterruptedException {
+        var index = new TargetIndex(clients.index(copy));
         index.requireNoRoutingIn(state.pipelines());
         index.requireDefaultRouting();
         long highest = index.findHighestVersion();

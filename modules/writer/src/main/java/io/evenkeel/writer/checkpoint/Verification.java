@@ -1,9 +1,11 @@
 package io.evenkeel.writer.checkpoint;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.elasticsearch.compare.IndexResult;
+import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.writer.IndexCopy;
-import io.evenkeel.writer.compare.IndexResult;
-import io.evenkeel.writer.elasticsearch.DocumentId;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

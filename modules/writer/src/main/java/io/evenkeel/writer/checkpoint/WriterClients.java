@@ -3,6 +3,9 @@ package io.evenkeel.writer.checkpoint;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.index.IndexClient;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.kafka.KafkaClients;
 import io.evenkeel.events.kafka.KafkaFailures;
@@ -10,8 +13,6 @@ import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.WriterSettings;
-import io.evenkeel.writer.elasticsearch.ClusterClient;
-import io.evenkeel.writer.elasticsearch.TargetIndex;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -51,8 +52,8 @@ public final class WriterClients implements AutoCloseable {
         return requireNonNull(clusters.get(id), id.value());
     }
 
-    public TargetIndex index(IndexCopy copy) {
-        return new TargetIndex(cluster(copy.cluster()), copy.index().name(), copy.index().appends());
+    public IndexClient index(IndexCopy copy) {
+        return new IndexClient(cluster(copy.cluster()), copy.index().name(), copy.index().appends());
     }
 
     public TopicScan scan(TopicSpec<?> topic) {
@@ -93,9 +94,9 @@ public final class WriterClients implements AutoCloseable {
     /**
      * Sets the commits of the group of another program.
      *
-     * @throws ObstacleException while the group has members
+     * @throws ClusterException while the group has members
      */
-    public void resetGroup(IndexCopy copy, List<Long> offsets) throws ObstacleException, InterruptedException {
+    public void resetGroup(IndexCopy copy, List<Long> offsets) throws ClusterException, InterruptedException {
         var commits = new HashMap<TopicPartition, OffsetAndMetadata>();
         for (int partition = 0; partition < offsets.size(); partition++) {
             commits.put(new TopicPartition(copy.index().topic().name(), partition),

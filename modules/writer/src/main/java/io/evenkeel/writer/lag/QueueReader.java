@@ -7,11 +7,11 @@ import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.QueueProbe;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.writer.Deadline;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.checkpoint.Inspection;
@@ -66,8 +66,8 @@ public final class QueueReader implements QueueProbe {
         try {
             try {
                 comparison = readComparison(copy, inspect(copy)).orElse(null);
-            } catch (ObstacleException blocked) {
-                obstacle = blocked.obstacle();
+            } catch (ClusterException blocked) {
+                obstacle = Obstacle.of(blocked);
             }
             backlog = readBacklog(copy);
         } catch (KafkaException failed) {
@@ -120,7 +120,7 @@ public final class QueueReader implements QueueProbe {
     }
 
     /** Another program publishes no checkpoints, so this does it for its group. */
-    private Inspection inspect(IndexCopy copy) throws ObstacleException, InterruptedException {
+    private Inspection inspect(IndexCopy copy) throws ClusterException, InterruptedException {
         if (copy.hasOwnGroup()) {
             return new Inspector(clients, copy).inspectData();
         }
@@ -136,10 +136,10 @@ public final class QueueReader implements QueueProbe {
     /**
      * Empty if nobody has compared the index of another consumer.
      *
-     * @throws ObstacleException if our writer has not compared this copy yet
+     * @throws ClusterException if our writer has not compared this copy yet
      */
     private Optional<QueueReading.Comparison> readComparison(IndexCopy copy, Inspection inspection)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         if (!inspection.index().hasAllShards()) {
             throw Obstacle.Kind.UNAVAILABLE.exception("one of its older indices lacks a primary shard");
         }
@@ -239,9 +239,9 @@ public final class QueueReader implements QueueProbe {
             for (var copy : targets(move)) {
                 try {
                     inspect(copy);
-                } catch (ObstacleException blocked) {
-                    if (blocked.obstacle().kind() == Obstacle.Kind.NEEDS_RESTORE) {
-                        return Optional.of(describe(copy, blocked.obstacle()));
+                } catch (ClusterException blocked) {
+                    if (Obstacle.of(blocked).kind() == Obstacle.Kind.NEEDS_RESTORE) {
+                        return Optional.of(describe(copy, Obstacle.of(blocked)));
                     }
                 }
             }
@@ -261,9 +261,9 @@ public final class QueueReader implements QueueProbe {
         }
         try {
             return readApplied(copy, move.serviceVersion());
-        } catch (ObstacleException blocked) {
-            String why = describe(copy, blocked.obstacle());
-            return blocked.obstacle().kind() == Obstacle.Kind.UNAVAILABLE
+        } catch (ClusterException blocked) {
+            String why = describe(copy, Obstacle.of(blocked));
+            return Obstacle.of(blocked).kind() == Obstacle.Kind.UNAVAILABLE
                     ? new CallResult.Pending(why)
                     : new CallResult.Blocked(why);
         } catch (KafkaException failed) {
@@ -274,7 +274,7 @@ public final class QueueReader implements QueueProbe {
         }
     }
 
-    private CallResult readApplied(IndexCopy copy, long serviceVersion) throws ObstacleException, InterruptedException {
+    private CallResult readApplied(IndexCopy copy, long serviceVersion) throws ClusterException, InterruptedException {
         var inspection = inspect(copy);
         var topic = inspection.topic();
         var ends = goals.merge(copy, new Goal(serviceVersion, topic.ends()),

@@ -3,26 +3,27 @@ package io.evenkeel.writer.repair;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.text.Plural;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.bulk.Write;
+import io.evenkeel.elasticsearch.bulk.WriteOutcome;
+import io.evenkeel.elasticsearch.compare.Difference;
+import io.evenkeel.elasticsearch.compare.FullPass;
+import io.evenkeel.elasticsearch.compare.IndexPair;
+import io.evenkeel.elasticsearch.index.Digester;
+import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.IndexClient;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.Progress;
 import io.evenkeel.writer.bulk.BulkTarget;
 import io.evenkeel.writer.bulk.RecordFormat;
-import io.evenkeel.writer.bulk.Write;
-import io.evenkeel.writer.bulk.WriteOutcome;
 import io.evenkeel.writer.checkpoint.Checkpoint;
 import io.evenkeel.writer.checkpoint.Inspection;
 import io.evenkeel.writer.checkpoint.Inspector;
 import io.evenkeel.writer.checkpoint.TopicState;
 import io.evenkeel.writer.checkpoint.WriterClients;
-import io.evenkeel.writer.compare.Difference;
-import io.evenkeel.writer.compare.FullPass;
-import io.evenkeel.writer.compare.IndexPair;
-import io.evenkeel.writer.elasticsearch.Digester;
-import io.evenkeel.writer.elasticsearch.DocumentId;
-import io.evenkeel.writer.elasticsearch.IndexState;
-import io.evenkeel.writer.elasticsearch.TargetIndex;
+import io.evenkeel.writer.index.IndexState;
+import io.evenkeel.writer.index.TargetIndex;
 import io.evenkeel.writer.restore.ReplayStart;
 import io.evenkeel.writer.verify.InspectedCopy;
 import io.evenkeel.writer.verify.TopicLookup;
@@ -60,7 +61,7 @@ public final class AliasSwap {
     private final IndexCopy copy;
     private final TopicLookup topic;
     private final Inspection live;
-    private final TargetIndex next;
+    private final IndexClient next;
     private final IndexState nextState;
     private final IndexPair pair;
     private final List<Write> buffer = new ArrayList<>();
@@ -72,7 +73,7 @@ public final class AliasSwap {
 
     /** Changes nothing. */
     public AliasSwap(WriterClients clients, IndexCopy copy, String index, Progress progress)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         this.clients = clients;
         this.copy = copy;
         topic = new TopicLookup(clients, copy.index(), Digester.PLAIN, progress);
@@ -81,8 +82,8 @@ public final class AliasSwap {
         live = InspectedCopy.read(clients, copy).inspection();
         require(!live.index().name().equals(copy.index().name()),
                 copy.id() + " is an index, and only an alias can be swapped. See Reindex in docs/start/queue.md");
-        next = new TargetIndex(clients.cluster(copy.cluster()), index, false);
-        nextState = next.read()
+        next = new IndexClient(clients.cluster(copy.cluster()), index, false);
+        nextState = new TargetIndex(next).read()
                 .filter(found -> found.name().equals(index))
                 .orElseThrow(() -> Obstacle.Kind.REFUSED
                         .exception(copy.cluster() + " has no index " + index + ". Create it, and reindex into it"));
@@ -96,7 +97,7 @@ public final class AliasSwap {
                         .offsets();
     }
 
-    private static void require(boolean condition, String otherwise) throws ObstacleException {
+    private static void require(boolean condition, String otherwise) throws ClusterException {
         if (!condition) {
             throw Obstacle.Kind.REFUSED.exception(otherwise);
         }
@@ -115,7 +116,7 @@ public final class AliasSwap {
     }
 
     /** Lets the new index catch up, and compares it with the live one. */
-    public Comparison prepare() throws ObstacleException, InterruptedException {
+    public Comparison prepare() throws ClusterException, InterruptedException {
         catchUp();
         var recheck =
                 new TopicRecheck(topic, pair, () -> TopicState.combine(offsets, clients.readApplied(copy), Math::min));
@@ -127,7 +128,7 @@ public final class AliasSwap {
                 replayed > 0 && hasChangedContent() ? replayed : 0);
     }
 
-    private boolean hasChangedContent() throws ObstacleException {
+    private boolean hasChangedContent() throws ClusterException {
         return !pair.right().storage().hasPipeline()
                 && new IndexPair(pair.left(), pair.right(), pair.scope(), IndexPair.UNKNOWN_ORIGIN).sample()
                         .suspects()
@@ -137,7 +138,7 @@ public final class AliasSwap {
     }
 
     /** A new mapping may take a record that the old one has rejected. That is no loss. */
-    private void count(List<Difference> differences) throws ObstacleException, InterruptedException {
+    private void count(List<Difference> differences) throws ClusterException, InterruptedException {
         var records = topic.findLast(differences.stream().map(found -> found.id().id()).collect(Collectors.toSet()))
                 .records();
         for (var found : differences) {
@@ -150,7 +151,7 @@ public final class AliasSwap {
     }
 
     /** @param acceptsLoss whether to swap although the new index refuses a record that came after the comparison */
-    public void swap(boolean acceptsLoss) throws ObstacleException, InterruptedException {
+    public void swap(boolean acceptsLoss) throws ClusterException, InterruptedException {
         refused = Tally.NONE;
         for (int round = 0; round < LAST_ROUNDS; round++) {
             catchUp();
@@ -180,7 +181,7 @@ public final class AliasSwap {
                 .orThrow();
     }
 
-    private void catchUp() throws ObstacleException, InterruptedException {
+    private void catchUp() throws ClusterException, InterruptedException {
         var format = new RecordFormat(copy.index());
         offsets = topic.readFrom(offsets, (_, record) -> {
             if (format.findDefect(record).isEmpty()) {
@@ -194,7 +195,7 @@ public final class AliasSwap {
         flush();
     }
 
-    private void flush() throws ObstacleException, InterruptedException {
+    private void flush() throws ClusterException, InterruptedException {
         // An equal version would win, and undo what a script of the reindex has done.
         var stored =
                 pair.right().getVersions(buffer.stream().map(write -> DocumentId.of(write.id())).distinct().toList());

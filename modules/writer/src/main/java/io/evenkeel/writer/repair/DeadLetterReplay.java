@@ -1,11 +1,11 @@
 package io.evenkeel.writer.repair;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.compare.FullPass;
+import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.StoredDocument;
 import io.evenkeel.writer.checkpoint.Position;
-import io.evenkeel.writer.compare.FullPass;
-import io.evenkeel.writer.elasticsearch.DocumentId;
-import io.evenkeel.writer.elasticsearch.StoredDocument;
 import io.evenkeel.writer.rejected.RejectedWrites;
 import io.evenkeel.writer.rejected.RejectedWrites.Letter;
 import io.evenkeel.writer.verify.InspectedCopy;
@@ -64,13 +64,13 @@ public final class DeadLetterReplay {
         this.applies = applies;
     }
 
-    public Result run() throws ObstacleException, InterruptedException {
+    public Result run() throws ClusterException, InterruptedException {
         var index = verifier.topic().index();
         if (applies) {
             Rewriter.requireWritable(verifier.topic().clients(), index);
         }
         var letters = new RejectedWrites(verifier.topic().clients());
-        letters.<ObstacleException>read(letters.origin(), letter -> {
+        letters.<ClusterException>read(letters.origin(), letter -> {
             if (letter.copy().index().equals(index)) {
                 chunk.put(new Key(letter.copy().cluster(), letter.position()), letter);
             }
@@ -84,7 +84,7 @@ public final class DeadLetterReplay {
         return new Result(counts, listed, tally);
     }
 
-    private void finishChunk() throws ObstacleException, InterruptedException {
+    private void finishChunk() throws ClusterException, InterruptedException {
         var found = verifier.topic().findLast(chunk.values().stream().map(Letter::id).collect(Collectors.toSet()));
         var entries = new ArrayList<>(listed);
         var targets = new HashMap<String, List<InspectedCopy>>();

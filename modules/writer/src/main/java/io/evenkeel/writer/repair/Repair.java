@@ -4,15 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.text.Counts;
-import io.evenkeel.writer.Deadline;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.compare.Difference;
+import io.evenkeel.elasticsearch.compare.FullPass;
+import io.evenkeel.elasticsearch.compare.IndexResult;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.checkpoint.Position;
 import io.evenkeel.writer.checkpoint.WriterClients;
-import io.evenkeel.writer.compare.Difference;
-import io.evenkeel.writer.compare.FullPass;
-import io.evenkeel.writer.compare.IndexResult;
 import io.evenkeel.writer.repair.RepairRules.Step;
 import io.evenkeel.writer.verify.Finding;
 import io.evenkeel.writer.verify.InspectedCopy;
@@ -60,10 +60,10 @@ public final class Repair {
 
     /**
      * @param source null to repair only from the topic
-     * @throws ObstacleException if the repair could do harm
+     * @throws ClusterException if the repair could do harm
      */
     public Repair(Verifier verifier, @Nullable Source source, boolean deletes)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         this.verifier = verifier;
         this.source = source;
         this.deletes = deletes;
@@ -75,7 +75,7 @@ public final class Repair {
     }
 
     private static void requireCurrent(WriterClients clients, IndexCopy source)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var topic = clients.readTopic(source);
         var deadline = Deadline.after(SOURCE_CATCHES_UP_WITHIN);
         for (long lag = topic.lag(clients.readApplied(source)); lag > 0; lag = topic.lag(clients.readApplied(source))) {
@@ -88,14 +88,14 @@ public final class Repair {
     }
 
     /** One full pass that changes nothing. */
-    public Outcome plan() throws ObstacleException, InterruptedException {
+    public Outcome plan() throws ClusterException, InterruptedException {
         var found = verifier.compareAll();
         decide(found.findings());
         return new Outcome(found.result(), describe(found.weight()), tally);
     }
 
     /** One full pass that repairs each chunk of differences, and checks it. It is safe to interrupt and to repeat. */
-    public Outcome run() throws ObstacleException, InterruptedException {
+    public Outcome run() throws ClusterException, InterruptedException {
         var remaining = verifier.compareAll(this::repair).result();
         return new Outcome(remaining, describe(1), tally);
     }
@@ -136,7 +136,7 @@ public final class Repair {
         return lines;
     }
 
-    private void repair(List<Difference> differences) throws ObstacleException, InterruptedException {
+    private void repair(List<Difference> differences) throws ClusterException, InterruptedException {
         var findings = verifier.consultTopic(differences);
         // Throws if a copy has started over since the plan.
         verifier.readApplied();

@@ -1,10 +1,10 @@
 package io.evenkeel.writer.repair;
 
+import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.StoredDocument;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.bulk.RecordFormat;
-import io.evenkeel.writer.elasticsearch.DocumentId;
-import io.evenkeel.writer.elasticsearch.StoredDocument;
 import io.evenkeel.writer.repair.Repair.Source;
 import io.evenkeel.writer.verify.Finding;
 import io.evenkeel.writer.verify.InspectedCopy;

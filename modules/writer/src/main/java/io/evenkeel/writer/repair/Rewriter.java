@@ -1,16 +1,16 @@
 package io.evenkeel.writer.repair;
 
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.bulk.Write;
+import io.evenkeel.elasticsearch.bulk.WriteOutcome;
+import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.bulk.BulkTarget;
 import io.evenkeel.writer.bulk.RecordFormat;
-import io.evenkeel.writer.bulk.Write;
-import io.evenkeel.writer.bulk.WriteOutcome;
 import io.evenkeel.writer.checkpoint.CheckpointRules;
 import io.evenkeel.writer.checkpoint.Position;
 import io.evenkeel.writer.checkpoint.WriterClients;
-import io.evenkeel.writer.elasticsearch.DocumentId;
 import io.evenkeel.writer.verify.InspectedCopy;
 import io.evenkeel.writer.verify.Verifier;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ final class Rewriter {
 
     /** Throws unless the versions of this process fit the topic, and those of the running writer. */
     static void requireWritable(WriterClients clients, QueuedIndex index)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         if (!index.hasOwnGroups()) {
             throw Obstacle.Kind.UNSAFE.exception(
                     "another consumer applies its topic, and our versions would win against that one's writes. Restore the index instead");
@@ -71,7 +71,7 @@ final class Rewriter {
     }
 
     /** Applies these records again. */
-    Tally fromTopic(Set<Position> records) throws ObstacleException, InterruptedException {
+    Tally fromTopic(Set<Position> records) throws ClusterException, InterruptedException {
 
         var from = new ArrayList<>(ends);
         records.forEach(
@@ -92,7 +92,7 @@ final class Rewriter {
      *
      * @param surplus those that are deleted, if the source still lacks them
      */
-    Tally fromCopy(InspectedCopy source, Set<String> surplus) throws ObstacleException, InterruptedException {
+    Tally fromCopy(InspectedCopy source, Set<String> surplus) throws ClusterException, InterruptedException {
         skipsPipeline = true;
         var lacking = new HashSet<>(surplus);
         verifier.reader(source).getSources(targets.keySet().stream().map(DocumentId::of).toList(), (id, document) -> {
@@ -107,7 +107,7 @@ final class Rewriter {
         return flush();
     }
 
-    private void add(String id, byte @Nullable [] source) throws ObstacleException, InterruptedException {
+    private void add(String id, byte @Nullable [] source) throws ClusterException, InterruptedException {
         buffer.add(new Write(id, source, 0));
         bytes += buffer.getLast().bytes();
         if (BulkTarget.isFull(buffer.size(), bytes)) {
@@ -115,7 +115,7 @@ final class Rewriter {
         }
     }
 
-    private Tally flush() throws ObstacleException, InterruptedException {
+    private Tally flush() throws ClusterException, InterruptedException {
         // A direct write may have raised the version of the last offset by 1. The next record wins against that too.
         send(send(buffer, false), true);
         buffer.clear();
@@ -124,7 +124,7 @@ final class Rewriter {
     }
 
     /** Returns the writes whose version was too low, unless it is the highest already. */
-    private List<Write> send(List<Write> writes, boolean isHighest) throws ObstacleException, InterruptedException {
+    private List<Write> send(List<Write> writes, boolean isHighest) throws ClusterException, InterruptedException {
         if (writes.isEmpty()) {
             return List.of();
         }
@@ -145,7 +145,7 @@ final class Rewriter {
                     case WriteOutcome.Outdated(long stored) -> results.put(write.id(),
                             Tally.failure(what + "it has " + CheckpointRules.describeForeign(stored)));
                     case WriteOutcome.Refused(var reason) -> results.put(write.id(), Tally.failure(what + reason));
-                    case WriteOutcome.Deferred(var obstacle) -> throw new ObstacleException(obstacle);
+                    case WriteOutcome.Deferred deferred -> throw deferred.exception();
                 }
             }
         }
@@ -154,7 +154,7 @@ final class Rewriter {
         return writes.stream().filter(write -> tooLow.contains(write.id())).toList();
     }
 
-    private List<Write> withoutSuperseded(List<Write> writes) throws ObstacleException, InterruptedException {
+    private List<Write> withoutSuperseded(List<Write> writes) throws ClusterException, InterruptedException {
         ends = verifier.topic().readFrom(ends, (id, _) -> targets.remove(id));
         return writes.stream().filter(write -> targets.containsKey(write.id())).toList();
     }

@@ -2,15 +2,17 @@ package io.evenkeel.writer.restore;
 
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
-import io.evenkeel.writer.Deadline;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.Progress;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.checkpoint.Checkpoint;
 import io.evenkeel.writer.checkpoint.Inspector;
 import io.evenkeel.writer.checkpoint.WriterClients;
+import io.evenkeel.writer.index.TargetIndex;
 import io.evenkeel.writer.verify.Verifier;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,12 +41,12 @@ public final class Restore implements AutoCloseable {
         clients = new WriterClients(settings);
     }
 
-    public List<IndexPlan> plan() throws ObstacleException, InterruptedException {
+    public List<IndexPlan> plan() throws ClusterException, InterruptedException {
         return new RestorePlanner(settings, clients, request, Instant.now()).plan();
     }
 
     /** Waits as long as the restore and the replay take. */
-    public Outcome run(IndexPlan plan, Progress progress) throws ObstacleException, InterruptedException {
+    public Outcome run(IndexPlan plan, Progress progress) throws ClusterException, InterruptedException {
         return switch (plan) {
             case IndexPlan.Blocked blocked -> new Outcome(false, blocked.description());
             case IndexPlan.Keep _ -> new Outcome(true, "kept");
@@ -58,7 +60,7 @@ public final class Restore implements AutoCloseable {
         };
     }
 
-    private Outcome rebuild(IndexPlan.Rebuild plan, Progress progress) throws ObstacleException, InterruptedException {
+    private Outcome rebuild(IndexPlan.Rebuild plan, Progress progress) throws ClusterException, InterruptedException {
         var source = plan.source();
         if (source == null) {
             startReplay(plan);
@@ -74,10 +76,9 @@ public final class Restore implements AutoCloseable {
         return new SnapshotRepository(clients.cluster(request.cluster()), source.repository());
     }
 
-    private void startReplay(IndexPlan.Rebuild plan) throws ObstacleException, InterruptedException {
+    private void startReplay(IndexPlan.Rebuild plan) throws ClusterException, InterruptedException {
         var copy = plan.copy();
-        var index = clients.index(copy)
-                .read()
+        var index = new TargetIndex(clients.index(copy)).read()
                 .orElseThrow(() -> new ObstacleException(Obstacle.Kind.NEEDS_RESTORE
                         .because(copy.id() + " does not exist. If it is an alias, add it to the restored index")));
         if (!copy.hasOwnGroup()) {
@@ -92,7 +93,7 @@ public final class Restore implements AutoCloseable {
     }
 
     /** Up to the end of this moment: under load the lag never reaches 0. */
-    private void awaitReplay(IndexCopy copy, Progress progress) throws ObstacleException, InterruptedException {
+    private void awaitReplay(IndexCopy copy, Progress progress) throws ClusterException, InterruptedException {
         var inspector = new Inspector(clients, copy);
         var first = inspector.inspect();
         var stalled = Deadline.after(STALLED_AFTER);
@@ -118,14 +119,14 @@ public final class Restore implements AutoCloseable {
         }
     }
 
-    private Outcome catchUp(IndexCopy copy, Progress progress) throws ObstacleException, InterruptedException {
+    private Outcome catchUp(IndexCopy copy, Progress progress) throws ClusterException, InterruptedException {
         awaitReplay(copy, progress);
         try {
             var found = new Verifier(clients, copy.index(), progress).sample();
             return new Outcome(found.foundEqual(), found.describe() + (found.foundEqual()
                     ? ""
                     : ". Next: " + CommandLine.of(new Remedy.Repair(copy.index().service(), copy.index().name()))));
-        } catch (ObstacleException unknown) {
+        } catch (ClusterException unknown) {
             return new Outcome(true, "replayed, but not compared: " + unknown.getMessage());
         }
     }

@@ -4,14 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.writer.IndexCopy;
-import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.checkpoint.Checkpoint;
 import io.evenkeel.writer.checkpoint.CheckpointRules;
 import io.evenkeel.writer.checkpoint.Inspector;
 import io.evenkeel.writer.checkpoint.TopicState;
 import io.evenkeel.writer.checkpoint.WriterClients;
+import io.evenkeel.writer.index.TargetIndex;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Plans a restore. It changes no document and no checkpoint. */
 record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreRequest request, Instant now) {
 
-    List<IndexPlan> plan() throws ObstacleException, InterruptedException {
+    List<IndexPlan> plan() throws ClusterException, InterruptedException {
         var queued = new LinkedHashMap<String, IndexCopy>();
         settings.copies()
                 .stream()
@@ -74,9 +75,9 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
         return List.copyOf(names);
     }
 
-    private IndexPlan replayOnly(IndexCopy copy) throws ObstacleException, InterruptedException {
+    private IndexPlan replayOnly(IndexCopy copy) throws ClusterException, InterruptedException {
         String index = copy.index().name();
-        var existing = clients.index(copy).read();
+        var existing = new TargetIndex(clients.index(copy)).read();
         if (existing.isEmpty()) {
             return new IndexPlan.Blocked(index, "it does not exist. Create it, or restore it with --repository");
         }
@@ -96,7 +97,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
     }
 
     private IndexPlan snapshotOnly(String index, SnapshotRepository repository, List<Snapshot> snapshots)
-            throws ObstacleException {
+            throws ClusterException {
         var existing = repository.find(index).orElse(null);
         var usable = usable(snapshots, List.of(index), existing);
         if (usable.isEmpty()) {
@@ -110,7 +111,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
     }
 
     private IndexPlan rebuild(IndexCopy copy, SnapshotRepository repository, List<Snapshot> snapshots)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         String index = copy.index().name();
         var topic = readTopic(copy);
         var existing = repository.find(index).orElse(null);
@@ -168,7 +169,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
             long lag = new Inspector(clients, copy).inspect().lag();
             return new IndexPlan.CatchUp(copy.index().name(),
                     "keep, and compare: it exists, and is " + lag + " writes behind", copy);
-        } catch (ObstacleException broken) {
+        } catch (ClusterException broken) {
             var url = requireNonNull(settings.clusters().get(copy.cluster())).urls().getFirst();
             return new IndexPlan.Blocked(copy.index().name(), broken.getMessage()
                     + ". A restore never overwrites an index. If you no longer need its documents: curl -X DELETE "
@@ -176,7 +177,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
         }
     }
 
-    private TopicState readTopic(IndexCopy copy) throws ObstacleException, InterruptedException {
+    private TopicState readTopic(IndexCopy copy) throws ClusterException, InterruptedException {
         var last = clients.checkpoints().last(copy).orElse(null);
         var topic = clients.readTopic(copy);
         CheckpointRules.requireOrdered(copy.index(), last, topic);

@@ -1,9 +1,9 @@
 package io.evenkeel.writer.restore;
 
+import io.evenkeel.elasticsearch.index.Rollover;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.checkpoint.Checkpoint;
 import io.evenkeel.writer.checkpoint.CheckpointLog;
-import io.evenkeel.writer.elasticsearch.IndexState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ public record Snapshot(String name, String uuid, Instant startedAt, Instant ende
             checkpoints.last(each)
                     .map(Checkpoint::index)
                     .filter(index -> !index.startsWith(".ds-") && !index.equals(copy.index().name()))
-                    .map(index -> copy.index().appends() ? IndexState.rolloverStem(index) + ROLLOVERS : index)
+                    .map(index -> copy.index().appends() ? Rollover.stem(index) + ROLLOVERS : index)
                     .ifPresent(names::add);
         }
         names.add(copy.index().name());
@@ -38,7 +38,7 @@ public record Snapshot(String name, String uuid, Instant startedAt, Instant ende
     List<String> select(List<String> names) {
         return names.stream()
                 .map(name -> indices.stream()
-                        .filter(index -> name.equals(index) || name.equals(IndexState.rolloverStem(index) + ROLLOVERS))
+                        .filter(index -> name.equals(index) || name.equals(Rollover.stem(index) + ROLLOVERS))
                         .toList())
                 .filter(found -> !found.isEmpty())
                 .findFirst()

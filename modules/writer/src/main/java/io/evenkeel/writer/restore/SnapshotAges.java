@@ -4,8 +4,8 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.IndexProblems;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import java.time.Instant;
@@ -65,14 +65,14 @@ public final class SnapshotAges {
             for (var repository : cluster.get("/_snapshot").orThrow().properties()) {
                 try {
                     snapshots.addAll(new SnapshotRepository(cluster, repository.getKey()).snapshots());
-                } catch (ObstacleException unreadable) {
+                } catch (ClusterException unreadable) {
                     problem = "failed to read repository " + repository.getKey() + ": " + unreadable.getMessage();
                 }
             }
             listed.put(id, snapshots);
             return Optional.ofNullable(problem);
-        } catch (ObstacleException unreadable) {
-            if (unreadable.obstacle().kind() == Obstacle.Kind.UNAVAILABLE) {
+        } catch (ClusterException unreadable) {
+            if (Obstacle.of(unreadable).kind() == Obstacle.Kind.UNAVAILABLE) {
                 down.add(id);
             }
             return Optional.of("failed to list the repositories: " + unreadable.getMessage());

@@ -4,10 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.Progress;
-import io.evenkeel.writer.elasticsearch.ClusterClient;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +31,7 @@ record SnapshotRepository(ClusterClient cluster, String name) {
     record Existing(String index, String restoredFrom) {}
 
     /** Newest first. Partial and failed snapshots are left out. */
-    List<Snapshot> snapshots() throws ObstacleException {
+    List<Snapshot> snapshots() throws ClusterException {
         return cluster.get("/_snapshot/" + encode(name) + "/_all")
                 .orThrow()
                 .path("snapshots")
@@ -48,10 +49,10 @@ record SnapshotRepository(ClusterClient cluster, String name) {
     }
 
     /** The index with this name or alias, also if it is closed or has no active shard. */
-    Optional<Existing> find(String index) throws ObstacleException {
+    Optional<Existing> find(String index) throws ClusterException {
         var answer = cluster
                 .get("/" + encode(index) + "/_settings?flat_settings=true&ignore_unavailable=" + index.contains(","));
-        if (answer.errorType().equals("index_not_found_exception")) {
+        if (answer.isIndexNotFound()) {
             return Optional.empty();
         }
         return answer.orThrow()
@@ -67,7 +68,7 @@ record SnapshotRepository(ClusterClient cluster, String name) {
      * @param unblocks whether to drop the write blocks that the snapshot has, which would stop a replay
      */
     void restore(Snapshot snapshot, String index, boolean unblocks, Progress progress)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         // Elasticsearch would overwrite a closed index.
         var existing = find(index);
         if (existing.isEmpty()) {
@@ -99,7 +100,7 @@ record SnapshotRepository(ClusterClient cluster, String name) {
                 .sum();
     }
 
-    private boolean isRestored(String index) throws ObstacleException {
+    private boolean isRestored(String index) throws ClusterException {
         var health = cluster.get("/_cluster/health/" + encode(index) + "?level=indices").orThrow();
         // An index is yellow while it is restored.
         if (health.path("status").asText().equals("red")) {
@@ -111,7 +112,7 @@ record SnapshotRepository(ClusterClient cluster, String name) {
                 .allMatch(each -> each.path("active_primary_shards").equals(each.path("number_of_shards")));
     }
 
-    void markFinished(String index) throws ObstacleException {
+    void markFinished(String index) throws ClusterException {
         cluster.send("PUT", "/" + encode(index) + "/_settings", "{\"" + MARK + "\": null}").orThrow();
     }
 

@@ -1,9 +1,9 @@
 package io.evenkeel.writer.verify;
 
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.writer.Deadline;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.Progress;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import java.time.Duration;
@@ -108,7 +108,7 @@ public final class BackgroundComparison implements AutoCloseable {
             rested = Deadline.after(
                     Collections.min(List.of(Duration.ofNanos(System.nanoTime() - began).multipliedBy(REST_PER_WORK),
                             interval.multipliedBy(LONGEST_REST))));
-        } catch (ObstacleException | RuntimeException unknown) {
+        } catch (ClusterException | RuntimeException unknown) {
             // A copy that cannot be inspected has its own alert.
             LOG.atDebug().setCause(unknown).addKeyValue("index", index.name()).log("the comparison waits");
         }
@@ -121,8 +121,8 @@ public final class BackgroundComparison implements AutoCloseable {
         try {
             verifier.follow(interval.multipliedBy(Math.max(ROUNDS_PER_SAMPLE, schedules.size())));
             succeed(schedule);
-        } catch (ObstacleException failed) {
-            fail(schedule, failed.obstacle().text());
+        } catch (ClusterException failed) {
+            fail(schedule, failed.getMessage());
         } catch (RuntimeException | Error failed) {
             // Errors too: if this thread died, no index would be compared any more.
             fail(schedule, KafkaFailures.text(failed));

@@ -3,11 +3,11 @@ package io.evenkeel.writer.verify;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.compare.IndexPair;
+import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.Storage.Shard;
 import io.evenkeel.writer.checkpoint.Verification;
-import io.evenkeel.writer.compare.IndexPair;
-import io.evenkeel.writer.elasticsearch.DocumentId;
-import io.evenkeel.writer.elasticsearch.Storage.Shard;
 import io.evenkeel.writer.rejected.RejectedWrites;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,7 +30,7 @@ final class Changes {
     private boolean isComplete = true;
 
     /** Notes how far each shard has come. Refresh afterwards, so that a search sees all of that. */
-    Changes(Verifier verifier) throws ObstacleException {
+    Changes(Verifier verifier) throws ClusterException {
         this.verifier = verifier;
         for (var copy : verifier.copies()) {
             var checkpoints = copy.index().readCheckpoints();
@@ -58,7 +58,7 @@ final class Changes {
     }
 
     /** A shard without a write costs no search. */
-    void readWrites(Verification last) throws ObstacleException {
+    void readWrites(Verification last) throws ClusterException {
         for (var copy : verifier.copies()) {
             var before = requireNonNull(last.copies().get(copy.cluster().value())).seqNos();
             var changed = new HashMap<Shard, Long>();

@@ -1,7 +1,7 @@
 package io.evenkeel.writer.verify;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.writer.compare.Difference;
+import io.evenkeel.elasticsearch.compare.Difference;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

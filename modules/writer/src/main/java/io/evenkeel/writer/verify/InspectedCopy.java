@@ -3,32 +3,34 @@ package io.evenkeel.writer.verify;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.compare.Difference;
+import io.evenkeel.elasticsearch.index.IndexClient;
+import io.evenkeel.elasticsearch.index.Storage;
+import io.evenkeel.elasticsearch.index.StoredDocument;
 import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.Obstacle;
 import io.evenkeel.writer.ObstacleException;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.Inspection;
 import io.evenkeel.writer.checkpoint.Inspector;
 import io.evenkeel.writer.checkpoint.WriterClients;
-import io.evenkeel.writer.compare.Difference;
-import io.evenkeel.writer.elasticsearch.Storage;
-import io.evenkeel.writer.elasticsearch.StoredDocument;
-import io.evenkeel.writer.elasticsearch.TargetIndex;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A copy that needs no restore, as it was at the start of a comparison or a repair. */
-public record InspectedCopy(IndexCopy copy, TargetIndex index, Inspection inspection, Storage storage) {
+public record InspectedCopy(IndexCopy copy, IndexClient index, Inspection inspection, Storage storage) {
 
-    /** @throws ObstacleException with the name of the copy */
+    /** @throws ClusterException with the name of the copy */
     public static InspectedCopy read(WriterClients clients, IndexCopy copy)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         try {
             var index = clients.index(copy);
             return new InspectedCopy(copy, index, new Inspector(clients, copy).inspectData(), Storage.read(index));
-        } catch (ObstacleException failed) {
+        } catch (ClusterException failed) {
             throw new ObstacleException(
-                    failed.obstacle().kind().because(copy.id() + ": " + failed.obstacle().describe()), failed);
+                    Obstacle.of(failed).kind().because(copy.id() + ": " + Obstacle.of(failed).describe()), failed);
         }
     }
 

@@ -1,7 +1,7 @@
 package io.evenkeel.writer.verify;
 
+import io.evenkeel.elasticsearch.index.Content;
 import io.evenkeel.writer.checkpoint.Position;
-import io.evenkeel.writer.elasticsearch.Content;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,12 +5,12 @@ import static java.util.Objects.requireNonNull;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Counts;
-import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.compare.Difference;
+import io.evenkeel.elasticsearch.compare.IndexPair;
+import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.Verification;
-import io.evenkeel.writer.compare.Difference;
-import io.evenkeel.writer.compare.IndexPair;
-import io.evenkeel.writer.elasticsearch.DocumentId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -32,7 +32,7 @@ record RecentWrites(int checked, List<String> lost) {
 
     /** @param last the result before; null if there is none */
     static RecentWrites check(Verifier verifier, @Nullable Verification last)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var index = verifier.topic().index();
         // Another consumer may leave out records, and so may the pipeline of a log.
         if (!index.hasOwnGroups()
@@ -74,7 +74,7 @@ record RecentWrites(int checked, List<String> lost) {
 
     /** Later records push a lost write out of the recent ones, but only a record of its own document ends the loss. */
     private static Set<String> findStillLost(Verifier verifier, Verification last)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var lost = new HashSet<>(last.known().lost());
         if (!lost.isEmpty()) {
             for (var copy : verifier.copies()) {

@@ -1,17 +1,17 @@
 package io.evenkeel.writer.verify;
 
 import io.evenkeel.core.facts.Coverage;
-import io.evenkeel.writer.ObstacleException;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.compare.Difference;
+import io.evenkeel.elasticsearch.compare.FullPass;
+import io.evenkeel.elasticsearch.compare.IndexPair;
+import io.evenkeel.elasticsearch.compare.IndexResult;
+import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.DocumentReader;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.CheckpointLog;
 import io.evenkeel.writer.checkpoint.Verification;
 import io.evenkeel.writer.checkpoint.Verification.Known;
-import io.evenkeel.writer.compare.Difference;
-import io.evenkeel.writer.compare.FullPass;
-import io.evenkeel.writer.compare.IndexPair;
-import io.evenkeel.writer.compare.IndexResult;
-import io.evenkeel.writer.elasticsearch.DocumentId;
-import io.evenkeel.writer.elasticsearch.DocumentReader;
 import io.evenkeel.writer.rejected.RejectedWrites;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +40,7 @@ final class Round {
 
     @FunctionalInterface
     interface Filter {
-        List<Difference> keep(List<Difference> differences) throws ObstacleException, InterruptedException;
+        List<Difference> keep(List<Difference> differences) throws ClusterException, InterruptedException;
     }
 
     /** @param inFlight so many writes can explain a difference of the counts */
@@ -79,7 +79,7 @@ final class Round {
     private List<Long> offsets = List.of();
     private List<Long> letterOffsets;
 
-    Round(Verifier verifier) throws ObstacleException {
+    Round(Verifier verifier) throws ClusterException {
         this.verifier = verifier;
         index = verifier.topic().index();
         log = verifier.topic().clients().checkpoints();
@@ -97,7 +97,7 @@ final class Round {
         changes = new Changes(verifier);
     }
 
-    IndexResult follow(Duration sampleEvery) throws ObstacleException, InterruptedException {
+    IndexResult follow(Duration sampleEvery) throws ClusterException, InterruptedException {
         var counted = count();
         offsets = verifier.recheck().offsets();
         if (last != null) {
@@ -122,7 +122,7 @@ final class Round {
                 && (changes.isComplete() || result.coverage().sampled() != null);
     }
 
-    private Draft sample(Counted counted, List<Difference> changed) throws ObstacleException, InterruptedException {
+    private Draft sample(Counted counted, List<Difference> changed) throws ClusterException, InterruptedException {
         var sample = verifier.pair().sample();
         var drawn = verifier.recheck().confirm(sample.suspects());
         long inFlight = Difference.count(sample.suspects()) - Difference.count(drawn);
@@ -146,7 +146,7 @@ final class Round {
         return new Draft(sample.size(), findings, estimate, known, surplus, before.doubled(), inFlight);
     }
 
-    Verifier.FullResult compareAll(Filter filter) throws ObstacleException, InterruptedException {
+    Verifier.FullResult compareAll(Filter filter) throws ClusterException, InterruptedException {
         offsets = verifier.readApplied();
         var reservoir = new Reservoir<DocumentId>(FullPass.CHUNK);
         verifier.recheck().takeExcused();
@@ -171,7 +171,7 @@ final class Round {
         return new Draft(null, findings, estimate, estimate.differing(), surplus, doubled, inFlight);
     }
 
-    private Counted count() throws ObstacleException, InterruptedException {
+    private Counted count() throws ClusterException, InterruptedException {
         var pair = verifier.pair();
         verifier.recheck().begin();
         var inScope = pair.count();
@@ -182,7 +182,7 @@ final class Round {
     }
 
     private IndexResult publish(Counted counted, Draft draft, RecentWrites recent, Instant sampledAt)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         // Throws if a copy has started over in the meantime.
         verifier.readApplied();
         var all = counted.all();

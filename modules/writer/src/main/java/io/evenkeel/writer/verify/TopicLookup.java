@@ -1,13 +1,13 @@
 package io.evenkeel.writer.verify;
 
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.Progress;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.index.Digester;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.bulk.RecordFormat;
 import io.evenkeel.writer.checkpoint.Position;
 import io.evenkeel.writer.checkpoint.TopicState;
 import io.evenkeel.writer.checkpoint.WriterClients;
-import io.evenkeel.writer.elasticsearch.Digester;
 import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -30,19 +30,19 @@ public record TopicLookup(WriterClients clients, QueuedIndex index, Digester dig
 
     @FunctionalInterface
     public interface Visitor {
-        void visit(String id, ConsumerRecord<byte[], byte[]> record) throws ObstacleException, InterruptedException;
+        void visit(String id, ConsumerRecord<byte[], byte[]> record) throws ClusterException, InterruptedException;
     }
 
     /**
      * The last record of each document that the topic still has. Append times order the records of different
      * partitions. A misplaced record counts only if retention cannot have deleted a later one from the right partition.
      */
-    public Found findLast(Set<String> ids) throws ObstacleException, InterruptedException {
+    public Found findLast(Set<String> ids) throws ClusterException, InterruptedException {
         return findLast(ids::contains, readTopic().starts());
     }
 
     /** The same, but only among the newest records, so that the time does not grow with the topic. */
-    Found findRecent(Predicate<String> ids) throws ObstacleException, InterruptedException {
+    Found findRecent(Predicate<String> ids) throws ClusterException, InterruptedException {
         var topic = readTopic();
         var sizes = new LongSummaryStatistics();
         readFrom(before(topic, 1), (_, record) -> sizes.accept(Math.max(0, record.serializedValueSize())));
@@ -54,7 +54,7 @@ public record TopicLookup(WriterClients clients, QueuedIndex index, Digester dig
         return TopicState.combine(topic.starts(), topic.ends(), (start, end) -> Math.max(start, end - records));
     }
 
-    private Found findLast(Predicate<String> ids, List<Long> starts) throws ObstacleException, InterruptedException {
+    private Found findLast(Predicate<String> ids, List<Long> starts) throws ClusterException, InterruptedException {
         var format = new RecordFormat(index);
         var last = new HashMap<String, LastRecord>();
         var oldest = new HashMap<Integer, Long>();
@@ -83,13 +83,13 @@ public record TopicLookup(WriterClients clients, QueuedIndex index, Digester dig
     }
 
     /** Reads up to the present end, and returns it. */
-    public List<Long> readFrom(List<Long> offsets, Visitor visitor) throws ObstacleException, InterruptedException {
+    public List<Long> readFrom(List<Long> offsets, Visitor visitor) throws ClusterException, InterruptedException {
         var format = new RecordFormat(index);
         var topic = readTopic();
         var from = topic.padded(offsets);
         long total = topic.lag(from);
         var read = new AtomicLong();
-        return clients.scan(index.topic()).<ObstacleException>read(from, topic.ends(), record -> {
+        return clients.scan(index.topic()).<ClusterException>read(from, topic.ends(), record -> {
             visitor.visit(format.id(record), record);
             if (read.incrementAndGet() % REPORT_EVERY == 0 || (read.get() == total && total > REPORT_EVERY)) {
                 progress.report(index.name() + ": reading the topic", read.get(), total);

@@ -1,9 +1,9 @@
 package io.evenkeel.writer.verify;
 
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.compare.Difference;
-import io.evenkeel.writer.compare.IndexPair;
-import io.evenkeel.writer.compare.Recheck;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.compare.Difference;
+import io.evenkeel.elasticsearch.compare.IndexPair;
+import io.evenkeel.elasticsearch.compare.Recheck;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,7 +18,7 @@ public final class TopicRecheck implements Recheck {
     @FunctionalInterface
     public interface Applied {
         /** Offsets below which both indices have all records. */
-        List<Long> read() throws ObstacleException, InterruptedException;
+        List<Long> read() throws ClusterException, InterruptedException;
     }
 
     private final TopicLookup topic;
@@ -39,14 +39,14 @@ public final class TopicRecheck implements Recheck {
     }
 
     @Override
-    public void begin() throws ObstacleException, InterruptedException {
+    public void begin() throws ClusterException, InterruptedException {
         offsets = applied.read();
         pair.left().index().refresh();
         pair.right().index().refresh();
     }
 
     @Override
-    public List<Difference> confirm(List<Difference> suspects) throws ObstacleException, InterruptedException {
+    public List<Difference> confirm(List<Difference> suspects) throws ClusterException, InterruptedException {
         var open = suspects.stream().map(suspect -> suspect.id().id()).collect(Collectors.toCollection(HashSet::new));
         if (!open.isEmpty()) {
             topic.readFrom(offsets, (id, _) -> open.remove(id));

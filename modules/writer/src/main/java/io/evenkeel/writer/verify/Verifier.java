@@ -2,19 +2,19 @@ package io.evenkeel.writer.verify;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.compare.Difference;
+import io.evenkeel.elasticsearch.compare.FullPass;
+import io.evenkeel.elasticsearch.compare.IndexPair;
+import io.evenkeel.elasticsearch.compare.IndexResult;
+import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.DocumentReader;
 import io.evenkeel.writer.Obstacle;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.Progress;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.Inspector;
 import io.evenkeel.writer.checkpoint.TopicState;
 import io.evenkeel.writer.checkpoint.WriterClients;
-import io.evenkeel.writer.compare.Difference;
-import io.evenkeel.writer.compare.FullPass;
-import io.evenkeel.writer.compare.IndexPair;
-import io.evenkeel.writer.compare.IndexResult;
-import io.evenkeel.writer.elasticsearch.DocumentId;
-import io.evenkeel.writer.elasticsearch.DocumentReader;
 import io.evenkeel.writer.rejected.RejectedWrites;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,9 +48,9 @@ public final class Verifier {
     private final TopicLookup topic;
     private final TopicRecheck recheck;
 
-    /** @throws ObstacleException if a copy cannot be read, or needs a restore */
+    /** @throws ClusterException if a copy cannot be read, or needs a restore */
     public Verifier(WriterClients clients, QueuedIndex index, Progress progress)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         this.clients = clients;
         this.index = index;
         primary = InspectedCopy.read(clients, index.copies().getFirst());
@@ -105,22 +105,22 @@ public final class Verifier {
     }
 
     /** Compares the counts, a random sample, and what has changed since the last comparison. */
-    public IndexResult sample() throws ObstacleException, InterruptedException {
+    public IndexResult sample() throws ClusterException, InterruptedException {
         return follow(Duration.ZERO);
     }
 
     /** The same, but it takes no new sample while the last one is younger than this, and nothing differs. */
-    IndexResult follow(Duration sampleEvery) throws ObstacleException, InterruptedException {
+    IndexResult follow(Duration sampleEvery) throws ClusterException, InterruptedException {
         return new Round(this).follow(sampleEvery);
     }
 
     /** Compares every document. */
-    public FullResult compareAll() throws ObstacleException, InterruptedException {
+    public FullResult compareAll() throws ClusterException, InterruptedException {
         return new Round(this).compareAll(differences -> differences);
     }
 
     /** The same, but it hands each chunk of differences to a repair. The result has those that remain. */
-    public FullResult compareAll(FullPass.Sink repair) throws ObstacleException, InterruptedException {
+    public FullResult compareAll(FullPass.Sink repair) throws ClusterException, InterruptedException {
         return new Round(this).compareAll(differences -> {
             repair.accept(differences);
             return findAgain(Difference.ids(differences));
@@ -128,20 +128,20 @@ public final class Verifier {
     }
 
     /** Those of these documents that differ now. */
-    List<Difference> findAgain(List<DocumentId> ids) throws ObstacleException, InterruptedException {
+    List<Difference> findAgain(List<DocumentId> ids) throws ClusterException, InterruptedException {
         recheck.begin();
         return recheck.confirm(pair.findSuspects(ids));
     }
 
     /** Reads the whole topic. Leaves out the documents that were written again since they were compared. */
-    public Findings consultTopic(List<Difference> differences) throws ObstacleException, InterruptedException {
+    public Findings consultTopic(List<Difference> differences) throws ClusterException, InterruptedException {
         var found = topic.findLast(idsOf(differences));
         return new Findings(explain(differences, found, findRejections(idsOf(differences))), found.ends());
     }
 
     /** Reads only the newest records, and the dead letters only if they could decide a failover. */
     List<Finding> consultRecent(List<Difference> differences, long documents)
-            throws ObstacleException, InterruptedException {
+            throws ClusterException, InterruptedException {
         var ids = idsOf(differences);
         boolean areMany = Difference.count(differences) > QueueReading.Comparison.tolerated(documents) / 2;
         return ids.isEmpty()
@@ -177,13 +177,13 @@ public final class Verifier {
     /**
      * The offsets below which both copies have applied all records.
      *
-     * @throws ObstacleException if a copy is no longer the one that was inspected
+     * @throws ClusterException if a copy is no longer the one that was inspected
      */
-    public List<Long> readApplied() throws ObstacleException, InterruptedException {
+    public List<Long> readApplied() throws ClusterException, InterruptedException {
         return TopicState.combine(readApplied(primary), readApplied(standby), Math::min);
     }
 
-    private List<Long> readApplied(InspectedCopy copy) throws ObstacleException, InterruptedException {
+    private List<Long> readApplied(InspectedCopy copy) throws ClusterException, InterruptedException {
         var now = new Inspector(clients, copy.copy()).inspectData();
         if (now.checkpoint().generation() != copy.generation()
                 || !now.index().members().keySet().containsAll(copy.inspection().index().members().keySet())) {

@@ -4,11 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.evenkeel.events.login.Login;
-import io.evenkeel.writer.ClusterAccess;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.elasticsearch.ClusterClient;
-import io.evenkeel.writer.elasticsearch.TargetIndex;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.bulk.Write;
+import io.evenkeel.elasticsearch.client.ClusterAccess;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.index.IndexClient;
+import io.evenkeel.elasticsearch.login.Login;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -77,10 +78,10 @@ final class BulkTargetIT {
     }
 
     private boolean write(ClusterClient client) {
-        var target = new BulkTarget(new TargetIndex(client, "products", false), "products", false);
+        var target = new BulkTarget(new IndexClient(client, "products", false), "products", false);
         try {
             return target.send(WRITES, () -> events.add("fence")).getFirst().isTaken();
-        } catch (ObstacleException _) {
+        } catch (ClusterException _) {
             return false;
         }
     }

@@ -1,9 +1,9 @@
 package io.evenkeel.writer.bulk;
 
-import io.evenkeel.writer.QueuedIndex;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.TestCopies;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -3,9 +3,9 @@ package io.evenkeel.writer.checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.facts.Coverage;
+import io.evenkeel.elasticsearch.compare.IndexResult;
+import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.events.json.Json;
-import io.evenkeel.writer.compare.IndexResult;
-import io.evenkeel.writer.elasticsearch.DocumentId;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

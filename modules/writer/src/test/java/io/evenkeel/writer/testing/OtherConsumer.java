@@ -2,6 +2,7 @@ package io.evenkeel.writer.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.elasticsearch.testing.TwoClusters;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.consumer.KafkaConsumer;

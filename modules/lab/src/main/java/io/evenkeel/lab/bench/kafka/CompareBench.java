@@ -3,6 +3,8 @@ package io.evenkeel.lab.bench.kafka;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.text.Counts;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.events.kafka.TopicBootstrap;
 import io.evenkeel.lab.bench.Bench;
 import io.evenkeel.lab.bench.BenchOptions;
@@ -12,8 +14,6 @@ import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.writer.WriterSetup;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.process.ChildProcess;
-import io.evenkeel.writer.ObstacleException;
-import io.evenkeel.writer.Progress;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.lag.QueueReader;
@@ -153,7 +153,7 @@ public final class CompareBench implements Bench {
 
         /** The standby gets as many other documents as it loses, so only the sample can find the loss. */
         private Figure tryToFindLoss(String what, WriterClients clients, QueuedIndex index)
-                throws ObstacleException, InterruptedException {
+                throws ClusterException, InterruptedException {
             options.log(what);
             var standby = clusters.subList(1, 2);
             send(IntStream.range(0, documents / 50).mapToObj(id -> "{\"delete\": {\"_id\": \"" + 50 * id + "\"}}\n"),

@@ -1,0 +1,168 @@
+package io.evenkeel.elasticsearch.bulk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.Answer;
+import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * The body of one request, and the rules for its answer. No I/O.
+ *
+ * @param index where the writes must end up, unless they append: then a rollover or a pipeline may choose another
+ */
+public record BulkRequest(List<Write> writes, String index, boolean appends) {
+
+    /** Logins, missing indices, load and timeouts. A proxy answers 502 or 504 for a node that is gone. */
+    private static final Set<Integer> NEVER_THE_DOCUMENT = Set.of(401, 403, 404, 408, 429, 502, 503, 504);
+    private static final Pattern STORED_VERSION = Pattern.compile("(?s).*current version \\[(\\d+)]");
+
+    public byte[] body() {
+        var body = new ByteArrayOutputStream();
+        for (var write : writes) {
+            byte[] source = write.source();
+            String action = appends || write.condition() instanceof Write.Absent ? "create" : "index";
+            body.writeBytes(("{\"" + (source == null ? "delete" : action) + "\":{\"_id\":\"").getBytes(UTF_8));
+            body.writeBytes(JsonStringEncoder.getInstance().quoteAsUTF8(write.id()));
+            if (write.routing() != null) {
+                body.writeBytes("\",\"routing\":\"".getBytes(UTF_8));
+                body.writeBytes(JsonStringEncoder.getInstance().quoteAsUTF8(write.routing()));
+            }
+            body.writeBytes(("\"" + (appends ? "" : fields(write.condition())) + "}}\n").getBytes(UTF_8));
+            if (source != null) {
+                body.writeBytes(onOneLine(source));
+                body.write('\n');
+            }
+        }
+        return body.toByteArray();
+    }
+
+    private static String fields(Write.Condition condition) {
+        return switch (condition) {
+            // An equal version must win: a direct write raises the stored one by 1, which is that of the next record.
+            case Write.Version(long number) -> ",\"version_type\":\"external_gte\",\"version\":" + number;
+            case Write.Unchanged(long seqNo, long term) -> ",\"if_seq_no\":" + seqNo + ",\"if_primary_term\":" + term;
+            case Write.Absent _ -> "";
+        };
+    }
+
+    /** Valid JSON has line breaks only between tokens. Writing it again instead could change its numbers. */
+    public static byte[] onOneLine(byte[] json) {
+        byte[] line = json.clone();
+        for (int i = 0; i < line.length; i++) {
+            if (line[i] == '"') {
+                i = endOfString(line, i);
+            } else if (line[i] == '/' && i + 1 < line.length) {
+                // Elasticsearch accepts comments. One that ends at a line break would hide the rest of the document.
+                int end = endOfComment(line, i);
+                Arrays.fill(line, i, end + 1, (byte) ' ');
+            } else if (isLineBreak(line[i])) {
+                line[i] = ' ';
+            }
+        }
+        return line;
+    }
+
+    /** A line break in a string is invalid, but must not add an action to the request. */
+    private static int endOfString(byte[] json, int start) {
+        int end = start + 1;
+        for (boolean isEscaped = false; end < json.length && (isEscaped || json[end] != '"'); end++) {
+            isEscaped = !isEscaped && json[end] == '\\';
+            if (isLineBreak(json[end])) {
+                json[end] = ' ';
+            }
+        }
+        return end;
+    }
+
+    private static int endOfComment(byte[] json, int start) {
+        boolean isBlock = json[start + 1] == '*';
+        int end = start + 1;
+        while (end < json.length - 1
+                && !(isBlock ? end > start + 2 && json[end - 1] == '*' && json[end] == '/' : isLineBreak(json[end]))) {
+            end++;
+        }
+        return end;
+    }
+
+    private static boolean isLineBreak(byte character) {
+        return character == '\n' || character == '\r';
+    }
+
+    /** One outcome for each write. */
+    public List<WriteOutcome> evaluate(Answer answer) {
+        if (!answer.isSuccess()) {
+            return writes.size() == 1 || isNeverTheDocument(answer)
+                    ? Collections.nCopies(writes.size(), failure(answer, writes.getFirst()))
+                    : deferAll("the cluster answers " + answer.status() + " to a request with " + writes.size()
+                            + " writes");
+        }
+        var items = answer.body().path("items").valueStream().flatMap(JsonNode::valueStream).toList();
+        if (items.size() != writes.size()) {
+            return deferAll("the cluster answers " + items.size() + " of " + writes.size() + " writes");
+        }
+        return IntStream.range(0, items.size())
+                .mapToObj(i -> evaluate(new Answer(items.get(i).path("status").asInt(), items.get(i)), writes.get(i)))
+                .toList();
+    }
+
+    private List<WriteOutcome> deferAll(String reason) {
+        return Collections.nCopies(writes.size(), new WriteOutcome.Deferred(ClusterException.Kind.STALLED, reason));
+    }
+
+    private WriteOutcome evaluate(Answer item, Write write) {
+        boolean isConflict = item.status() == 409 && item.errorType().equals("version_conflict_engine_exception");
+        // A 404 without an error is the delete of a document that does not exist.
+        if (!item.isSuccess() && !isConflict && (item.status() != 404 || item.body().has("error"))) {
+            return failure(item, write);
+        }
+        if (!item.body().path("_id").asText(write.id()).equals(write.id())) {
+            return new WriteOutcome.Refused("an ingest pipeline has changed the id, which is not supported");
+        }
+        if (appends) {
+            return new WriteOutcome.Applied();
+        }
+        if (item.body().path("result").asText().equals("noop")) {
+            return new WriteOutcome.Refused("an ingest pipeline has dropped the document");
+        }
+        String actual = item.body().at(isConflict ? "/error/index" : "/_index").asText();
+        if (!actual.equals(index)) {
+            return new WriteOutcome.Refused(
+                    "the write went to index " + actual + " instead of " + index + ". Check the ingest pipeline");
+        }
+        if (!isConflict) {
+            return new WriteOutcome.Applied();
+        }
+        if (!(write.condition() instanceof Write.Version)) {
+            return new WriteOutcome.Deferred(ClusterException.Kind.STALLED, "a document has changed since it was read");
+        }
+        var stored = STORED_VERSION.matcher(item.error());
+        return stored.lookingAt() ? new WriteOutcome.Outdated(Long.parseLong(stored.group(1))) : failure(item, write);
+    }
+
+    private static WriteOutcome failure(Answer answer, Write write) {
+        String reason = answer.status() == 413
+                ? "413: the document is larger than http.max_content_length of the cluster"
+                : Redaction.of(answer.error(), write.source());
+        if (!isNeverTheDocument(answer)) {
+            return new WriteOutcome.Refused(reason);
+        }
+        var kind = answer.failure().kind() == ClusterException.Kind.REFUSED
+                ? ClusterException.Kind.REFUSED
+                : ClusterException.Kind.STALLED;
+        return new WriteOutcome.Deferred(kind, reason);
+    }
+
+    private static boolean isNeverTheDocument(Answer answer) {
+        return NEVER_THE_DOCUMENT.contains(answer.status())
+                || answer.errorType().matches("cluster_block_exception|.*timeout.*");
+    }
+}

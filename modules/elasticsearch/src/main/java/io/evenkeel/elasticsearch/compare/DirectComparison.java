@@ -1,0 +1,119 @@
+package io.evenkeel.elasticsearch.compare;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.Coverage;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.index.Digester;
+import io.evenkeel.elasticsearch.index.DocumentReader;
+import io.evenkeel.elasticsearch.index.IndexClient;
+import io.evenkeel.elasticsearch.index.Storage;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares an index that has no topic. It takes two steps, so that many indices can share one wait for writes in
+ * flight. For one use.
+ */
+public final class DirectComparison {
+
+    /** The clusters, as the examples name them. */
+    public record Names(ClusterId primary, ClusterId standby) {}
+
+    /** The second step. */
+    @FunctionalInterface
+    public interface Pending {
+        IndexResult finish() throws ClusterException, InterruptedException;
+    }
+
+    private static final Duration USUAL_REFRESH = Duration.ofSeconds(1);
+
+    private final IndexPair pair;
+    private final Names names;
+    private final Duration maxLag;
+    private final Progress progress;
+    private final TimedRecheck recheck;
+    private final SortedSet<String> examples = new TreeSet<>();
+    private long differing;
+
+    /** @param maxLag how long a write may take to reach the other cluster */
+    public DirectComparison(IndexPair pair, Names names, Duration maxLag, Progress progress) {
+        this.pair = pair;
+        this.names = names;
+        this.maxLag = maxLag;
+        this.progress = progress;
+        recheck = new TimedRecheck(pair, maxLag, progress);
+    }
+
+    /** The result for an index that only one cluster has. */
+    public static IndexResult ofMissing(IndexClient existing, boolean isInPrimary, Names names)
+            throws ClusterException {
+        long documents = new DocumentReader(existing, Storage.read(existing), Digester.PLAIN).count(DocumentReader.ALL);
+        return new IndexResult(isInPrimary ? documents : 0, isInPrimary ? 0 : documents, Coverage.all(documents),
+                documents, 0, 0, List.of("the index is only in " + (isInPrimary ? names.primary() : names.standby())),
+                List.of());
+    }
+
+    public Pending sample() throws ClusterException {
+        var sizes = pair.count();
+        var sample = pair.sample();
+        var deadline = Deadline.after(maxLag);
+        return () -> {
+            add(recheck.confirm(sample.suspects(), deadline));
+            long surplus = sample.size() == null ? 0 : recheck.confirmSurplus(sizes, deadline);
+            if (differing == 0 && surplus != 0) {
+                examples.add(IndexResult.describeSurplus(surplus, names.primary(), names.standby()));
+            }
+            differing = Math.max(differing, Math.abs(surplus));
+            return result(sizes, sample.size());
+        };
+    }
+
+    public IndexResult compareAll() throws ClusterException, InterruptedException {
+        return result(new FullPass(pair, recheck, progress).run(this::add), null);
+    }
+
+    private void add(List<Difference> differences) {
+        differing += Difference.count(differences);
+        differences.stream()
+                .limit(IndexResult.EXAMPLES - examples.size())
+                .forEach(found -> examples.add(found.describe(names.primary(), names.standby())));
+    }
+
+    private IndexResult result(IndexPair.Sizes sizes, @Nullable Long sampled) {
+        boolean hasSource = pair.left().storage().hasSource() && pair.right().storage().hasSource();
+
+        var coverage = new Coverage(sizes.larger(), 0, sampled).without(hasSource ? pair.unread() : sizes.larger());
+        return new IndexResult(sizes.left(), sizes.right(), coverage, differing, recheck.undecided(), 0,
+                List.copyOf(examples),
+                Stream.of(pair.left(), pair.right())
+                        .flatMap(side -> describeLimits(side.storage(), sampled))
+                        .distinct()
+                        .toList());
+    }
+
+    private Stream<String> describeLimits(Storage storage, @Nullable Long sampled) {
+        var limits = new ArrayList<String>();
+        if (storage.altersSource()) {
+            limits.add(storage.hasSource()
+                    ? "Only what the index keeps in _source was compared."
+                    : "The index keeps no _source, so only the ids were compared.");
+        }
+        var refresh = storage.refreshInterval();
+        if (refresh == null || refresh.compareTo(Collections.max(List.of(maxLag, USUAL_REFRESH))) > 0) {
+            limits.add(
+                    "Its refresh_interval is long or off, so writes since the last refresh were NOT compared. Refresh it in both clusters first.");
+        }
+        if (sampled != null && storage.maxHits() < IndexPair.SAMPLE_SIZE) {
+            limits.add("Its max_result_window has limited the sample.");
+        }
+        return limits.stream();
+    }
+}

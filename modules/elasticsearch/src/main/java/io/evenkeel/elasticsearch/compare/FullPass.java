@@ -1,0 +1,114 @@
+package io.evenkeel.elasticsearch.compare;
+
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.index.Digester;
+import io.evenkeel.elasticsearch.index.DocumentId;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Compares every document of two indices, in bounded memory. For one use.
+ *
+ * <p>
+ * It reads both sides in the order of their disks, which is several times faster than getting documents by id. Each
+ * document belongs to one of two million buckets. The left side adds its fingerprint to that bucket, and the right side
+ * subtracts it. If a bucket is not 0 in the end, a second listing finds its ids, and only these are compared one by
+ * one.
+ */
+public final class FullPass {
+
+    /** How many differences are in memory at most, apart from one page. */
+    public static final int CHUNK = 10_000;
+
+    /** 16 MiB. */
+    private static final int BUCKETS = 1 << 21;
+
+    @FunctionalInterface
+    public interface Sink {
+        void accept(List<Difference> differences) throws ClusterException, InterruptedException;
+    }
+
+    private final IndexPair pair;
+    private final Recheck recheck;
+    private final Progress progress;
+    private final long[] sums = new long[BUCKETS];
+    private final BitSet unequal = new BitSet(BUCKETS);
+    private final Map<DocumentId, Difference> suspects = new HashMap<>();
+    private long listed;
+
+    public FullPass(IndexPair pair, Recheck recheck, Progress progress) {
+        this.pair = pair;
+        this.recheck = recheck;
+        this.progress = progress;
+    }
+
+    /** Returns the sizes at its start. */
+    public IndexPair.Sizes run(Sink sink) throws ClusterException, InterruptedException {
+        recheck.begin();
+        var sizes = pair.count();
+        list("comparing", sizes, true, this::sumUp);
+        IntStream.range(0, BUCKETS).filter(bucket -> sums[bucket] != 0).forEach(unequal::set);
+        if (!unequal.isEmpty()) {
+            recheck.begin();
+            list("finding the documents that may differ", sizes, false, page -> inspect(page, sink));
+            confirm(sink);
+        }
+        return sizes;
+    }
+
+    private void list(String step, IndexPair.Sizes sizes, boolean withContent, Slices.Visitor visitor)
+            throws ClusterException, InterruptedException {
+        String task = pair.left().index().name() + ": " + step;
+        long total = sizes.left() + sizes.right() + 1;
+        listed = 0;
+        new Slices(pair, withContent).read(page -> {
+            visitor.visit(page);
+            listed += page.documents().size();
+            progress.report(task, Math.min(listed, total - 1), total);
+        });
+        progress.report(task, 1, 1);
+    }
+
+    private void sumUp(Slices.Page page) {
+        for (var document : page.documents()) {
+            long hash = Digester.hash(document.getKey());
+            long summand = Digester.mix(hash + Digester.mix(pair.fingerprint(document.getValue())));
+            sums[bucketOf(hash)] += page.isLeft() ? summand : -summand;
+            if (!page.hasContent()) {
+                unequal.set(bucketOf(hash));
+            }
+        }
+    }
+
+    private static int bucketOf(long hash) {
+        return Math.floorMod(hash, BUCKETS);
+    }
+
+    /** Reads both sides again, because the list is as old as its scroll. */
+    private void inspect(Slices.Page page, Sink sink) throws ClusterException, InterruptedException {
+        var ids = page.documents()
+                .stream()
+                .map(Map.Entry::getKey)
+                .filter(id -> unequal.get(bucketOf(Digester.hash(id))))
+                .distinct()
+                .toList();
+        (page.isLeft() ? pair.findSuspects(ids) : pair.findOnlyRight(ids))
+                .forEach(found -> suspects.put(found.id(), found));
+        if (suspects.size() >= CHUNK) {
+            confirm(sink);
+            recheck.begin();
+        }
+    }
+
+    private void confirm(Sink sink) throws ClusterException, InterruptedException {
+        var confirmed = recheck.confirm(List.copyOf(suspects.values()));
+        suspects.clear();
+        if (!confirmed.isEmpty()) {
+            sink.accept(confirmed);
+        }
+    }
+}

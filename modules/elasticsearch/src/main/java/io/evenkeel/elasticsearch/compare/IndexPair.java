@@ -1,0 +1,134 @@
+package io.evenkeel.elasticsearch.compare;
+
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.DocumentReader;
+import io.evenkeel.elasticsearch.index.IndexClient;
+import io.evenkeel.elasticsearch.index.Storage;
+import io.evenkeel.elasticsearch.index.StoredDocument;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Two indices that should have the same documents. For one thread.
+ *
+ * @param scope the query for the documents that both should have
+ * @param origin says from a version which write has made a document, if versions can say that. Two documents with the
+ *     same origin are equal, even if a pipeline has given them different content
+ */
+public record IndexPair(DocumentReader left, DocumentReader right, Map<String, ?> scope,
+        LongFunction<OptionalLong> origin) {
+
+    public static final LongFunction<OptionalLong> UNKNOWN_ORIGIN = _ -> OptionalLong.empty();
+    /**
+     * From each side. If 2 % of the documents are wrong, fewer than one in 50,000 samples of this size shows 1 % or
+     * less.
+     */
+    public static final int SAMPLE_SIZE = 3_000;
+
+    /** Very large documents get a smaller sample instead of a late one. */
+    private static final Duration SAMPLE_WITHIN = Duration.ofSeconds(20);
+    private static final int SAMPLE_STEP = 500;
+
+    public record Sizes(long left, long right) {
+
+        public long larger() {
+            return Math.max(left, right);
+        }
+
+        public long surplusLeft() {
+            return left - right;
+        }
+    }
+
+    /** @param size the documents that were drawn from the larger side; null if these were all */
+    public record Sample(List<Difference> suspects, @Nullable Long size) {}
+
+    public static IndexPair read(IndexClient left, IndexClient right, LongFunction<OptionalLong> origin)
+            throws ClusterException {
+        var inLeft = Storage.read(left);
+        var inRight = Storage.read(right);
+        var digester = inLeft.digesterWith(inRight);
+        return new IndexPair(new DocumentReader(left, inLeft, digester), new DocumentReader(right, inRight, digester),
+                DocumentReader.ALL, origin);
+    }
+
+    public Sizes count() throws ClusterException {
+        return new Sizes(left.count(scope), right.count(scope));
+    }
+
+    /** How many documents were too large to compare their content. */
+    public long unread() {
+        return Stream.concat(left.unread().stream(), right.unread().stream()).distinct().count();
+    }
+
+    /** Looks for random documents of each side in the other one. */
+    public Sample sample() throws ClusterException {
+        var inLeft = left.draw(scope, SAMPLE_SIZE);
+        var inRight = right.draw(scope, SAMPLE_SIZE);
+        var deadline = Deadline.after(SAMPLE_WITHIN);
+        int drawn = Math.max(inLeft.ids().size(), inRight.ids().size());
+        var fromLeft = new ArrayList<Difference>();
+        var fromRight = new ArrayList<Difference>();
+        int read = 0;
+        while (read < drawn && (read == 0 || !deadline.hasPassed())) {
+            fromLeft.addAll(findSuspects(step(inLeft, read)));
+            fromRight.addAll(findOnlyRight(step(inRight, read)));
+            read = Math.min(drawn, read + SAMPLE_STEP);
+        }
+        var suspects = Stream.concat(weighed(fromLeft, inLeft, read), weighed(fromRight, inRight, read))
+                .collect(Collectors.toMap(Difference::id, found -> found, (first, _) -> first));
+        boolean isAll = read == drawn && inLeft.isComplete() && inRight.isComplete();
+        return new Sample(List.copyOf(suspects.values()), isAll ? null : Long.valueOf(read));
+    }
+
+    private static List<DocumentId> step(DocumentReader.Draw draw, int from) {
+        return draw.ids().stream().skip(from).limit(SAMPLE_STEP).distinct().toList();
+    }
+
+    private static Stream<Difference> weighed(List<Difference> found, DocumentReader.Draw draw, int read) {
+        return found.stream().map(each -> each.weighing((double) draw.total() / Math.min(read, draw.ids().size())));
+    }
+
+    /** Reads these documents on both sides, as they are now. */
+    public List<Difference> findSuspects(List<DocumentId> ids) throws ClusterException {
+        var inLeft = left.get(ids);
+        var inRight = right.get(ids);
+        return ids.stream()
+                .map(id -> new Difference(id, inLeft.get(id), inRight.get(id), 1))
+                .filter(pair -> !areEqual(pair.left(), pair.right()))
+                .toList();
+    }
+
+    /** For ids from the right side: any other difference is also found from the left. */
+    List<Difference> findOnlyRight(List<DocumentId> ids) throws ClusterException {
+        var inLeft = left.getVersions(ids);
+        return findSuspects(ids.stream().filter(id -> !inLeft.containsKey(id)).toList());
+    }
+
+    private boolean areEqual(@Nullable StoredDocument one, @Nullable StoredDocument other) {
+        if (one == null || other == null) {
+            return one == null && other == null;
+        }
+        var ofOne = origin.apply(one.version());
+        var ofOther = origin.apply(other.version());
+        if (one.content() == null || other.content() == null) {
+            return ofOne.equals(ofOther);
+        }
+        return one.content().matches(other.content()) || (ofOne.isPresent() && ofOne.equals(ofOther));
+    }
+
+    /** Two documents with the same fingerprint are equal. */
+    long fingerprint(StoredDocument document) {
+        return origin.apply(document.version())
+                .orElse(document.content() == null ? 0 : document.content().fingerprint());
+    }
+}

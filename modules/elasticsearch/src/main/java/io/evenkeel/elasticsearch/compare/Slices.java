@@ -1,0 +1,111 @@
+package io.evenkeel.elasticsearch.compare;
+
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.DocumentReader;
+import io.evenkeel.elasticsearch.index.Storage;
+import io.evenkeel.elasticsearch.index.StoredDocument;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/** Reads all shards of two indices side by side, and hands their pages to the calling thread. For one use. */
+final class Slices {
+
+    /** Each has one search context. */
+    private static final int READERS_PER_SIDE = 2;
+    private static final long POLL_MILLIS = 50;
+
+    /** @param hasContent false if only the ids and versions were read */
+    record Page(boolean isLeft, boolean hasContent, List<Map.Entry<DocumentId, StoredDocument>> documents) {}
+
+    @FunctionalInterface
+    interface Visitor {
+        void visit(Page page) throws ClusterException, InterruptedException;
+    }
+
+    private final IndexPair pair;
+    private final boolean withContent;
+    private final BlockingQueue<Page> pages = new ArrayBlockingQueue<>(2 * READERS_PER_SIDE);
+    /** Instead of an interrupt, which would keep a reader from closing its search context. */
+    private volatile boolean stopped;
+
+    Slices(IndexPair pair, boolean withContent) {
+        this.pair = pair;
+        this.withContent = withContent;
+    }
+
+    /** A shard whose documents are too large for a page is listed again from its start, without content. */
+    void read(Visitor visitor) throws ClusterException, InterruptedException {
+        try (var threads =
+                Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("compare-", 0).daemon().factory())) {
+            try {
+                var readers = new ArrayList<Future<Boolean>>();
+                for (var side : List.of(pair.left(), pair.right())) {
+                    var shards = new ConcurrentLinkedQueue<>(side.storage().shards());
+                    IntStream.range(0, READERS_PER_SIDE)
+                            .forEach(_ -> readers.add(threads.submit(() -> read(side, shards))));
+                }
+                while (isReading(readers) || !pages.isEmpty()) {
+                    var page = pages.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                    if (page != null) {
+                        visitor.visit(page);
+                    }
+                }
+            } finally {
+                stopped = true;
+            }
+        }
+    }
+
+    private static boolean isReading(List<Future<Boolean>> readers) throws ClusterException {
+        // In this order, a reader cannot fail unseen.
+        boolean isReading = !readers.stream().allMatch(Future::isDone);
+        for (var reader : readers) {
+            if (reader.state() == Future.State.FAILED) {
+                if (reader.exceptionNow() instanceof ClusterException failed) {
+                    throw failed;
+                }
+                throw new IllegalStateException("failed to read a shard: " + reader.exceptionNow(),
+                        reader.exceptionNow());
+            }
+        }
+        return isReading;
+    }
+
+    private boolean read(DocumentReader side, Queue<Storage.Shard> shards)
+            throws ClusterException, InterruptedException {
+        for (var shard = shards.poll(); shard != null && !stopped; shard = shards.poll()) {
+            try {
+                scroll(side, shard, withContent);
+            } catch (ClusterException failed) {
+                if (!withContent || !ClusterClient.isTooLarge(failed)) {
+                    throw failed;
+                }
+                scroll(side, shard, false);
+            }
+        }
+        return !stopped;
+    }
+
+    private void scroll(DocumentReader side, Storage.Shard shard, boolean hasContent)
+            throws ClusterException, InterruptedException {
+        side.scroll(shard, pair.scope(), hasContent, documents -> {
+            var page = new Page(side.equals(pair.left()), hasContent, documents);
+            boolean isTaken = false;
+            while (!isTaken && !stopped) {
+                isTaken = pages.offer(page, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            }
+            return !stopped;
+        });
+    }
+}

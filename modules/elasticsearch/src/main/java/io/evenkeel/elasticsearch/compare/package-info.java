@@ -1,0 +1,5 @@
+/** Compares the documents of any two indices, while writes continue. It only reads, and needs no Kafka. */
+@NullMarked
+package io.evenkeel.elasticsearch.compare;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,115 @@
+package io.evenkeel.elasticsearch.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.evenkeel.elasticsearch.client.Sources;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Leaves out of a definition what changes no answer, and what each version fills in by itself. No I/O. */
+public final class Canonical {
+
+    /** The settings that change what a search returns or a write stores, with their defaults. */
+    private static final Map<String, String> SETTINGS = Map.ofEntries(Map.entry("max_result_window", "10000"),
+            Map.entry("max_inner_result_window", "100"), Map.entry("max_rescore_window", "10000"),
+            Map.entry("max_docvalue_fields_search", "100"), Map.entry("max_script_fields", "32"),
+            Map.entry("max_terms_count", "65536"), Map.entry("max_regex_length", "1000"),
+            Map.entry("highlight.max_analyzed_offset", "1000000"), Map.entry("query.default_field", "*"),
+            Map.entry("query_string.lenient", "false"), Map.entry("default_pipeline", "_none"),
+            Map.entry("final_pipeline", "_none"), Map.entry("search.default_pipeline", "_none"),
+            Map.entry("mapping.coerce", "true"), Map.entry("mapping.ignore_malformed", "false"),
+            Map.entry("mapping.ignore_above", "2147483647"), Map.entry("mapping.total_fields.limit", "1000"),
+            Map.entry("mapping.depth.limit", "20"), Map.entry("mapping.nested_objects.limit", "10000"),
+            Map.entry("hidden", "false"), Map.entry("knn", "false"), Map.entry("mode", "standard"));
+    /** These count as a whole. */
+    private static final List<String> SECTIONS = List.of("analysis", "similarity", "sort");
+    private static final Map<String, String> MAPPING_DEFAULTS =
+            Map.of("dynamic", "true", "date_detection", "true", "numeric_detection", "false", "subobjects", "true");
+    /** Elasticsearch 8 and 9 write different graphs into the mapping of a vector that names none. */
+    private static final Set<String> DEFAULT_GRAPHS = Set.of("hnsw", "int8_hnsw", "bbq_hnsw");
+    private static final List<String> NOTES = List.of("_meta", "description", "version", "deprecated", "created_date",
+            "created_date_millis", "modified_date", "modified_date_millis");
+
+    private Canonical() {}
+
+    /** @param setting its name below {@code index} */
+    public static boolean changesAnswers(String setting) {
+        return SETTINGS.containsKey(setting);
+    }
+
+    /** @param settings those below {@code index} */
+    static ObjectNode settings(JsonNode settings) {
+        var kept = JsonNodeFactory.instance.objectNode();
+        SECTIONS.stream().filter(settings::has).forEach(section -> kept.set(section, settings.get(section)));
+        SETTINGS.forEach((key, byDefault) -> {
+            var value = settings.has(key) ? settings.path(key) : settings.at("/" + key.replace('.', '/'));
+            var single = value.size() == 1 && value.isArray() ? value.path(0) : value;
+            kept.set(key,
+                    single.isArray() ? single : kept.textNode(single.isValueNode() ? single.asText() : byDefault));
+        });
+        return kept;
+    }
+
+    static ObjectNode mapping(JsonNode mapping) {
+        var kept = copy(mapping.has("_doc") ? mapping.path("_doc") : mapping);
+        kept.remove(List.of("_meta", "_data_stream_timestamp"));
+        MAPPING_DEFAULTS.forEach((key, byDefault) -> {
+            if (!kept.has(key)) {
+                kept.put(key, byDefault);
+            }
+        });
+        if (kept.has("_source")) {
+            kept.set("_source", Sources.asTree(kept.path("_source")));
+        }
+        cleanFields(kept.withObjectProperty("properties"));
+        return kept;
+    }
+
+    private static void cleanFields(JsonNode fields) {
+        for (var each : fields) {
+            if (each instanceof ObjectNode field) {
+                field.putIfAbsent("type", field.textNode("object"));
+                field.remove("meta");
+                var graph = field.path("index_options");
+                if (DEFAULT_GRAPHS.contains(graph.path("type").asText()) && graph.path("m").asInt(16) == 16
+                        && graph.path("ef_construction").asInt(100) == 100) {
+                    field.remove("index_options");
+                }
+                cleanFields(field.path("properties"));
+                cleanFields(field.path("fields"));
+            }
+        }
+    }
+
+    /** Which index gets the writes differs while one cluster has rolled over and the other one has not. */
+    static ObjectNode alias(JsonNode alias) {
+        return copy(alias).remove(List.of("is_write_index", "is_hidden"));
+    }
+
+    /** An index template, a component template or a legacy one. */
+    public static ObjectNode template(JsonNode template) {
+        var content = template.has("template") ? template.path("template") : template;
+        var kept = copy(template).retain("index_patterns", "composed_of", "priority", "order");
+        kept.put("data_stream", template.has("data_stream"));
+        kept.putIfAbsent("composed_of", kept.arrayNode());
+        kept.set("settings", settings(content.at("/settings/index")));
+        kept.set("mappings", mapping(content.path("mappings")));
+        kept.set("aliases", copy(content.path("aliases")));
+        return kept;
+    }
+
+    public static ObjectNode pipeline(JsonNode pipeline) {
+        return copy(pipeline).remove(NOTES);
+    }
+
+    /** Whether the engine has installed it. Such templates and pipelines differ between versions. */
+    public static boolean isBuiltIn(JsonNode definition) {
+        return definition.at("/_meta/managed").asBoolean() && definition.at("/_meta/package").isMissingNode();
+    }
+
+    private static ObjectNode copy(JsonNode node) {
+        return node instanceof ObjectNode object ? object.deepCopy() : JsonNodeFactory.instance.objectNode();
+    }
+}

@@ -1,0 +1,228 @@
+package io.evenkeel.elasticsearch.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.facts.DefinitionDifference;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.index.Rollover;
+import io.evenkeel.elasticsearch.index.Storage;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the definitions of some indices, and those of the whole clusters. The logins need
+ * {@code view_index_metadata} on the indices. What they may not read besides is left out. For one use.
+ */
+public final class DefinitionComparison {
+
+    /** By what they list: the APIs of Elasticsearch and of OpenSearch. */
+    private static final SortedMap<String, List<String>> ACCOUNTS =
+            new TreeMap<>(Map.of("users", List.of("/_security/user", "/_plugins/_security/api/internalusers"), "roles",
+                    List.of("/_security/role", "/_plugins/_security/api/roles")));
+    private static final JsonNode PRESENT = JsonNodeFactory.instance.objectNode();
+    private static final JsonNode MISSING = JsonNodeFactory.instance.missingNode();
+
+    /**
+     * @param unmatched the names for which neither cluster has an index
+     * @param differences first those that break searches
+     * @param notCompared what was left out, and why
+     */
+    public record Result(List<IndexMatch> indices, List<String> unmatched, List<DefinitionDifference> differences,
+            List<String> notCompared) {}
+
+    private final ClusterClient primary;
+    private final ClusterClient standby;
+    private final List<DefinitionDifference> found = new ArrayList<>();
+    private final List<String> notCompared = new ArrayList<>();
+    /** Many indices share a template or a pipeline. */
+    private final Set<String> visited = new HashSet<>();
+
+    public DefinitionComparison(ClusterClient primary, ClusterClient standby) {
+        this.primary = primary;
+        this.standby = standby;
+    }
+
+    /** @param names of indices, aliases or data streams, or patterns */
+    public Result compare(List<String> names) throws ClusterException {
+        var matches = new TreeMap<String, IndexMatch>();
+        var unmatched = new ArrayList<String>();
+        for (String name : names) {
+            var inPrimary = IndexGroup.read(primary, name);
+            var inStandby = IndexGroup.read(standby, name);
+            if (inPrimary.isEmpty() && inStandby.isEmpty()) {
+                unmatched.add(name);
+            }
+            IndexMatch.of(name, inPrimary, inStandby).forEach(match -> matches.putIfAbsent(match.name(), match));
+        }
+        for (var match : matches.values()) {
+            compareIndex(match, matches.values());
+        }
+        compareMetadata(matches.values());
+        compareAccounts();
+        found.sort(Comparator.comparing(difference -> !difference.breaksSearches()));
+        return new Result(List.copyOf(matches.values()), unmatched, found, notCompared);
+    }
+
+    private void compareIndex(IndexMatch match, Collection<IndexMatch> all) throws ClusterException {
+        var differences = new Differences(match.asked(), found);
+        String prefix = match.name() + ": ";
+        var one = match.primary();
+        var other = match.standby();
+        if (one == null || other == null) {
+            differences.add(prefix + "the index", one == null ? MISSING : PRESENT, other == null ? MISSING : PRESENT,
+                    false);
+            // An alias of many indices still works without one of them.
+            var opposite =
+                    all.stream().flatMap(each -> Stream.ofNullable(one == null ? each.primary() : each.standby()));
+            compareAliases(differences, prefix, one, other,
+                    opposite.flatMap(IndexGroup::names).collect(Collectors.toSet())::contains);
+            return;
+        }
+        // A shrink keeps the old name of an index as its alias, and each cluster shrinks at its own time.
+        var names = List.of(one.index().name(), one.newest(), other.index().name(), other.newest());
+        compareAliases(differences, prefix, one, other,
+                alias -> names.contains(alias) || (match.rollsOver() && Rollover.number(alias) > 0));
+        differences.compare(prefix + "settings", Canonical.settings(one.settings()),
+                Canonical.settings(other.settings()));
+        var mapping = Canonical.mapping(one.readMapping());
+        if (match.rollsOver()) {
+            notCompared.add("the mappings and settings of the older indices of " + match.name());
+        }
+        // After a rollover, dynamic fields return one by one.
+        differences.compareMapping(prefix + "mappings", mapping, Canonical.mapping(other.readMapping()),
+                match.rollsOver() && IndexGroup.isDynamic(mapping));
+    }
+
+    /** @param isHarmless for a name that only one cluster has as an alias */
+    private static void compareAliases(Differences differences, String prefix, @Nullable IndexGroup one,
+            @Nullable IndexGroup other, Predicate<String> isHarmless) {
+        var own = one == null ? MISSING : one.aliases();
+        var theirs = other == null ? MISSING : other.aliases();
+        for (String alias : Differences.keys(own, theirs)) {
+            String path = prefix + "aliases." + alias;
+            if (own.has(alias) && theirs.has(alias)) {
+                differences.compare(path, Canonical.alias(own.path(alias)), Canonical.alias(theirs.path(alias)));
+            } else if (!isHarmless.test(alias) && !alias.startsWith(Mark.ALIAS_PREFIX)) {
+                differences.add(path, own.has(alias) ? PRESENT : MISSING, theirs.has(alias) ? PRESENT : MISSING, true);
+            }
+        }
+    }
+
+    private void compareMetadata(Collection<IndexMatch> matches) throws ClusterException {
+        List<ClusterMetadata> both;
+        try {
+            both = List.of(ClusterMetadata.read(primary), ClusterMetadata.read(standby));
+        } catch (ClusterException failed) {
+            if (failed.kind() != ClusterException.Kind.REFUSED && !ClusterClient.isTooLarge(failed)) {
+                throw failed;
+            }
+            notCompared.add("templates, pipelines and scripts, which need the cluster privilege monitor. "
+                    + failed.getMessage());
+            return;
+        }
+        for (var match : matches) {
+            var differences = new Differences(match.asked(), found);
+            match.sides()
+                    .flatMap(side -> Storage.pipelines(side.settings()).stream())
+                    .forEach(id -> comparePipeline(differences, id, both));
+            match.sides()
+                    .map(side -> side.settings().path("provided_name").asText().startsWith(".ds-")
+                            ? match.name()
+                            : side.newest())
+                    .flatMap(name -> both.stream().flatMap(cluster -> cluster.findTemplates(name)))
+                    .forEach(path -> compareTemplate(differences, path, both));
+        }
+        var scripts = new Differences(null, found);
+        var own = both.getFirst().scripts();
+        var theirs = both.getLast().scripts();
+        Differences.keys(own, theirs)
+                .forEach(id -> scripts.compareCode("scripts." + id, own.path(id), theirs.path(id)));
+    }
+
+    private void compareTemplate(Differences differences, String path, List<ClusterMetadata> both) {
+        var templates = both.stream().map(cluster -> cluster.template(path)).toList();
+        if (!visited.add(path)
+                || templates.stream().allMatch(each -> each.isMissingNode() || Canonical.isBuiltIn(each))) {
+            return;
+        }
+        if (templates.contains(MISSING)) {
+            differences.add(path, presence(templates.getFirst()), presence(templates.getLast()), false);
+            return;
+        }
+        var canonical = templates.stream().map(Canonical::template).toList();
+        differences.compare(path, canonical.getFirst(), canonical.getLast());
+        canonical.stream()
+                .flatMap(template -> Storage.pipelines(template.path("settings")).stream())
+                .forEach(id -> comparePipeline(differences, id, both));
+    }
+
+    private void comparePipeline(Differences differences, String id, List<ClusterMetadata> both) {
+        String path = "pipelines." + id;
+        var pipelines = both.stream().map(cluster -> cluster.pipeline(id)).toList();
+        if (!visited.add(path)) {
+            return;
+        }
+        if (pipelines.stream().anyMatch(each -> !each.isMissingNode() && !Canonical.isBuiltIn(each))) {
+            if (pipelines.contains(MISSING)) {
+                differences.add(path, presence(pipelines.getFirst()), presence(pipelines.getLast()), false);
+            } else {
+                differences.compareCode(path, Canonical.pipeline(pipelines.getFirst()),
+                        Canonical.pipeline(pipelines.getLast()));
+            }
+        }
+        both.stream()
+                .flatMap(cluster -> cluster.findCalls(id))
+                .forEach(call -> comparePipeline(differences, call, both));
+    }
+
+    private static JsonNode presence(JsonNode definition) {
+        return definition.isMissingNode() ? MISSING : PRESENT;
+    }
+
+    private void compareAccounts() throws ClusterException {
+        for (var kind : ACCOUNTS.entrySet()) {
+            var own = readNames(primary, kind.getValue());
+            var theirs = readNames(standby, kind.getValue());
+            if (own.isEmpty() || theirs.isEmpty()) {
+                notCompared.add("users and roles: security is off, or a login may not read them");
+                return;
+            }
+            new Differences(null, found).compare(kind.getKey(), own.get(), theirs.get());
+        }
+    }
+
+    /** Only the names, and without those that the engine brings. */
+    private static Optional<JsonNode> readNames(ClusterClient cluster, List<String> paths) throws ClusterException {
+        for (String path : paths) {
+            var answer = cluster.get(path);
+            // Without security, each engine gives another error, and one of them is 500.
+            if (answer.status() == 429 || answer.status() > 501) {
+                throw answer.failure();
+            }
+            if (answer.isSuccess()) {
+                var names = JsonNodeFactory.instance.objectNode();
+                answer.body()
+                        .propertyStream()
+                        .filter(account -> Stream.of("/metadata/_reserved", "/reserved", "/static")
+                                .noneMatch(flag -> account.getValue().at(flag).asBoolean()))
+                        .forEach(account -> names.set(account.getKey(), PRESENT));
+                return Optional.of(names);
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,16 @@
+package io.evenkeel.elasticsearch.index;
+
+import org.jspecify.annotations.Nullable;
+
+/** @param routing null unless the document was written with custom routing */
+public record DocumentId(String id, @Nullable String routing) {
+
+    public static DocumentId of(String id) {
+        return new DocumentId(id, null);
+    }
+
+    @Override
+    public String toString() {
+        return routing == null ? id : id + " (routing " + routing + ")";
+    }
+}

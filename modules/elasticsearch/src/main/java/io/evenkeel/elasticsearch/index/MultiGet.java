@@ -1,0 +1,76 @@
+package io.evenkeel.elasticsearch.index;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads documents by id in real time, so it needs no refresh. Only this class builds {@code _mget}. Immutable. */
+public final class MultiGet {
+
+    private final IndexClient index;
+    private final boolean readsSource;
+    private final String parameters;
+    private final Set<String> ignoredErrors;
+
+    private MultiGet(IndexClient index, boolean readsSource, String parameters, Set<String> ignoredErrors) {
+        this.index = index;
+        this.readsSource = readsSource;
+        this.parameters = parameters;
+        this.ignoredErrors = ignoredErrors;
+    }
+
+    /** Reads only the routing, the version and the sequence number of each document. */
+    public static MultiGet withoutSource(IndexClient index) {
+        return new MultiGet(index, false, "_source=false", Set.of());
+    }
+
+    /** Also reads the whole {@code _source}, including its vectors. */
+    public static MultiGet withSource(IndexClient index, Storage storage) {
+        return new MultiGet(index, true, storage.hidesVectors() ? "_source_exclude_vectors=false" : "_source=true",
+                Set.of());
+    }
+
+    /** Reads only the shard copies on the node with this id. */
+    public MultiGet onNode(String node) {
+        return new MultiGet(index, readsSource, parameters + "&preference=_only_nodes:" + node, ignoredErrors);
+    }
+
+    /** If the index requires routing, an id without routing counts as not found. By default, it is an error. */
+    public MultiGet ignoringMissingRouting() {
+        return new MultiGet(index, readsSource, parameters, Set.of("routing_missing_exception"));
+    }
+
+    /**
+     * Returns the documents that exist, by the id that was requested. The stored routing of a document can differ from
+     * the requested one, if both lead to the same shard.
+     *
+     * @throws ClusterException if a shard has not responded, or the response {@linkplain ClusterClient#isTooLarge is
+     *     too large}
+     */
+    public Map<DocumentId, JsonNode> get(List<DocumentId> ids) throws ClusterException {
+        if (ids.isEmpty()) {
+            return Map.of();
+        }
+        String path = index.path() + "/_mget?" + parameters;
+        var request = Map.of("docs", ids.stream().map(MultiGet::toItem).toList());
+        var answer = readsSource && ids.size() > 1
+                ? index.cluster().postForSmallAnswer(path, request)
+                : index.cluster().post(path, request);
+        var documents = ShardResponses.requireAllDocuments(answer, index.name(), ids.size(), ignoredErrors);
+        var found = new LinkedHashMap<DocumentId, JsonNode>();
+        for (int i = 0; i < ids.size(); i++) {
+            if (documents.get(i).path("found").asBoolean()) {
+                found.put(ids.get(i), documents.get(i));
+            }
+        }
+        return found;
+    }
+
+    private static Map<String, String> toItem(DocumentId id) {
+        return id.routing() == null ? Map.of("_id", id.id()) : Map.of("_id", id.id(), "routing", id.routing());
+    }
+}

@@ -1,0 +1,164 @@
+package io.evenkeel.elasticsearch.testing;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.elasticsearch.Engine;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabProcesses;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Two real clusters of one node each, with a common folder for snapshots.
+ *
+ * <p>
+ * {@code -Dengine=opensearch-3} tests another engine of the lab. {@code -DstandbyEngine} sets only that of the standby.
+ */
+public final class TwoClusters implements AutoCloseable {
+
+    public static final ClusterId PRIMARY = new ClusterId("primary");
+    public static final ClusterId STANDBY = new ClusterId("standby");
+    public static final List<ClusterId> BOTH = List.of(PRIMARY, STANDBY);
+
+    private final LabProcesses processes;
+    private final List<ElasticsearchNode> nodes = new ArrayList<>();
+    private final List<URI> urls;
+    private final List<ElasticsearchDistribution> distributions;
+    private final Path password;
+
+    /** Starts the shared clusters at the first call. */
+    private static final class Shared {
+        static final TwoClusters CLUSTERS = start();
+
+        private static TwoClusters start() {
+            try {
+                var clusters = new TwoClusters(Files.createTempDirectory("evenkeel-test-clusters"));
+                Runtime.getRuntime().addShutdownHook(new Thread(clusters::close, "stop-clusters"));
+                clusters.awaitGreen();
+                return clusters;
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+        }
+    }
+
+    /** The running clusters that the tests of a JVM share. Do not close them: they stop with the JVM. */
+    public static TwoClusters shared() {
+        return Shared.CLUSTERS;
+    }
+
+    /** Returns before the nodes are up. */
+    public TwoClusters(Path folder) throws IOException {
+        this(folder, Map.of());
+    }
+
+    /** @param limits further settings of the nodes */
+    public TwoClusters(Path folder, Map<String, String> limits) throws IOException {
+        processes = LabProcesses.over(folder);
+        String engine = System.getProperty("engine", "elasticsearch-9");
+        String standbyEngine = System.getProperty("standbyEngine", engine);
+        var first = unpack(folder, engine);
+        distributions = List.of(first,
+                standbyEngine.equals(engine)
+                        ? first
+                        : unpack(Files.createDirectory(folder.resolve("standby")), standbyEngine));
+        password = Files.writeString(folder.resolve("password"), NodeLogin.PASSWORD);
+        var snapshots = Files.setPosixFilePermissions(Files.createDirectory(folder.resolve("snapshots")),
+                PosixFilePermissions.fromString("rwxrwxrwx"));
+        var settings = new HashMap<>(limits);
+        settings.put("path.repo", snapshots.toString());
+        for (var cluster : BOTH) {
+            int transport = FreePorts.find();
+            nodes.add(new ElasticsearchNode(
+                    new ElasticsearchNodeSpec(cluster.value(), cluster.value(), "127.0.0.1", FreePorts.find(),
+                            transport, List.of("master", "data", "ingest"), "a", Map.of(),
+                            List.of("127.0.0.1:" + transport), List.of(cluster.value()),
+                            ElasticsearchNodeSpec.DEFAULT_HEAP_MB, settings),
+                    distributions.get(BOTH.indexOf(cluster)), processes));
+        }
+        nodes.forEach(ElasticsearchNode::start);
+        urls = nodes.stream().map(ElasticsearchNode::url).toList();
+    }
+
+    private static ElasticsearchDistribution unpack(Path folder, String engine) {
+        return ElasticsearchDistribution.unpack(folder,
+                Engine.valueOf(engine.toUpperCase(Locale.ROOT).replace('-', '_')), List.of("127.0.0.1"));
+    }
+
+    /** A third cluster, with the engine of the primary. Returns when it is green. */
+    public ElasticsearchNode startAnother(ElasticsearchNodeSpec spec) {
+        var node = new ElasticsearchNode(spec, distributions.getFirst(), processes);
+        node.start();
+        ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(5), _ -> {});
+        return node;
+    }
+
+    public Engine engine(ClusterId cluster) {
+        return distributions.get(BOTH.indexOf(cluster)).engine();
+    }
+
+    /** Empty unless its engine is secured. */
+    public Optional<Path> certificate(ClusterId cluster) {
+        return Optional.of(distributions.get(BOTH.indexOf(cluster)))
+                .filter(own -> own.engine().isSecured())
+                .map(ElasticsearchDistribution::certificate);
+    }
+
+    public void awaitGreen() {
+        nodes.forEach(node -> ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(5), _ -> {}));
+    }
+
+    /** The keys of a login in the configuration. A node without security ignores it. */
+    public String login() {
+        return "user: %s, password: {file: %s}".formatted(NodeLogin.USER, password);
+    }
+
+    /** The keys of a cluster in the configuration, apart from its addresses. */
+    public String access() {
+        return login() + certificate(PRIMARY).map(file -> ", caCertificate: " + file).orElse("");
+    }
+
+    /** Whether the engine has ingest processors and reindex, as in {@code .ci/full queue-pipelines}. */
+    public static boolean hasAllModules() {
+        return System.getProperty("engine.zip") != null;
+    }
+
+    public LabProcesses processes() {
+        return processes;
+    }
+
+    public ElasticsearchNode node(ClusterId cluster) {
+        return nodes.get(BOTH.indexOf(cluster));
+    }
+
+    public URI url(ClusterId cluster) {
+        return urls.get(BOTH.indexOf(cluster));
+    }
+
+    /** Throws unless the request succeeds. */
+    public JsonNode call(ClusterId cluster, String method, String path, String body) {
+        return TestJson.tree(Indices.call(url(cluster), method, path, body));
+    }
+
+    @Override
+    public void close() {
+        processes.close();
+    }
+}

@@ -1,0 +1,141 @@
+package io.evenkeel.integration.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.rights.Right;
+import io.evenkeel.events.rights.Rights;
+import io.evenkeel.events.rights.Role;
+import io.evenkeel.testkit.kafka.SecuredKafka;
+import io.evenkeel.testkit.kafka.SecuredListener;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabProcesses;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code evenkeel run} on a broker whose logins, certificates and rights change. */
+@Tag("long")
+final class SecuredPipelineFaultIT {
+
+    private static final Duration LIMIT = Duration.ofMinutes(4);
+
+    @TempDir
+    private Path folder;
+
+    private final Topics topics = new Topics("acme.");
+    private final int port = FreePorts.find();
+    private LabProcesses processes;
+    private SecuredKafka kafka;
+    private PipelineBench bench;
+    private Path password;
+    private Path trusted;
+
+    @BeforeEach
+    void start() throws Exception {
+        processes = LabProcesses.over(folder.resolve("kafka"));
+        kafka = new SecuredKafka(processes, 1);
+        bench = PipelineBench.withoutBroker(folder.resolve("bench"), List.of("only"));
+        password = Files.writeString(folder.resolve("password"), "first");
+        trusted = Files.copy(kafka.listener().certificate(), folder.resolve("trusted.pem"));
+    }
+
+    @AfterEach
+    void stop() {
+        bench.close();
+        kafka.close();
+        processes.close();
+    }
+
+    private String configuration() throws Exception {
+        return Files.writeString(folder.resolve("evenkeel.yaml"),
+                """
+                        kafka:
+                          bootstrapServers: %s
+                          topicPrefix: acme.
+                          replicationFactor: 1
+                          stateFolder: %s
+                          properties: {%s}
+                        schemaRegistry: {url: "%s", autoRegister: true}
+                        vantages: [{name: a, zone: a}]
+                        clusters: [{id: only, seeds: ["http://127.0.0.1:1"]}]
+                        metrics: {port: %d}
+                        """.formatted(kafka.listener().bootstrapServers(), folder.resolve("state"),
+                        SecuredListener.properties(
+                                kafka.listener().clientSettings("run", "${file:" + password + "}", trusted)),
+                        bench.registry().url(), port))
+                .toString();
+    }
+
+    /** What {@code /ready} answers: status and reasons. */
+    private String ready() throws Exception {
+        try (var http = HttpClient.newHttpClient()) {
+            var answer = http.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/ready")).build(),
+                    HttpResponse.BodyHandlers.ofString());
+            return answer.statusCode() + " " + answer.body();
+        }
+    }
+
+    private void awaitReady(ChildProcess run, String... words) {
+        await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> assertThat(ready()).contains(words));
+        assertThat(run.isAlive()).isTrue();
+    }
+
+    @Test
+    void runNamesWhatKafkaRefusesAndGoesOnWithoutARestart() throws Exception {
+        var run = bench.evenkeel("run", List.of("run", "--config", configuration()));
+        awaitReady(run, "503", "Kafka refuses the login");
+        kafka.users().addUser("run", "first", Rights.acls("run", Role.RUN, topics));
+        awaitReady(run, "200");
+
+        var settings = new Right(ResourceType.TOPIC, List.of("acme."), true, Set.of(AclOperation.DESCRIBE_CONFIGS));
+        kafka.users().revoke(settings.acls("run"));
+        awaitReady(run, "503", "--operation DescribeConfigs --topic acme.");
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(PipelineBench.call(0, "alerts", "--config", configuration()))
+                        .contains("lacks rights on Kafka"));
+        kafka.users().grant(settings.acls("run"));
+        awaitReady(run, "200");
+
+        var transactions = Rights.of(Role.RUN, topics).getLast();
+        kafka.users().revoke(transactions.acls("run"));
+        awaitReady(run, "503",
+                "kafka-acls.sh --add --allow-principal User:run --operation Write --transactional-id acme.");
+        kafka.users().grant(transactions.acls("run"));
+        awaitReady(run, "200");
+
+        kafka.users().setPassword("run", "second");
+        kafka.restart();
+        awaitReady(run, "503", "Kafka refuses the login");
+        Files.writeString(password, "second");
+        awaitReady(run, "200");
+
+        kafka.listener().renewCertificate();
+        kafka.restart();
+        awaitReady(run, "503", "TLS handshake");
+        // Many tools delete a file before they write the new one.
+        Files.delete(trusted);
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("no Kafka client yet"));
+        Files.copy(kafka.listener().certificate(), trusted);
+        awaitReady(run, "200");
+
+        assertThat(PipelineBench.call(1, "doctor", "--config", configuration()))
+                .contains("no agent of vantage a is running", "evenkeel agent --config FILE --vantage a")
+                .doesNotContain("FAIL  kafka", "FAIL  pipeline", "FAIL  schema registry");
+    }
+}

@@ -1,0 +1,174 @@
+package io.evenkeel.integration.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.actions.MarkAlias;
+import io.evenkeel.actions.elasticsearch.AdminAccess;
+import io.evenkeel.actions.elasticsearch.CanaryAlias;
+import io.evenkeel.channels.secret.Secrets;
+import io.evenkeel.cli.Evenkeel;
+import io.evenkeel.core.action.CallResult;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.elasticsearch.login.Login;
+import io.evenkeel.server.access.ClusterRole;
+import io.evenkeel.server.access.Preparation;
+import io.evenkeel.server.config.ClusterLogin;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.elasticsearch.Engine;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabProcesses;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+
+/** What {@code doctor} says about the logins of a real Elasticsearch 8, and what they allow. */
+@EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "downloads a server")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class SecuredDoctorFaultIT {
+
+    private static final List<String> HOSTS = List.of("127.79.1.1");
+    private static final String AWS_ENDPOINT = "aws.endpointUrl";
+
+    @AutoClose
+    private LabProcesses processes;
+    private ElasticsearchDistribution distribution;
+    private ElasticsearchNode node;
+
+    @BeforeAll
+    void startNode() throws IOException {
+        processes = LabProcesses.over(Files.createTempDirectory("evenkeel-doctor-"));
+        distribution = ElasticsearchDistribution.unpack(processes.folder(), Engine.ELASTICSEARCH_8, HOSTS);
+        node = new ElasticsearchNode(ElasticsearchNodeSpec.alone("node", "shop", HOSTS.getFirst(),
+                FreePorts.find(HOSTS), FreePorts.find(HOSTS), "zone-a"), distribution, processes);
+        node.start();
+        ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(5), _ -> {});
+        Indices.fill(node.url(), 0);
+        Indices.call(node.url(), "PUT", "/_security/user/shop", "{\"password\": \"not-a-secret\", \"roles\": []}");
+        var config = ConfigFile.read(writeConfig(ClusterRole.ADMIN, "orders"));
+        new Preparation(config, config.clusters().subList(0, 1), List.of("shop"))
+                .create(cluster -> cluster.credentials(Login.of(NodeLogin.HEADER)), System.out::println);
+    }
+
+    /** The check of Route 53 must not call the real AWS. */
+    @BeforeEach
+    void redirectAws() {
+        System.setProperty(AWS_ENDPOINT, "http://127.0.0.1:1");
+    }
+
+    @AfterEach
+    void restoreAws() {
+        System.clearProperty(AWS_ENDPOINT);
+    }
+
+    @Test
+    void thePreparedPrivilegesAreEnoughAndMissingOnesAreNamed() throws IOException {
+        Indices.call(node.url(), "PUT", "/reviews.2026", "");
+        Indices.call(node.url(), "PUT", "/sales-1", "{\"aliases\": {\"sales\": {}}}");
+        Indices.call(node.url(), "PUT", "/internal", "{\"settings\": {\"index.hidden\": true}}");
+
+        assertThat(doctor(ClusterRole.ADMIN, "orders"))
+                .doesNotContain("login lacks ", "is not checked", "a read of the agents fails")
+                .contains("primary has indices that no check covers: products, reviews.2026, sales-1. ");
+        assertThat(doctor(ClusterRole.AGENT, "sales")).contains("primary: the admin login lacks manage on the cluster",
+                "primary: the admin login lacks manage on evenkeel-readable-search",
+                "primary has indices that no check covers: orders, products, reviews.2026. ");
+    }
+
+    @Test
+    void theMarkNeedsOnlyThePreparedPrivileges() throws IOException, InterruptedException {
+        try (var admin = mark(ClusterRole.ADMIN); var agent = mark(ClusterRole.AGENT)) {
+            assertThat(agent.read()).isInstanceOf(MarkAlias.Unread.class).asString().contains("Denied");
+            assertThat(admin.read()).isInstanceOf(MarkAlias.Seen.class);
+            assertThat(admin.set()).isInstanceOf(CallResult.Done.class);
+            assertThat(statusForAnApplication()).isEqualTo(200);
+            assertThat(Indices.call(node.url(), "GET", "/evenkeel-canary/_alias", ""))
+                    .contains("evenkeel-readable-search");
+
+            assertThat(admin.read()).isInstanceOfSatisfying(MarkAlias.Seen.class,
+                    seen -> assertThat(seen.present()).isTrue());
+            assertThat(admin.remove()).isInstanceOf(CallResult.Done.class);
+            assertThat(statusForAnApplication()).isEqualTo(404);
+
+            // As standby.md sets it by hand.
+            Indices.call(node.url(), "POST", "/_aliases", """
+                    {"actions": [{"add":
+                      {"index": "evenkeel-canary", "alias": "evenkeel-readable-search", "is_hidden": true}}]}""");
+            assertThat(admin.read()).hasFieldOrPropertyWithValue("present", true);
+            Indices.call(node.url(), "DELETE", "/evenkeel-canary/_alias/evenkeel-readable-search", "");
+            assertThat(admin.read()).hasFieldOrPropertyWithValue("present", false);
+        }
+    }
+
+    private MarkAlias mark(ClusterRole role) throws IOException {
+        var login = Login.of("ApiKey " + Files.readString(keyFile(role)).strip());
+        return new CanaryAlias(new AdminAccess(new ClusterId("primary"), List.of(node.url()), login, NodeLogin::tls),
+                Indices.CANARY_INDEX, new ServiceId("search"), new CanaryAlias.Uuids(_ -> true, _ -> false));
+    }
+
+    private int statusForAnApplication() throws IOException, InterruptedException {
+        var request = HttpRequest.newBuilder(node.url().resolve("/evenkeel-readable-search/_count"))
+                .header("Authorization",
+                        new ClusterLogin("shop", Secrets.known("the test", "not-a-secret")).authorization());
+        try (var http = NodeLogin.http().build()) {
+            return http.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode();
+        }
+    }
+
+    private Path writeConfig(ClusterRole admin, String compared) throws IOException {
+        return Files.writeString(processes.folder().resolve("evenkeel.yaml"), """
+                kafka: {bootstrapServers: "127.0.0.1:1"}
+                schemaRegistry: {url: "http://127.0.0.1:1"}
+                vantages: [{name: a, zone: a}]
+                clusters:
+                  - id: primary
+                    seeds: ["%s"]
+                    caCertificate: %s
+                    apiKey: {file: %s}
+                    admin: {apiKey: {file: %s}}
+                  - {id: standby, seeds: ["http://127.0.0.1:1"]}
+                services:
+                  - name: search
+                    primary: primary
+                    standby: standby
+                    dns: {strategy: health-check, healthCheckId: h, checkRecords: false}
+                    indices: [{name: %s, filledBy: external, timeField: at}]
+                """.formatted(node.url(), distribution.certificate(), keyFile(ClusterRole.AGENT), keyFile(admin),
+                compared));
+    }
+
+    private String doctor(ClusterRole admin, String compared) throws IOException {
+        var config = writeConfig(admin, compared);
+        var printed = new StringWriter();
+        var out = new PrintWriter(printed, true);
+        Evenkeel.commandLine()
+                .setOut(out)
+                .setErr(out)
+                .execute("doctor", "--before", "--timeout", "30s", "--config", config.toString());
+        System.out.println(printed);
+        return printed.toString();
+    }
+
+    private Path keyFile(ClusterRole role) {
+        return processes.folder().resolve(role + ".key");
+    }
+}

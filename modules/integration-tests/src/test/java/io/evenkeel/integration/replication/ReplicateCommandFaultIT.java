@@ -1,0 +1,111 @@
+package io.evenkeel.integration.replication;
+
+import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.evenkeel.events.json.Json;
+import io.evenkeel.replication.testing.FaultyProxy;
+import io.evenkeel.replication.testing.Shop;
+import io.evenkeel.replication.testing.ShopFixture;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The options, texts and exit codes of {@code evenkeel replicate}. The module {@code replication} tests the copying.
+ */
+final class ReplicateCommandFaultIT extends ShopFixture {
+
+    private final ShopCommands commands = new ShopCommands(shop, clusters);
+
+    @Test
+    void aDryRunChangesNothingAndARunPrintsWhatItHasCopied() throws IOException {
+        shop.call(PRIMARY, "PUT", "/_template/@", "{'index_patterns': ['@*']}");
+        shop.write("@", IntStream.range(0, 1_200), 1);
+
+        assertThat(commands.replicate(0, "--dry-run")).contains("create and fill", "Nothing was changed");
+        assertThat(shop.get(STANDBY, "/@*")).isEmpty();
+        assertThat(commands.replicate(0, "--once", "--refill", "mistyped")).contains("@: created in the target",
+                "templates.@: copied", "caught up", "1,200", "Nothing to refill");
+        assertThat(shop.get(STANDBY, "/@/_count").path("count").asInt()).isEqualTo(1_200);
+    }
+
+    @Test
+    void aStoppedIndexIsPrintedWithItsCauseAndItsRemedy() throws IOException {
+        replication.createAndCatchUp(10);
+        shop.change(STANDBY, "own=7");
+
+        assertThat(commands.replicate(1, "--once")).contains("@ is stopped: another program has written document own",
+                "--refill @");
+        for (String mode : List.of("--once", "--dry-run")) {
+            var index = Json.tree(commands.replicate(1, mode, "--output", "json")).at("/indices/0");
+            assertThat(index.at("/failure/code").asText()).isEqualTo("FOREIGN_WRITE");
+        }
+        assertThat(commands.replicate(0, "--once", "--refill", "@")).contains("keeps the old copy");
+        shop.assertEqual("@");
+    }
+
+    @Test
+    void aRejectedDocumentAndAConflictingTemplateAreNamed() throws IOException {
+        shop.call(PRIMARY, "PUT", "/_template/@", "{'index_patterns': ['@*'], 'order': 1}");
+        shop.call(STANDBY, "PUT", "/_template/@", "{'index_patterns': ['@*'], 'order': 2}");
+        shop.change(PRIMARY, "3=1");
+        try (var proxy = new FaultyProxy(shop.target)) {
+            shop.target = proxy.url();
+            proxy.fault = (path, _) -> path.contains("/_bulk") ? 413 : 0;
+
+            assertThat(commands.replicate(1, "--once")).contains("the target rejects document 3",
+                    "templates.@ is not copied: the target has its own");
+        }
+    }
+
+    @Test
+    void noMatchExitsWith1AndAClosedIndexWith4() throws IOException {
+        assertThat(commands.replicate(1, "--once")).contains("The source has no index that matches @*");
+
+        shop.create("@", 1, "");
+        shop.call(PRIMARY, "POST", "/@/_close", "");
+        assertThat(commands.replicate(4, "--once")).contains("@ is waiting: it is closed in the source");
+    }
+
+    @Test
+    void theSameClusterTwiceExitsWith2() throws IOException {
+        assumeTrue(shop.apiKey(PRIMARY).isEmpty(), "the source would reject the API key of the target");
+        shop.target = shop.source;
+
+        assertThat(commands.replicate(2, "--once")).contains("the same cluster");
+    }
+
+    @Test
+    void aQueuedIndexAndOneThatCannotBeCopiedAreRefusedWithTheReason() throws IOException {
+        shop.create("@-queued", 1, "");
+        shop.create("@-filtered", 1, "'mappings': {'_source': {'excludes': ['text']}}");
+        var config = Files.writeString(clusters.processes().folder().resolve("queued.yaml"), shop.expand("""
+                kafka: {bootstrapServers: '127.0.0.1:1'}
+                schemaRegistry: {url: 'http://127.0.0.1:1'}
+                vantages: [{name: a, zone: a}]
+                clusters: [{id: a, seeds: ['http://127.0.0.1:2']}, {id: b, seeds: ['http://127.0.0.1:3']}]
+                services: [{name: search, primary: a, standby: b, indices: [{name: @-queued, filledBy: queue}],
+                            dns: {strategy: health-check, healthCheckId: none, checkRecords: false}}]
+                """));
+
+        assertThat(commands.replicate(1, "--once", "--config", config.toString()))
+                .contains("@-queued is refused: the queue fills it", "@-filtered is refused: its _source is filtered");
+        assertThat(shop.get(STANDBY, "/@*")).isEmpty();
+    }
+
+    @Test
+    void aProcessPrintsItsProgressAndHowToContinueAfterASignal() throws IOException {
+        replication.createAndCatchUp(10);
+        var process = commands.startReplicate();
+        shop.awaitLog("10 documents in 1 index");
+
+        process.stop(Shop.LIMIT);
+
+        assertThat(shop.log()).contains("The same command continues from here");
+    }
+}

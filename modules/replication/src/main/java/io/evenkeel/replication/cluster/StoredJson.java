@@ -1,0 +1,67 @@
+package io.evenkeel.replication.cluster;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.Owners;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.Registry;
+import io.evenkeel.replication.rules.ReplicationException;
+import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.UnreplicatedWrite;
+import java.io.IOException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JSON format of everything that replication stores in a cluster.
+ *
+ * <p>
+ * During an upgrade or a rollback, two versions share these documents. So a reader ignores unknown fields, and reads an
+ * unknown {@link FailureCode} as {@code UNKNOWN}. A missing number is an error, because 0 is a valid sequence number.
+ */
+public final class StoredJson {
+
+    /** The types of the documents, by their names in the compatibility baseline. No other type can be stored. */
+    public static final Map<String, Class<?>> TYPES = Map.of("position", Position.class, "registry", Registry.class,
+            "report", Report.class, "owners", Owners.class, "unreplicated", UnreplicatedWrite.class);
+
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .addModule(new JavaTimeModule())
+            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
+            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .build();
+
+    private StoredJson() {}
+
+    static byte[] write(Object value) {
+        if (!TYPES.containsValue(value.getClass())) {
+            throw new IllegalArgumentException(value.getClass() + " must be listed in StoredJson.TYPES");
+        }
+        try {
+            return JSON.writeValueAsBytes(value);
+        } catch (JsonProcessingException impossible) {
+            throw new IllegalStateException("failed to write " + value.getClass(), impossible);
+        }
+    }
+
+    /**
+     * @param source null if the response had no {@code _source}
+     * @param document its id, index and cluster, for the error
+     */
+    static <T> T read(byte @Nullable [] source, Class<T> type, String document) throws ReplicationException {
+        try {
+            return JSON.readValue(source, type);
+        } catch (IOException | IllegalArgumentException unreadable) {
+            throw new ReplicationException(FailureCode.STATE_UNREADABLE.because(
+                    "failed to read document " + document + ". Use the version of Evenkeel that has written it"),
+                    unreadable);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.evenkeel.replication.rules;
+
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.elasticsearch.ClusterException;
+
+/**
+ * A reason why replication cannot continue. A {@link Position} stores the failure that has stopped its shard.
+ *
+ * @param message only for operators, so it may be reworded at any time. It never has the content of a document
+ */
+public record Failure(FailureCode code, String message) {
+
+    public Failure {
+        requireNonNull(code, "code");
+        requireNonNull(message, "message");
+    }
+
+    /** What a failed request or check means for replication. */
+    public static Failure of(ClusterException failed) {
+        if (failed instanceof ReplicationException own) {
+            return own.failure();
+        }
+        var code = switch (failed.kind()) {
+            case UNAVAILABLE -> FailureCode.TRANSIENT;
+            case STALLED -> FailureCode.BATCH_DEFERRED;
+            case REFUSED -> FailureCode.BLOCKED;
+        };
+        return code.because(failed.getMessage());
+    }
+
+    public FailureCode.Effect effect() {
+        return code.effect();
+    }
+
+    public ReplicationException exception() {
+        return new ReplicationException(this, null);
+    }
+}

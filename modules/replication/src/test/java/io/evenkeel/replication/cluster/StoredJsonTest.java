@@ -1,0 +1,83 @@
+package io.evenkeel.replication.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.events.json.Json;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.ReplicationException;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two versions of Evenkeel can share the state of replication. {@code BaselineTest} checks the types themselves. */
+final class StoredJsonTest {
+
+    private static final String LINK = """
+            {"selectedBy": "shop*", "sourceCluster": "c", "sourceVersion": 7, "sourceUuid": "s",
+             "sourceCreatedAt": "2027-01-01T00:00:00Z", "targetUuid": "t", "targetCreatedAt": null,
+             "soleAliases": ["shop"], "isTurned": true MORE}""";
+
+    /** A document of each type. {@code MORE} ends each record, and stands for the fields of a newer version. */
+    private static final Map<String, String> DOCUMENTS = Map.of("position",
+            """
+                    {"source": {"history": "a", "term": 1, "copiedUpTo": 9, "deletedUpTo": 8 MORE},
+                     "target": {"history": "b", "ownUpTo": 9, "documents": 10, "claims": {"batches": [
+                       {"at": "2027-01-01T00:00:00Z", "claims": [{"id": "1", "replaces": 3, "digest": 42 MORE}] MORE}] MORE} MORE},
+                     "rejected": {"2": {"routing": null, "reason": "too large" MORE}},
+                     "outdated": [{"id": "3", "routing": "r" MORE}], "rewoundAt": null,
+                     "stopped": {"code": "FOREIGN_WRITE", "message": "any text" MORE} MORE}""",
+            "registry",
+            """
+                    {"links": {"shop-2": LINK}, "definitions": {"templates.shop": [1]}, "retired": [
+                      {"name": "shop-1", "uuid": "u", "at": "2027-01-01T00:00:00Z", "deleted": LINK, "mayExpire": true MORE}] MORE}""",
+            "report", """
+                    {"at": "2027-01-01T00:00:00Z", "state": "COPYING", "completeAsOf": null, "hasCaughtUp": true,
+                     "problem": null, "rejected": 0 MORE}""", "owners", """
+                    {"patterns": {"search": ["shop*"]} MORE}""", "unreplicated", """
+                    {"service": "search", "index": "shop", "aliases": [], "id": "1", "routing": null, "source": "e30=",
+                     "otherIndex": "u", "base": {"seqNo": 1, "primaryTerm": 1 MORE}, "wasAbsent": false,
+                     "savedAt": "2027-01-01T00:00:00Z" MORE}""");
+
+    static Set<String> types() {
+        return StoredJson.TYPES.keySet();
+    }
+
+    private static String document(String type, String newerFields) {
+        return DOCUMENTS.get(type).replace("LINK", LINK).replace("MORE", newerFields);
+    }
+
+    private static <T> T read(String json, Class<T> type) throws ReplicationException {
+        return StoredJson.read(json.getBytes(UTF_8), type, "under test");
+    }
+
+    @ParameterizedTest
+    @MethodSource("types")
+    void unknownFieldsAreIgnoredAtEachLevelAndKnownOnesAreKept(String type) throws ReplicationException {
+        var value = read(document(type, ", \"added\": {\"list\": [1]}"), StoredJson.TYPES.get(type));
+
+        assertThat(Json.tree(new String(StoredJson.write(value), UTF_8))).isEqualTo(Json.tree(document(type, "")));
+    }
+
+    @Test
+    void aStopWithAnUnknownCodeRemainsAStop() throws ReplicationException {
+        var stop = read(document("position", "").replace("FOREIGN_WRITE", "ADDED"), Position.class).stopped();
+
+        assertThat(stop).isEqualTo(FailureCode.UNKNOWN.because("any text"));
+        assertThat(stop.effect()).isEqualTo(FailureCode.Effect.STOP);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"copiedUpTo", "ownUpTo", "code"})
+    void aMissingNumberOrCodeIsNeverGuessed(String field) {
+        assertThatThrownBy(() -> read(document("position", "").replace(field, "renamed"), Position.class))
+                .isInstanceOfSatisfying(ReplicationException.class,
+                        failed -> assertThat(Failure.of(failed).code()).isEqualTo(FailureCode.STATE_UNREADABLE));
+    }
+}

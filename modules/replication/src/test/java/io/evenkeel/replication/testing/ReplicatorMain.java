@@ -1,0 +1,62 @@
+package io.evenkeel.replication.testing;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.evenkeel.elasticsearch.client.ClusterAccess;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.login.Login;
+import io.evenkeel.replication.ReplicationStatus;
+import io.evenkeel.replication.Replicator;
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.rules.Selection;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
+import java.net.URI;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A {@link Replicator} in its own process, which a test can kill or freeze. It prints each status as a line of JSON.
+ *
+ * <p>
+ * The arguments are the URLs of the source and the target, and the patterns.
+ */
+final class ReplicatorMain {
+
+    /** The environment variables with the {@code Authorization} header for each cluster. */
+    static final String SOURCE_AUTHORIZATION = "SOURCE_AUTHORIZATION";
+    static final String TARGET_AUTHORIZATION = "TARGET_AUTHORIZATION";
+    static final ObjectMapper JSON = JsonMapper.builder().addModule(new JavaTimeModule()).build();
+
+    private ReplicatorMain() {}
+
+    public static void main(String[] arguments) throws Exception {
+        var source = connect(URI.create(arguments[0]), System.getenv(SOURCE_AUTHORIZATION), "the source");
+        var target = connect(URI.create(arguments[1]), System.getenv(TARGET_AUTHORIZATION), "the target");
+        var settings = settings(Stream.of(arguments).skip(2).toList(), List.of());
+        var replicator = new Replicator(new Cluster(source), new Cluster(target), settings, InstantSource.system(),
+                System.out::println);
+        replicator.start();
+        ReplicationStatus printed = null;
+        while (true) {
+            var status = replicator.status();
+            if (!status.equals(printed)) {
+                System.out.println(JSON.writeValueAsString(status));
+                printed = status;
+            }
+            Thread.sleep(Duration.ofMillis(100));
+        }
+    }
+
+    /** The defaults of {@code evenkeel replicate}. */
+    static Replicator.Settings settings(List<String> patterns, List<String> resync) {
+        return new Replicator.Settings(new Selection(patterns, Set.of()), resync, 4, true);
+    }
+
+    static ClusterClient connect(URI url, String authorization, String name) {
+        return new ClusterClient(new ClusterAccess(List.of(url), Login.of(authorization), NodeLogin::tls), name);
+    }
+}

@@ -1,0 +1,239 @@
+package io.evenkeel.replication.testing;
+
+import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.elasticsearch.testing.TwoClusters;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.process.ChildCommand;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.LabException;
+import io.evenkeel.testkit.process.LabProcesses;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The indices of one test in two clusters. In texts, {@code @} is their prefix.
+ */
+public final class Shop implements AutoCloseable {
+
+    public static final Duration LIMIT = Duration.ofMinutes(2);
+
+    /** From replicate.md. */
+    private static final String SOURCE_ROLE =
+            """
+                    {'cluster': ['monitor'],
+                     'indices': [{'names': ['shop-*'], 'privileges': ['read', 'monitor', 'view_index_metadata', 'maintenance']}]}""";
+    private static final String TARGET_ROLE =
+            """
+                    {'cluster': ['monitor', 'manage_index_templates', 'manage_pipeline'],
+                     'indices': [{'names': ['shop-*', 'evenkeel-replication', 'evenkeel-retired-*'], 'privileges': ['manage', 'read', 'write']}]}""";
+
+    public final String name = "shop-" + UUID.randomUUID().toString().substring(0, 8);
+    public URI source;
+    public URI target;
+
+    private final URI primary;
+    private final URI standby;
+    private final LabProcesses processes;
+    private final Map<ClusterId, String> apiKeys = new HashMap<>();
+    private final List<ChildProcess> started = new ArrayList<>();
+
+    public Shop(TwoClusters clusters) {
+        this(clusters.url(PRIMARY), clusters.url(STANDBY), clusters.processes());
+        Map.of(PRIMARY, SOURCE_ROLE, STANDBY, TARGET_ROLE)
+                .forEach((cluster, role) -> clusters.certificate(cluster)
+                        .ifPresent(_ -> apiKeys.put(cluster, createKey(cluster, role))));
+    }
+
+    public Shop(URI primary, URI standby, LabProcesses processes) {
+        this.primary = primary;
+        this.standby = standby;
+        this.processes = processes;
+        source = primary;
+        target = standby;
+    }
+
+    /** The key with the least privileges that replication needs in this cluster. Empty unless it is secured. */
+    public Optional<String> apiKey(ClusterId cluster) {
+        return Optional.ofNullable(apiKeys.get(cluster));
+    }
+
+    /** Returns the encoded API key. */
+    public String createKey(ClusterId cluster, String role) {
+        return call(cluster, "POST", "/_security/api_key",
+                "{'name': '@', 'role_descriptors': {'replicate': " + role + "}}").path("encoded").asText();
+    }
+
+    public URI url(ClusterId cluster) {
+        return cluster.equals(PRIMARY) ? primary : standby;
+    }
+
+    public String expand(String text) {
+        return text.replace('\'', '"').replace("@", name);
+    }
+
+    /** Throws unless the request succeeds. */
+    public JsonNode call(ClusterId cluster, String method, String path, String body) {
+        return Json.tree(Indices.call(url(cluster), method, expand(path), expand(body)));
+    }
+
+    public JsonNode get(ClusterId cluster, String path) {
+        return Json.tree(Indices.send(url(cluster), "GET", expand(path), "").body());
+    }
+
+    public void create(String index, int shards, String rest) {
+        call(PRIMARY, "PUT", "/" + index, "{'settings': {'number_of_shards': %d, 'number_of_replicas': 0}%s}"
+                .formatted(shards, rest.isEmpty() ? "" : ", " + rest));
+    }
+
+    public void bulk(ClusterId cluster, String index, Stream<String> actions) {
+        for (var part : actions.gather(Gatherers.windowFixed(5_000)).toList()) {
+            var answer = call(cluster, "POST", "/" + index + "/_bulk?filter_path=errors,items.*.error",
+                    String.join("\n", part) + "\n");
+            assertThat(answer.path("errors").asBoolean()).as("%s", answer).isFalse();
+        }
+    }
+
+    public void write(String index, IntStream ids, int price) {
+        bulk(PRIMARY, index, ids.mapToObj(id -> "{'index': {'_id': '%d'}}\n{'price': %d}".formatted(id, price)));
+    }
+
+    public void delete(String index, IntStream ids) {
+        bulk(PRIMARY, index, ids.mapToObj(id -> "{'delete': {'_id': '" + id + "'}}"));
+    }
+
+    /**
+     * Changes the index {@code @}. For example, {@code 1=2 3=} sets the price of document 1, and deletes document 3.
+     */
+    public void change(ClusterId cluster, String changes) {
+        bulk(cluster, "@",
+                Stream.of(changes.split(" ", -1))
+                        .map(change -> change.split("=", -1))
+                        .map(parts -> parts[1].isEmpty()
+                                ? "{'delete': {'_id': '" + parts[0] + "'}}"
+                                : "{'index': {'_id': '%s'}}\n{'price': %s}".formatted(parts[0], parts[1])));
+    }
+
+    /** How the index differs from one with so many documents of price 1, in the form that {@link #change} takes. */
+    public String changes(ClusterId cluster, int documents) {
+        var found = new TreeMap<String, String>();
+        IntStream.range(0, documents).forEach(id -> found.put(String.valueOf(id), ""));
+        documents(cluster, "@").forEach((id, document) -> found.put(id, document.path("price").asText()));
+        return found.entrySet()
+                .stream()
+                .filter(each -> !each.getValue().equals("1"))
+                .map(Object::toString)
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Starts a JVM with the class path of the test. It is killed when the test ends. */
+    public ChildProcess launch(Class<?> main, List<String> arguments, Map<String, String> environment) {
+        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp",
+                System.getProperty("java.class.path"), main.getName()));
+        command.addAll(arguments);
+        String own = name + "-" + started.size();
+        started.add(
+                processes.start(new ChildCommand(own, command, environment, processes.folder(), processes.log(own))));
+        return started.getLast();
+    }
+
+    /** The output of all processes. */
+    public String log() throws IOException {
+        var text = new StringBuilder();
+        for (var process : started) {
+            text.append(Files.readString(process.log()));
+        }
+        return text.toString().replace(name, "@");
+    }
+
+    /** By id and routing. It shares no code with replication. */
+    public Map<String, JsonNode> documents(ClusterId cluster, String index) {
+        call(cluster, "POST", "/" + index + "/_refresh", "");
+        var documents = new HashMap<String, JsonNode>();
+        var page = call(cluster, "GET", "/" + index + "/_search?size=5000&scroll=1m&allow_partial_search_results=false",
+                "");
+        while (!page.at("/hits/hits").isEmpty()) {
+            page.at("/hits/hits")
+                    .forEach(hit -> documents.put(
+                            hit.path("_id").asText() + (hit.has("_routing") ? "/" + hit.path("_routing").asText() : ""),
+                            hit.path("_source")));
+            page = call(cluster, "POST", "/_search/scroll?scroll=1m", "{'scroll_id': " + page.path("_scroll_id") + "}");
+        }
+        call(cluster, "DELETE", "/_search/scroll", "{'scroll_id': " + page.path("_scroll_id") + "}");
+        return documents;
+    }
+
+    public static List<String> differences(Map<String, JsonNode> one, Map<String, JsonNode> other) {
+        return Stream.concat(one.keySet().stream(), other.keySet().stream())
+                .distinct()
+                .filter(id -> !Objects.equals(one.get(id), other.get(id)))
+                .limit(20)
+                .map(id -> id + ": " + one.get(id) + " and " + other.get(id))
+                .toList();
+    }
+
+    public void assertEqual(String index) {
+        assertThat(differences(documents(PRIMARY, index), documents(STANDBY, index))).isEmpty();
+    }
+
+    public void awaitEqual(String index) {
+        await().atMost(LIMIT)
+                .ignoreException(LabException.class)
+                .untilAsserted(
+                        () -> assertThat(differences(documents(PRIMARY, index), documents(STANDBY, index))).as(log())
+                                .isEmpty());
+    }
+
+    public void awaitLog(String text) {
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(log()).contains(text));
+    }
+
+    /** The hidden copies that the target keeps. */
+    public List<String> retired() {
+        return get(STANDBY, "/evenkeel-retired-@*/_settings?expand_wildcards=all").propertyStream()
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** The indices that it stands for in the target. */
+    public List<String> alias(String alias) {
+        return get(STANDBY, "/_alias/" + alias).propertyStream()
+                .filter(index -> index.getValue().has("aliases"))
+                .map(index -> index.getKey().replace(name, "@"))
+                .toList();
+    }
+
+    /** Deletes the indices, because the shared nodes have little memory. */
+    @Override
+    public void close() {
+        started.forEach(ChildProcess::kill9);
+        for (var cluster : TwoClusters.BOTH) {
+            get(cluster, "/@*,evenkeel-*/_settings/index.uuid?expand_wildcards=all").forEachEntry(
+                    (index, _) -> Indices.send(url(cluster), "DELETE", "/" + URLEncoder.encode(index, UTF_8), ""));
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package io.evenkeel.replication.testing;
+
+import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.compare.DirectComparison;
+import io.evenkeel.elasticsearch.compare.DirectComparisons;
+import io.evenkeel.elasticsearch.definition.DefinitionComparison;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.replication.IndexStatus;
+import io.evenkeel.replication.ReplicationStatus;
+import io.evenkeel.replication.ReplicationStatus.Outcome;
+import io.evenkeel.replication.Replicator;
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
+import io.evenkeel.testkit.process.ChildProcess;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Replicates a {@link Shop} from its current source URL to its current target URL, as {@code evenkeel replicate} does.
+ * Each call uses a new {@link Replicator}, so only the stored state survives from one call to the next.
+ */
+public final class ShopReplication {
+
+    private final Shop shop;
+    private final List<String> patterns;
+
+    /** Selects all indices of the shop. */
+    public ShopReplication(Shop shop) {
+        this(shop, List.of(shop.name + "*"));
+    }
+
+    private ShopReplication(Shop shop, List<String> patterns) {
+        this.shop = shop;
+        this.patterns = patterns;
+    }
+
+    /** The same with other patterns. */
+    public ShopReplication of(String... selected) {
+        return new ShopReplication(shop, Stream.of(selected).map(shop::expand).toList());
+    }
+
+    /** Creates the index {@code @} with two shards and so many documents of price 1, and replicates it. */
+    public void createAndCatchUp(int documents) {
+        shop.create("@", 2, "");
+        shop.write("@", IntStream.range(0, documents), 1);
+        catchUp();
+    }
+
+    public ReplicationStatus catchUp() {
+        return once(Outcome.CAUGHT_UP);
+    }
+
+    /** Runs until the status is settled, and checks its outcome. */
+    public ReplicationStatus once(Outcome expected) {
+        return requireOutcome(settle(List.of(), Duration.ZERO), expected);
+    }
+
+    /** The same, with permission to resync this index if it is stopped. */
+    public ReplicationStatus resync(String index, Outcome expected) {
+        return requireOutcome(settle(List.of(shop.expand(index)), Duration.ZERO), expected);
+    }
+
+    /** Runs with a clock that is so far ahead, whatever the outcome is. */
+    public void onceAfter(Duration time) {
+        settle(List.of(), time);
+    }
+
+    /** Runs until the status is settled, and checks that the index {@code @} has failed with this code. */
+    public Failure assertFails(FailureCode code) {
+        var status = once(code.effect() == FailureCode.Effect.WAIT ? Outcome.WAITING : Outcome.INCOMPLETE);
+        var failure = status.indices()
+                .stream()
+                .filter(index -> index.index().equals(shop.name))
+                .findFirst()
+                .map(IndexStatus::failure);
+        assertThat(failure.map(Failure::code)).as("%s", status).contains(code);
+        return failure.orElseThrow();
+    }
+
+    private static ReplicationStatus requireOutcome(ReplicationStatus status, Outcome expected) {
+        assertThat(status.outcome()).as("%s", status).isEqualTo(expected);
+        return status;
+    }
+
+    private ReplicationStatus settle(List<String> resync, Duration ahead) {
+        try (var source = connectToSource();
+                var target = connectToTarget();
+                var replicator = new Replicator(new Cluster(source), new Cluster(target),
+                        ReplicatorMain.settings(patterns, resync), InstantSource.offset(InstantSource.system(), ahead),
+                        System.out::println)) {
+            replicator.start();
+            var status = await().atMost(Shop.LIMIT)
+                    .pollInterval(Duration.ofMillis(20))
+                    .until(replicator::status, ReplicationStatus::isSettled);
+            replicator.refreshCopies();
+            return status;
+        } catch (ClusterException failed) {
+            throw new AssertionError(Failure.of(failed).code().name(), failed);
+        }
+    }
+
+    /** Starts a process that replicates until the test ends. */
+    public ChildProcess start() {
+        var arguments = Stream.concat(Stream.of(shop.source, shop.target).map(URI::toString), patterns.stream());
+        return shop.launch(ReplicatorMain.class, arguments.toList(), Map.of(ReplicatorMain.SOURCE_AUTHORIZATION,
+                authorization(PRIMARY), ReplicatorMain.TARGET_AUTHORIZATION, authorization(STANDBY)));
+    }
+
+    /** Waits until any started process has reported such a status. */
+    public void awaitStatus(Predicate<ReplicationStatus> condition) {
+        await().atMost(Shop.LIMIT).untilAsserted(() -> assertThat(readStatuses()).as(shop.log()).anyMatch(condition));
+    }
+
+    /** The same for any of its indices. */
+    public void awaitIndex(Predicate<IndexStatus> condition) {
+        awaitStatus(status -> status.indices().stream().anyMatch(condition));
+    }
+
+    public void awaitFollowing() {
+        awaitIndex(index -> index.state() == IndexStatus.State.FOLLOWING);
+    }
+
+    /** Checks that no started process has ever stopped or refused an index, or logged an error. */
+    public void assertNeverStopped() throws IOException {
+        assertThat(readStatuses()).isNotEmpty()
+                .flatMap(ReplicationStatus::indices)
+                .noneMatch(index -> index.state() == IndexStatus.State.STOPPED
+                        || index.state() == IndexStatus.State.REFUSED);
+        assertThat(shop.log()).doesNotContain("ERROR");
+    }
+
+    /** Everything that the started processes have reported. In the names of the indices, the prefix is {@code @}. */
+    public List<ReplicationStatus> readStatuses() throws IOException {
+        return shop.log()
+                .lines()
+                .map(Json::tree)
+                .filter(line -> line.has("indices"))
+                .map(line -> ReplicatorMain.JSON.convertValue(line, ReplicationStatus.class))
+                .toList();
+    }
+
+    /** Checks that the comparison behind {@code evenkeel compare --full} finds no difference. */
+    public void assertComparesEqual() {
+        try (var source = connectToSource(); var target = connectToTarget()) {
+            var definitions = new DefinitionComparison(source, target).compare(patterns);
+            assertThat(definitions.differences()).isEmpty();
+            var documents = new DirectComparisons(new DirectComparison.Names(PRIMARY, STANDBY), _ -> Duration.ZERO,
+                    Progress.NONE);
+            assertThat(documents.compare(definitions.indices(), true)).isNotEmpty()
+                    .allMatch(row -> row.result() != null && row.result().foundEqual() && row.result().isConclusive());
+        } catch (ClusterException | InterruptedException failed) {
+            throw new AssertionError(failed);
+        }
+    }
+
+    private ClusterClient connectToSource() {
+        return ReplicatorMain.connect(shop.source, authorization(PRIMARY), "the source");
+    }
+
+    private ClusterClient connectToTarget() {
+        return ReplicatorMain.connect(shop.target, authorization(STANDBY), "the target");
+    }
+
+    /** A client with all privileges, which no proxy intercepts. The caller closes it. */
+    public ClusterClient connectAsSuperuser(ClusterId cluster) {
+        return ReplicatorMain.connect(shop.url(cluster), NodeLogin.HEADER, cluster.value());
+    }
+
+    private String authorization(ClusterId cluster) {
+        return shop.apiKey(cluster).map("ApiKey "::concat).orElse(NodeLogin.HEADER);
+    }
+}

@@ -1,6 +1,0 @@
-package io.evenkeel.writer.elasticsearch;
-
-import org.jspecify.annotations.Nullable;
-
-/** @param content null if the index keeps no source, or it was not read */
-public record StoredDocument(long version, @Nullable Content content) {}
