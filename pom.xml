@@ -51,8 +51,8 @@
     <test.forks>1</test.forks>
     <!-- Slow tests mostly wait, so two classes run at a time. -->
     <slow.forks>2</slow.forks>
-    <!-- Tests of timeouts and retries on real sockets must wait. .ci/run runs them. -->
-    <excludedGroups>real-time</excludedGroups>
+    <!-- JUnit tags, which CONTRIBUTING.md explains. The scripts in .ci run these tests. -->
+    <excludedGroups>real-time,slow,long</excludedGroups>
     <test.jar.skip>true</test.jar.skip>
     <!-- What a test prints goes to target/surefire-reports or target/failsafe-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -398,7 +398,6 @@
             <evenkeel.elasticsearch>${maven.multiModuleProjectDirectory}/modules/testkit/target/elasticsearch</evenkeel.elasticsearch>
           </systemPropertyVariables>
           <includes><include>**/*IT.java</include></includes>
-          <excludes><exclude>**/*FaultIT.java</exclude><exclude>**/*ClientIT.java</exclude></excludes>
         </configuration>
         <executions>
           <execution>
@@ -505,21 +504,44 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -Pslow: only the tests that kill processes, or use programs that .ci/install.sh installs. -->
+      <!-- mvn verify -Pslow -Dgroups=TAG, or -Dit.test=CLASS: only these integration tests, however slow they are. -->
       <id>slow</id>
-      <properties><skipUnitTests>true</skipUnitTests></properties>
+      <properties>
+        <skipUnitTests>true</skipUnitTests>
+        <excludedGroups/>
+      </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <includes combine.self="override"><include>**/*FaultIT.java</include><include>**/*ClientIT.java</include></includes>
-              <excludes combine.self="override"/>
               <forkCount>${slow.forks}</forkCount>
               <!-- -Dit.test names a class of one module. -->
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Tests the jars of an earlier build, without compiling or copying anything. The scripts in .ci use it. -->
+      <id>prebuilt</id>
+      <properties>
+        <maven.clean.skip>true</maven.clean.skip>
+        <mdep.skip>true</mdep.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration><skipMain>true</skipMain><skip>true</skip></configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <configuration><skip>true</skip></configuration>
           </plugin>
         </plugins>
       </build>

@@ -17,14 +17,6 @@ maven() {
   local start=$EPOCHSECONDS
   JAVA_HOME=$(./evenkeel --java-home) mvn -B -ntp -Dkafka=embedded "$@" && python3 .ci/tests_ran.py "$start" "$@"
 }
-# One module after the other, because each module runs two classes at a time.
-slow_tests() {
-  # A module that runs no test would report the failure of an earlier call again.
-  rm -f modules/*/target/failsafe-reports/failsafe-summary.xml
-  maven -T1 -Dquick verify -Pslow "$@"
-}
-# Seeds 0 to 23 cover every kind of world. They are the same each time, so that only a change of the code can break them.
-simulate() { maven -Dquick -pl modules/core test -Dseeds=24 -DbrokenPartSeeds "$@"; }
 
 . .ci/system.sh
 need mvn maven

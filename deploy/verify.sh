@@ -109,20 +109,20 @@ compose() {
   down
 }
 
-containers() { # tests, -Dkafka=...
+tagged() { # JUnit tags, -Dkafka=...
   rm -f modules/*/target/failsafe-reports/failsafe-summary.xml
   podman system service --time 0 "unix://$work/podman.sock" &
   local service=$! result=0
   DOCKER_HOST=unix://$work/podman.sock TESTCONTAINERS_RYUK_DISABLED=true TESTCONTAINERS_HOST_OVERRIDE=127.0.0.1 \
-    mvn -B -ntp -T1 -Dquick -DskipUnitTests -Dit.test="$1" -Dfailsafe.failIfNoSpecifiedTests=false \
+    mvn -B -ntp -T1 -Dquick -Pslow -Dslow.forks=1 -Dgroups="$1" \
     -Devenkeel.image=localhost/evenkeel "$2" verify || result=$?
   kill "$service"
   return "$result"
 }
 testcontainers() {
   point 'integration tests and the image pass with Kafka from Testcontainers' \
-    containers CopyFaultIT,AnswersIT,ImageClientIT -Dkafka=testcontainers
-  point 'the same tests pass with Kafka as a process' containers CopyFaultIT,AnswersIT -Dkafka=embedded
+    tagged 'on-testcontainers | image' -Dkafka=testcontainers
+  point 'the same tests pass with Kafka as a process' tagged on-testcontainers -Dkafka=embedded
 }
 
 require() { # what is wrong and what to do, command...

@@ -18,12 +18,12 @@ jobs:
         with:
           persist-credentials: false
       - id: list
-        run: echo "names=$(.ci/full --list | cut -d ' ' -f 1 | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+        run: echo "names=$(.ci/full --list | awk '$2 != "change" { print $1 }' | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
 
   full:
     needs: parts
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 75
     strategy:
       fail-fast: false
       matrix:
@@ -39,8 +39,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - if: startsWith(matrix.part, 'terraform') || startsWith(matrix.part, 'replicate-') || contains(fromJSON('["writer-pipelines", "libraries", "workflows"]'), matrix.part)
-        uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
       - run: .ci/full "$PART"
         env:
           PART: ${{ matrix.part }}

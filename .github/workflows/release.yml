@@ -9,14 +9,24 @@ permissions:
 
 jobs:
   # These jobs use the runner's JDK 25, and no cache that another workflow could have written.
-  test:
+  check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 300
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - run: .ci/run
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+      - run: .ci/release-check
+      - name: Keep the results and the logs
+        if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: release-check
+          include-hidden-files: true
+          path: |
+            .release-check
+            modules/*/target/*-reports
 
   # The build runs the code of others, so it has no right to publish or to sign.
   build:
@@ -26,7 +36,6 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - run: deploy/verify.sh packages
       - run: .ci/release "$GITHUB_REF_NAME"
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
@@ -36,7 +45,7 @@ jobs:
             target/notes.md
 
   publish:
-    needs: [test, build]
+    needs: [check, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

@@ -23,6 +23,7 @@ import picocli.CommandLine;
 
 /** Each command that needs Kafka says why Kafka refuses it. */
 @Tag("long")
+@Tag("commands")
 final class RefusedCommandsFaultIT {
 
     /** What is wrong, and how a command says it. */

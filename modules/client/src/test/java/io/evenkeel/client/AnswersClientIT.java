@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** The servers still give answers like those of answers.jsonl. {@code -Dgolden.write=true} writes that file again. */
 @Tag("long")
+@Tag("clients")
 final class AnswersClientIT {
 
     /** In a body, a semicolon ends a line. The index half lacks one of its two shards, and lost has none. */

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 final class ApplicationsClientIT {
     private static final String EXAMPLE = "deploy/examples/search-service";
 
@@ -150,6 +151,7 @@ final class ApplicationsClientIT {
 
     @Test
     @Tag("long")
+    @Tag("clients")
     void springBoot3StaysUpThroughAFailover() throws Exception {
         runSpringBootThroughAFailover(3);
     }

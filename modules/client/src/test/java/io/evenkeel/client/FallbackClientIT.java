@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the pause run one client at a time, because four can starve two cores. The tests print what each one saw. They need
  * .ci/install.sh.
  */
+@Tag("slow")
 final class FallbackClientIT implements PublishedZones {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     /** The goal is 2 s. But here the client and three nodes make their TLS handshakes on the same cores. */
@@ -120,6 +121,7 @@ final class FallbackClientIT implements PublishedZones {
     }
 
     @Tag("long")
+    @Tag("fallback")
     @ParameterizedTest(name = "{0} over {1}, {2}")
     @MethodSource("table")
     void withTheMarkNoSearchFailsOrWaitsForLong(Fault fault, String scheme, Client client) throws Exception {
@@ -130,6 +132,7 @@ final class FallbackClientIT implements PublishedZones {
     }
 
     @Tag("long")
+    @Tag("fallback")
     @ParameterizedTest(name = "{0} over {1}")
     @MethodSource("faultsOfAllAddresses")
     void withoutTheMarkNothingReachesTheStandby(Fault fault, String scheme) throws Exception {
@@ -142,6 +145,7 @@ final class FallbackClientIT implements PublishedZones {
     }
 
     @Tag("long")
+    @Tag("fallback")
     @ParameterizedTest(name = "{0} over {1}, {2}")
     @MethodSource("faultsOfOneAddress")
     void withoutTheMarkTheOtherAddressAnswers(Fault fault, String scheme, Client client) throws Exception {
@@ -152,6 +156,7 @@ final class FallbackClientIT implements PublishedZones {
     }
 
     @Tag("long")
+    @Tag("fallback")
     @Test
     void theFallbackEndsSoonAfterTheMarkIsRemoved() throws Exception {
         start("http", true, Client.values());

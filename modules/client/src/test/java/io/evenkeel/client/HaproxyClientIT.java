@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of haproxy.cfg: which calls move, and with which login. FallbackClientIT has the faults under load. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 final class HaproxyClientIT implements PublishedZones {
     private static final String SEARCH = "POST /products/_search";
     private static final String WRITE = "PUT /products/_doc/1";
@@ -259,6 +260,7 @@ final class HaproxyClientIT implements PublishedZones {
 
     @Test
     @Tag("long")
+    @Tag("clients")
     void theFirstSearchWaitsForASlowCheckOfTheMark() throws Exception {
         standby.markDelay = Duration.ofMillis(2100);
         try (var proxy = start(Map.of())) {
@@ -268,6 +270,7 @@ final class HaproxyClientIT implements PublishedZones {
 
     @Test
     @Tag("long")
+    @Tag("clients")
     void aProxyThatWasFrozenDoesNotTrustItsOldCheck() throws Exception {
         try (var proxy = start(Map.of())) {
             awaitFallback(proxy, standby);
@@ -307,6 +310,7 @@ final class HaproxyClientIT implements PublishedZones {
 
     @Test
     @Tag("long")
+    @Tag("clients")
     void aStandbyThatIsTooSlowForItsChecksKeepsItsMark() throws Exception {
         try (var proxy = start(Map.of())) {
             awaitFallback(proxy, standby);
@@ -501,6 +505,7 @@ final class HaproxyClientIT implements PublishedZones {
 
     @Test
     @Tag("long")
+    @Tag("clients")
     void theMarkOfAClusterThatWasAwayCountsAfterThirtySeconds() throws Exception {
         standby.markStatus = 503;
         await().atMost(Duration.ofSeconds(6)).until(() -> !fallsBack(shared, standby));

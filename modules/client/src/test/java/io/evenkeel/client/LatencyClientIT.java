@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A search on a healthy, real cluster, through each of our clients and through the official one, in turns. */
 @Tag("long")
+@Tag("fallback")
 final class LatencyClientIT {
     /** As many rounds before these only warm up. */
     private static final int ROUNDS = 3000;

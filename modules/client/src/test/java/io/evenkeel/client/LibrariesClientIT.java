@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Timeout;
  * that {@code -Dengine.zip} names. {@code .ci/full libraries} installs the libraries, and runs both.
  */
 @Tag("long")
+@Tag("libraries")
 final class LibrariesClientIT implements PublishedZones {
 
     private static final Engine ENGINE =

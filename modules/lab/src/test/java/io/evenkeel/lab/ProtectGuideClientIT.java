@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -39,7 +39,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs the code blocks of docs/start/protect.md, in their order, against two secured clusters. It replaces the example
  * addresses, and plays the part of systemd. It needs .ci/install.sh.
  */
-@EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "downloads servers")
+@Tag("long")
+@Tag("protect")
 final class ProtectGuideClientIT {
 
     private static final Path PAGE = Path.of("../../docs/start/protect.md");

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,8 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The primary dies while Evenkeel loses parts of itself. Each case prints its times. It fails only at twice the aims,
  * because nine JVMs share the cores of a test machine. {@code -Dcases=REGEX} chooses cases.
  */
-@Tag("long")
-@EnabledIfSystemProperty(named = "msk.classpath", matches = ".+")
+@Tag("slow")
 final class ThreeBrokersFaultIT {
 
     private static final Duration PAGE_AIM = Duration.ofSeconds(45);
@@ -82,21 +81,40 @@ final class ThreeBrokersFaultIT {
     }
 
     @TestFactory
-    Stream<DynamicTest> cases() {
+    @Tag("long")
+    @Tag("three-brokers")
+    Stream<DynamicTest> theFirstZoneOrTheRegistryIsLost() {
+        var cases = zoneLosses(0);
+        cases.put("start without the registry", ThreeBrokersFaultIT::processesStartWithoutTheRegistry);
+        return toTests(cases);
+    }
+
+    @TestFactory
+    @Tag("long")
+    @Tag("three-brokers-more")
+    Stream<DynamicTest> anotherZoneIsLostOrKafkaIsDisturbed() {
+        var cases = zoneLosses(1, 2);
+        cases.put("rolling restart", ThreeBrokersFaultIT::aRollingRestartPagesNobody);
+        cases.put("slow commits", ThreeBrokersFaultIT::slowCommitsDelayThePipelineAndLoseNoTransaction);
+        cases.put("other DNS settings", _ -> processesWithDifferentDnsSettingsAreNotBothReady());
+        cases.put("cloudwatch-alarm, zone 1 FROZEN", ThreeBrokersFaultIT::theMetricMovesTraffic);
+        return toTests(cases);
+    }
+
+    /** Begins with the undisturbed cases, which are the reference for the others. */
+    private static Map<String, ThrowingConsumer<String>> zoneLosses(int... zones) {
         var cases = new LinkedHashMap<String, ThrowingConsumer<String>>();
         cases.put("nothing is lost", name -> undisturbed = failOver(name, () -> {}));
         cases.put("a healthy day", _ -> aHealthyDayIsQuiet());
-        for (int zone = 0; zone < 3; zone++) {
-            int number = zone;
+        for (int zone : zones) {
             for (var loss : Loss.values()) {
-                cases.put("zone " + (zone + 1) + " " + loss, name -> failOver(name, lose(number, loss)));
+                cases.put("zone " + (zone + 1) + " " + loss, name -> failOver(name, lose(zone, loss)));
             }
         }
-        cases.put("rolling restart", ThreeBrokersFaultIT::aRollingRestartPagesNobody);
-        cases.put("slow commits", ThreeBrokersFaultIT::slowCommitsDelayThePipelineAndLoseNoTransaction);
-        cases.put("start without the registry", ThreeBrokersFaultIT::processesStartWithoutTheRegistry);
-        cases.put("other DNS settings", _ -> processesWithDifferentDnsSettingsAreNotBothReady());
-        cases.put("cloudwatch-alarm, zone 1 FROZEN", ThreeBrokersFaultIT::theMetricMovesTraffic);
+        return cases;
+    }
+
+    private static Stream<DynamicTest> toTests(Map<String, ThrowingConsumer<String>> cases) {
         cases.put("subscriber", _ -> theSubscriberHasSeenEachChangeOnce());
         return cases.entrySet()
                 .stream()

@@ -54,6 +54,7 @@ import org.junit.jupiter.api.Test;
 
 /** The agent's requests, to the real server. */
 @Tag("long")
+@Tag("modules")
 final class ProbesFaultIT {
 
     private static final String HOST = "127.0.41.1";

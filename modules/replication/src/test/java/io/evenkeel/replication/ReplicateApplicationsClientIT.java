@@ -28,10 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Real frameworks write and rebuild as usual, and then search the target. {@code .ci/full replication-applications}
- * installs them.
+ * Real frameworks write and rebuild as usual, and then search the target. {@code .ci/full applications} installs them.
  */
 @Tag("long")
+@Tag("applications")
 final class ReplicateApplicationsClientIT extends ShopFixture {
 
     private static final Path CACHE = Path.of(System.getProperty("user.home"), ".cache/evenkeel");
@@ -46,6 +46,7 @@ final class ReplicateApplicationsClientIT extends ShopFixture {
 
     /** Our Elasticsearch lacks its analyzers. */
     @Test
+    @Tag("on-whole-opensearch")
     void wagtailFindsTheSameInTheTarget() throws Exception {
         assumeTrue(TwoClusters.hasAllModules());
         follow(python("wagtail"));

@@ -26,6 +26,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replication and each kind of write. */
+@Tag("slow")
+@Tag("on-elasticsearch-8")
+@Tag("on-whole-opensearch")
 final class ReplicateDocumentsFaultIT extends ShopFixture {
 
     @Test
@@ -59,6 +62,7 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
 
     @Test
     @Tag("long")
+    @Tag("replication")
     void aDocumentThatIsCreatedAgainWithVersionOneReplacesItsCopy() {
         replication.createAndCatchUp(10);
         shop.call(PRIMARY, "PUT", "/@/_settings", "{'index.gc_deletes': '0s'}");
@@ -77,6 +81,7 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
 
     @Test
     @Tag("long")
+    @Tag("replication")
     void manyDeletesArriveAlsoWithASmallResultWindowAndNoRefreshes() {
         shop.call(PRIMARY, "PUT", "/@", "{'settings': {'max_result_window': 200, 'refresh_interval': -1}}");
         shop.write("@", IntStream.range(0, 5_000), 1);
@@ -90,6 +95,7 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
 
     @Test
     @Tag("long")
+    @Tag("replication")
     void vectorsArriveWithinRounding() {
         assumeFalse(clusters.engine(PRIMARY).isOpenSearch() || clusters.engine(STANDBY).isOpenSearch());
         replication.createAndCatchUp(1);
@@ -108,6 +114,7 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
 
     @Test
     @Tag("long")
+    @Tag("replication")
     void scriptsByQueryCallsAndJoinsArriveAndAPipelineRunsOnce() {
         assumeTrue(TwoClusters.hasAllModules());
         shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@-inner",
@@ -138,6 +145,7 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
 
     @Test
     @Tag("long")
+    @Tag("replication")
     void aRejectedDocumentIsReportedAndRetriedAndHidesNoDelete() {
         replication.createAndCatchUp(2_000);
         // The source may keep any value in a field that it does not index.
@@ -161,6 +169,7 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
 
     @Test
     @Tag("long")
+    @Tag("replication")
     void aDocumentThatWasRejectedArrivesWhenTheTargetAcceptsIt() throws IOException {
         replication.createAndCatchUp(10);
         shop.write("@", IntStream.of(3), 2);
@@ -178,6 +187,7 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
 
     @Test
     @Tag("long")
+    @Tag("replication")
     void aBlockAndABusyTargetRejectNothing() throws IOException {
         replication.createAndCatchUp(10);
         shop.write("@", IntStream.range(0, 500), 2);
@@ -200,6 +210,7 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
 
     @Test
     @Tag("long")
+    @Tag("replication")
     void aByteOrderMarkCommentsAndAPercentSignInTheNameAreNoObstacle() {
         shop.call(PRIMARY, "PUT", "/@%2561/_doc/1", "\uFEFF{'price': 1}");
         shop.call(PRIMARY, "PUT", "/@%2561/_doc/2", "{'url': 'a://b\\\\' // it is 'one\n, /* 'two\n */ 'price': 2}");
@@ -212,6 +223,7 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
 
     @Test
     @Tag("long")
+    @Tag("replication")
     void largeDocumentsAmongSmallOnesArrive() {
         shop.create("@", 1, "'mappings': {'enabled': false}");
         shop.write("@", IntStream.range(0, 3_000), 1);
@@ -226,6 +238,7 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
 
     @Test
     @Tag("long")
+    @Tag("replication")
     void anIdleIndexCostsNoSearchAndNoRefresh() throws IOException {
         replication.createAndCatchUp(10);
         try (var source = new FaultyProxy(shop.source); var target = new FaultyProxy(shop.target)) {

@@ -22,6 +22,9 @@ import org.junit.jupiter.api.Test;
 
 /** Replication and new indices, rebuilds, aliases and templates. */
 @Tag("long")
+@Tag("replication")
+@Tag("on-elasticsearch-8")
+@Tag("on-whole-opensearch")
 final class ReplicateIndicesFaultIT extends ShopFixture {
 
     @Test

@@ -22,7 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replication when the source loses data, or only seems to. */
-@Tag("long")
+@Tag("slow")
+@Tag("on-elasticsearch-8")
+@Tag("on-whole-opensearch")
 final class ReplicateLossFaultIT extends ShopFixture {
 
     @Test

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dseed=N} repeats the writes and the order of the faults.
  */
 @Tag("long")
+@Tag("replication")
 final class ReplicateRandomFaultIT {
 
     private static final int SHARDS = 3;

@@ -21,6 +21,9 @@ import org.junit.jupiter.api.Test;
 
 /** Replication in situations from public reports on GitHub, most of them about other copy tools. */
 @Tag("long")
+@Tag("replication")
+@Tag("on-elasticsearch-8")
+@Tag("on-whole-opensearch")
 final class ReplicateReportsFaultIT extends ShopFixture {
 
     /** elasticsearch-dump/elasticsearch-dump#54 and #1005: ids and the names of indices were not escaped correctly. */

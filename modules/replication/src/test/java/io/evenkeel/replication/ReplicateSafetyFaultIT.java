@@ -31,7 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replication never destroys the only copy, and survives its own death. */
-@Tag("long")
+@Tag("slow")
+@Tag("on-elasticsearch-8")
+@Tag("on-whole-opensearch")
 final class ReplicateSafetyFaultIT extends ShopFixture {
 
     @Test

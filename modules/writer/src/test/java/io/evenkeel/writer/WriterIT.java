@@ -45,9 +45,12 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The writer and the restore, with indices and topics that break. All tests share one broker and two clusters. */
+@Tag("on-elasticsearch-8")
+@Tag("on-opensearch-3")
 final class WriterIT {
 
     private static final Repair.Source FROM_PRIMARY = new Repair.Source(PRIMARY, true);

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * broker.
  */
 @Tag("long")
+@Tag("modules")
 final class ActionStepsFaultIT {
 
     private static final Duration GRACE = Duration.ofSeconds(20);

@@ -4,10 +4,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A hold wins within a second of the broker having it, whatever there is to do and whoever dies: real processes. */
+@Tag("slow")
 final class HoldFaultIT {
 
     private static final Duration GRACE = Duration.ofSeconds(20);

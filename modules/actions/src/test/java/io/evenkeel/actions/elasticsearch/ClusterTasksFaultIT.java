@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Write blocks, allocation exclusions and marks on a real node, beside those that people have set. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
+@Tag("modules")
 final class ClusterTasksFaultIT {
 
     private static final String HOST = "127.0.47.1";

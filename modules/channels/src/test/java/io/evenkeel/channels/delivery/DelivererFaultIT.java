@@ -41,6 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups, receipts and restarts on a real broker and registry; only the receivers are stand-ins. */
+@Tag("slow")
 final class DelivererFaultIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(40);
@@ -127,6 +128,7 @@ final class DelivererFaultIT {
     @ParameterizedTest
     @ValueSource(longs = {0, 2, 9})
     @Tag("long")
+    @Tag("modules")
     void aWrongCommittedOffsetNeitherRepeatsNorSkipsANotification(long wrong) throws Exception {
         write("a", 1, "pager");
         try (var _ = usual()) {

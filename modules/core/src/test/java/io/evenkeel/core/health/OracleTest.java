@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Seeded random histories through the rules and through {@link NaiveNode}: repeats, late results, new boots, doubts,
  * agents that run late, gaps, and moves in which only what was written survives. The seed is the test's parameter.
  */
+@Tag("simulator")
 class OracleTest {
 
     private static final HealthPolicy POLICY = HealthWorld.policy();

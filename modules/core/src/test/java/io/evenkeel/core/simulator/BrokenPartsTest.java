@@ -57,13 +57,14 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the simulator itself: with one part broken on purpose, the rule for it must report a violation. */
-@EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes minutes")
+@Tag("long")
+@Tag("simulator")
 class BrokenPartsTest {
 
     private static final SimulationOptions OPTIONS = BrokenPartSeeds.options(6);

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Runs the seeds that system properties choose, on all cores. Without properties, it runs one short seed.
  * docs/reference/simulator.md lists the properties.
  */
+@Tag("seeds")
 class SeedsTest {
 
     private static final long FIRST = Long.getLong("seed", 0);
@@ -36,7 +37,7 @@ class SeedsTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "brokenPartSeeds", matches = "true", disabledReason = "takes a minute")
+    @Tag("slow")
     void everyRuleHoldsForTheSeedsThatFindTheBrokenParts() {
         assertNoFailure(List.copyOf(BrokenPartSeeds.HOURS.entrySet())
                 .parallelStream()

@@ -10,8 +10,8 @@ import io.evenkeel.core.simulator.rule.Statistics;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 class SimulationTest {
 
@@ -20,7 +20,8 @@ class SimulationTest {
     private static final SimulationOptions BRIEF = new SimulationOptions(3, 0.5, SimulationOptions.LOST_PROBES);
 
     @Test
-    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes minutes")
+    @Tag("long")
+    @Tag("simulator")
     void everyRuleHoldsAndThereAreManyFaults() {
         var counted = Statistics.Count.NONE;
         for (long seed = 0; seed < 24; seed++) {

@@ -26,10 +26,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The recipe of the documentation in a real nginx. This class plays oauth2-proxy. */
+@Tag("slow")
 class NginxClientIT {
 
     /** Where .ci/install.sh installs Playwright. */

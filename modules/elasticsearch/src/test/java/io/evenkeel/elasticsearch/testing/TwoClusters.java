@@ -135,7 +135,7 @@ public final class TwoClusters implements AutoCloseable {
         return login() + certificate(PRIMARY).map(file -> ", caCertificate: " + file).orElse("");
     }
 
-    /** Whether the engine has ingest processors and reindex, as in {@code .ci/full queue-pipelines}. */
+    /** Whether the engine has ingest processors and reindex, as in {@code .ci/full opensearch}. */
     public static boolean hasAllModules() {
         return System.getProperty("engine.zip") != null;
     }

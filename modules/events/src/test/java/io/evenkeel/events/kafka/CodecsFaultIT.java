@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each case needs its own JVM. A test cannot mount a folder noexec, so one that takes no files stands for it. */
+@Tag("slow")
 final class CodecsFaultIT {
 
     private static final String USELESS = "/dev/null";

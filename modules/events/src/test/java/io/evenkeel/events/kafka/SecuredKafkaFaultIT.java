@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of a broker with TLS, logins and rights that somebody changes while they run. */
 @Tag("long")
+@Tag("modules")
 final class SecuredKafkaFaultIT {
 
     private static final Duration SOON = Duration.ofSeconds(40);

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Topics at start, on a real broker. */
 @Tag("long")
+@Tag("modules")
 final class TopicBootstrapFaultIT {
 
     @TempDir

@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A registry with a private CA and a login, which does not allow everything. */
+@Tag("slow")
 final class SecuredRegistryFaultIT {
 
     private static final Topics TOPICS = new Topics();

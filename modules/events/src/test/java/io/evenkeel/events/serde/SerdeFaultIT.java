@@ -24,10 +24,12 @@ import java.util.Map;
 import org.apache.kafka.common.errors.SerializationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Serializers, deserializers and the registration at start against a registry over HTTP. */
+@Tag("slow")
 final class SerdeFaultIT {
 
     private static final Topics TOPICS = new Topics();

@@ -40,6 +40,7 @@ import software.amazon.awssdk.services.cloudwatch.model.MetricStat;
 
 /** Starts {@code node-health} with the launcher, beside a real Elasticsearch. There is no Kafka and no registry. */
 @Tag("long")
+@Tag("commands")
 final class NodeHealthFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);

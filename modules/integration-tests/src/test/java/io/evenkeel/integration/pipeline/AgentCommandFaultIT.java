@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a real {@code evenkeel agent}. */
+@Tag("slow")
 final class AgentCommandFaultIT {
 
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());

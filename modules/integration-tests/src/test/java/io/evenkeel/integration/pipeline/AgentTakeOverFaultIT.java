@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills one of two agents of a vantage. The other one takes over its targets and its counts of failures. */
 @Tag("long")
+@Tag("commands")
 final class AgentTakeOverFaultIT {
 
     private static final Duration START = Duration.ofSeconds(90);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills pipelines while nodes fail and recover. No notification may get lost. */
 @Tag("long")
+@Tag("commands")
 final class AlertsFaultIT {
 
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());

@@ -22,11 +22,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** One case of each test that runs on an {@code InMemoryPipeline}, here with Kafka and a real {@code evenkeel run}. */
 @ExtendWith(SharedPipeline.Resolver.class)
+@Tag("on-testcontainers")
 final class AnswersIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the HTTP API of {@code evenkeel serve} beside a running pipeline, with a real broker. */
 @Tag("long")
+@Tag("commands")
 final class ApiFaultIT {
 
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());

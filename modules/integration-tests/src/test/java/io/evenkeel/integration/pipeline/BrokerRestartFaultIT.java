@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills the only broker under an armed {@code run}. The primary dies while the broker is down. */
 @Tag("long")
+@Tag("pipeline-faults")
 final class BrokerRestartFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);

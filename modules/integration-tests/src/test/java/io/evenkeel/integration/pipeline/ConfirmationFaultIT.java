@@ -47,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * at once. Cluster {@code slow} is probed every 30 s, cluster {@code quick} every 2 s.
  */
 @Tag("long")
+@Tag("commands")
 final class ConfirmationFaultIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Confluent's serializers write and read our topics, in the Python example of docs/reference/publish-probes.md. */
+@Tag("slow")
 final class ConfluentClientIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The page in Chromium, and the API against its OpenAPI document, on a real broker and pipeline. This class plays the
  * agents. {@code dashboard.py} plays the operator, and leaves its screenshots in {@code target/dashboard}.
  */
+@Tag("slow")
+@Tag("commands")
 final class DashboardClientIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(10);

@@ -14,13 +14,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
 
 /** Evenkeel's own container image. {@code deploy/verify.sh} builds it, and names it with {@code -Devenkeel.image}. */
-@EnabledIfSystemProperty(named = "evenkeel.image", matches = ".+")
+@Tag("long")
+@Tag("image")
 final class ImageClientIT {
 
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());

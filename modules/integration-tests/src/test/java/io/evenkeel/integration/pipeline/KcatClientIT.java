@@ -20,10 +20,12 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the kcat example of docs/reference/publish-probes.md against {@code evenkeel run}. */
+@Tag("slow")
 final class KcatClientIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -30,16 +30,17 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The event stream of the dashboard with 200 clusters of 100 nodes, on a real broker and pipeline. This class plays the
  * agent. It prints how long each change took from its transition to the stream.
  */
-@EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".*")
+@Tag("long")
+@Tag("pipeline-faults")
 final class LargeFleetFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);

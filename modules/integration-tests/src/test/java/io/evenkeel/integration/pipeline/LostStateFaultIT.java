@@ -63,11 +63,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Topics, changelogs, groups and schema ids are lost under an armed {@code run}, which must repair them or page. */
 @Tag("long")
+@Tag("pipeline-faults")
 final class LostStateFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -136,7 +136,6 @@ final class LostStateFaultIT {
     }
 
     @Test
-    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+")
     void aServiceStaysOnItsStandbyWhateverElseIsLost() throws Exception {
         var others = new ArrayList<>(topics.all());
         others.removeAll(List.of(topics.policies(), topics.standingOrders()));
@@ -162,7 +161,6 @@ final class LostStateFaultIT {
     }
 
     @Test
-    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+")
     void nothingIsDoneAfterOrdersOrPoliciesWereLostUntilAPersonArms() throws Exception {
         call(0, "hold", "*", "--by", "ann", "--reason", "upgrade", "--config", config);
         until(fleet -> fleet.decision()
@@ -194,7 +192,6 @@ final class LostStateFaultIT {
     }
 
     @Test
-    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+")
     void nothingIsRepeatedAfterAllGroupsWereLost() throws Exception {
         failOver();
         run.stop(Duration.ofSeconds(30));
@@ -220,7 +217,6 @@ final class LostStateFaultIT {
     }
 
     @Test
-    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+")
     void nothingIsRepeatedAfterTheOffsetsOfEveryGroupWentBack() throws Exception {
         failOver();
         until(_ -> sentAboutFailure("primary", "FIRING") > 0);
@@ -302,7 +298,6 @@ final class LostStateFaultIT {
     }
 
     @Test
-    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+")
     void whatWouldStopAFailoverUnnoticedIsAPage() throws Exception {
         var file = Files.createFile(folder.resolve("bench").resolve("HOLD"));
         until(fleet -> !fleet.obstacles().isEmpty());
@@ -328,7 +323,6 @@ final class LostStateFaultIT {
     }
 
     @Test
-    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+")
     void statesAreWrittenAgainAfterTheRegistryWasRebuilt() throws Exception {
         long before = starts();
         bench.registry().stop();

@@ -46,9 +46,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two real nodes behind {@code domain.py}, which hides their addresses and lets botocore check each signature. */
-@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
+@Tag("commands")
 final class ManagedDomainClientIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -26,10 +26,12 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stops the schema registry under a running {@code evenkeel run}. */
+@Tag("slow")
 final class RegistryOutageFaultIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -27,6 +27,7 @@ import software.amazon.awssdk.services.route53.model.ResourceRecordSetFailover;
 
 /** {@code evenkeel run} finds out on the first day that a failover would not work. */
 @Tag("long")
+@Tag("commands")
 final class RehearsalFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(4);

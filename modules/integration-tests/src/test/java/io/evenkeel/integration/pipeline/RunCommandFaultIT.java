@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Starts and stops {@code evenkeel run}. */
 @Tag("long")
+@Tag("commands")
 final class RunCommandFaultIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A machine was off while the schema registry was rebuilt, and starts while the new one is down. */
 @Tag("long")
+@Tag("commands")
 final class SavedIdsFaultIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(90);

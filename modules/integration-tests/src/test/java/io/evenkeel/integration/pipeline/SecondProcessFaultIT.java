@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A second {@code evenkeel run} whose configuration conflicts with that of the first. */
+@Tag("slow")
 final class SecondProcessFaultIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -38,8 +38,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -52,7 +52,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code run} and an agent on three brokers whose certificates, logins and rights change. Each time a node dies
  * meanwhile: it is replaced, or people learn why not.
  */
-@EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "takes 15 minutes")
+@Tag("long")
+@Tag("secured")
 final class SecuredClusterFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code evenkeel run} on a broker whose logins, certificates and rights change. */
 @Tag("long")
+@Tag("secured")
 final class SecuredPipelineFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(4);

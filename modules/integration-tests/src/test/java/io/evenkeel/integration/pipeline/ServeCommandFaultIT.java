@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Starts and stops {@code evenkeel serve}, without a broker. */
 @Tag("long")
+@Tag("commands")
 final class ServeCommandFaultIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

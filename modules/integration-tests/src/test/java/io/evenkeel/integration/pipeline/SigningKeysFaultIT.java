@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code run} with signing keys and two vantages: a real agent, and the Java example of the documentation. */
 @Tag("long")
+@Tag("commands")
 final class SigningKeysFaultIT {
 
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());

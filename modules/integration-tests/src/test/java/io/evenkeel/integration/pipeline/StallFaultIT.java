@@ -25,11 +25,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real {@code run} pages when its usual way to page is blocked. */
 @Tag("long")
+@Tag("pipeline-faults")
 final class StallFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(4);
@@ -92,7 +92,6 @@ final class StallFaultIT {
 
     /** As on a broker that cannot limit records, and with a service manager that starts {@code run} again. */
     @Test
-    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+")
     void aCompressionBombThatEndsEachProcessIsPaged() throws Exception {
         try (var admin = Admin.create(bench.kafka().admin("test"))) {
             admin.incrementalAlterConfigs(

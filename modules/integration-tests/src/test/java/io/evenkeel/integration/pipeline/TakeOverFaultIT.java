@@ -25,13 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills one of two {@code evenkeel run} processes. The other one continues without a gap or a repeat. */
 @Tag("long")
+@Tag("pipeline-faults")
 final class TakeOverFaultIT {
 
     private static final Duration START = Duration.ofSeconds(90);
     /** Far above the usual 7 to 10 s, so that a busy machine does not fail the test. */
     private static final Duration TAKEN_OVER = Duration.ofSeconds(30);
     /** .ci/full kills more often than every CI run does. */
-    private static final int ROUNDS = System.getenv("EVENKEEL_FULL_TESTS") == null ? 3 : 20;
+    private static final int ROUNDS = 20;
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
 
     @TempDir

@@ -24,8 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -34,9 +34,10 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code evenkeel prepare} on two real clusters of each secured engine. */
-@EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "downloads servers")
 @ParameterizedClass
 @EnumSource(value = Engine.class, names = {"ELASTICSEARCH_8", "OPENSEARCH_2_SECURED"})
+@Tag("long")
+@Tag("protect")
 final class PrepareFaultIT {
 
     private static final List<String> ROLES = List.of("agent", "admin", "writer", "manage");

@@ -37,13 +37,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /** What {@code doctor} says about the logins of a real Elasticsearch 8, and what they allow. */
-@EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".+", disabledReason = "downloads a server")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
+@Tag("secured")
 final class SecuredDoctorFaultIT {
 
     private static final List<String> HOSTS = List.of("127.79.1.1");

@@ -13,11 +13,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The options, texts and exit codes of {@code evenkeel replicate}. The module {@code replication} tests the copying.
  */
+@Tag("slow")
+@Tag("on-elasticsearch-8")
+@Tag("on-whole-opensearch")
 final class ReplicateCommandFaultIT extends ShopFixture {
 
     private final ShopCommands commands = new ShopCommands(shop, clusters);

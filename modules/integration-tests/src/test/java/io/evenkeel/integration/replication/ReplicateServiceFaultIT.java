@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code filledBy: replication}: real writers follow the traffic, and destroy no write of an application. */
 @Tag("long")
+@Tag("replication")
 final class ReplicateServiceFaultIT extends ShopServiceFixture {
 
     /** Returns the writer, when the standby has the documents. Each has the price 1. */
@@ -133,6 +134,7 @@ final class ReplicateServiceFaultIT extends ShopServiceFixture {
     }
 
     @Test
+    @Tag("on-elasticsearch-8")
     void writesToTheInactiveSideAreKeptUntilAPersonRewindsIt() throws Exception {
         start(10);
         shop.change(STANDBY, "1=3 2= own=3");
@@ -202,6 +204,7 @@ final class ReplicateServiceFaultIT extends ShopServiceFixture {
     }
 
     @Test
+    @Tag("on-elasticsearch-8")
     void rebuildsOnTheStandbyArriveAndTheOldSideKeepsWhatOnlyItHas() throws Exception {
         shop.create("@-1", 1, "'aliases': {'@.live': {}}");
         shop.write("@-1", IntStream.range(0, 10), 1);

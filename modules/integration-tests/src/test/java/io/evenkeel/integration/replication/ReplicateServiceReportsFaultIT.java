@@ -30,8 +30,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * What users of other tools have reported about failing back, and odd input. A failover is slow, so each index is a
  * case of its own. "CCR" is opensearch-project/cross-cluster-replication.
  */
-@Tag("long")
 @ExtendWith(SoftAssertionsExtension.class)
+@Tag("long")
+@Tag("replication")
 final class ReplicateServiceReportsFaultIT extends ShopServiceFixture {
 
     @InjectSoftAssertions

@@ -35,10 +35,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
 /** {@code evenkeel watch} on real clusters. {@code EVENKEEL_LAUNCHER} tests that of an unpacked archive instead. */
+@Tag("slow")
 final class WatchFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -113,7 +114,8 @@ final class WatchFaultIT {
     }
 
     @Test
-    @EnabledIfEnvironmentVariable(named = "EVENKEEL_FULL_TESTS", matches = ".*")
+    @Tag("long")
+    @Tag("commands")
     void itExplainsASecuredClusterWhoseNodesHaveAllRoles() throws Exception {
         var distribution = ElasticsearchDistribution.unpack(processes.folder(), Engine.ELASTICSEARCH_8, HOSTS);
         var nodes = Stream.of(0, 1, 2).map(i -> new ElasticsearchNode(oneOfThree(i), distribution, processes)).toList();

@@ -48,6 +48,9 @@ import org.junit.jupiter.api.Test;
  * clusters.
  */
 @Tag("long")
+@Tag("queue")
+@Tag("on-elasticsearch-8")
+@Tag("on-opensearch-3")
 final class RestoreAndSwitchFaultIT {
 
     @AutoClose

@@ -55,10 +55,11 @@ import org.junit.jupiter.api.Test;
 
 /** {@code evenkeel writer} as processes that are killed and paused, like their broker and their clusters. */
 @Tag("long")
+@Tag("queue")
 final class WriterProcessFaultIT {
 
     /** Every four kills hit a writer, the broker and both nodes, in random order. */
-    private static final int KILLS = System.getenv("EVENKEEL_FULL_TESTS") == null ? 4 : 20;
+    private static final int KILLS = 20;
 
     @AutoClose
     private static TwoClusters clusters;
@@ -241,6 +242,7 @@ final class WriterProcessFaultIT {
     }
 
     @Test
+    @Tag("on-whole-opensearch")
     void theCommandsOfTheFirstDayLeadToEqualClustersAndBack() throws Exception {
         BOTH.forEach(cluster -> index.call(cluster, "DELETE", "", ""));
         index.createBehindAlias(PRIMARY);

@@ -35,6 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logs in data streams and behind rollover aliases. */
 @Tag("long")
+@Tag("queue")
+@Tag("on-whole-opensearch")
 final class WritesAppendFaultIT {
 
     @AutoClose

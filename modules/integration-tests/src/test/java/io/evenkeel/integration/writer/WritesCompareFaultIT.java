@@ -47,6 +47,8 @@ import org.junit.jupiter.api.Test;
 
 /** What the comparison of a queued index finds, what it costs, and what a repair leaves alone. */
 @Tag("long")
+@Tag("queue")
+@Tag("on-whole-opensearch")
 final class WritesCompareFaultIT {
 
     @AutoClose

@@ -27,6 +27,9 @@ import org.junit.jupiter.api.Test;
 
 /** Ordinary procedures and mistakes that leave a cluster wrong, and the commands that repair it. */
 @Tag("long")
+@Tag("queue")
+@Tag("on-elasticsearch-8")
+@Tag("on-whole-opensearch")
 final class WritesRepairFaultIT {
 
     @AutoClose

@@ -51,8 +51,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Programs of others against one lab: the quick starts, all clients under load while the primary fails, and Chromium.
  * It takes 15 minutes, and needs .ci/install.sh.
  */
-@Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
+@Tag("lab-clients")
 final class LabClientIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -1,6 +1,5 @@
 package io.evenkeel.lab.command;
 
-import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,61 +13,121 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Plays the scenarios of the lab that {@code -Dlab=NAME} names, and checks that it leaves nothing behind. Without that
- * property it plays none.
+ * Plays all scenarios of the lab, and checks that it leaves nothing behind.
  */
+@Tag("slow")
 final class LabFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(25);
     private static final String NO_SERVER = "-Devenkeel.elasticsearch=missing";
 
-    /** The scenarios of one lab, and its options. */
-    private record Plan(List<String> scenarios, List<String> options) {
+    /** The scenarios of one lab, and its options. A scenario is played with its way back if another one follows. */
+    private enum Plan {
+        FAILOVER("kill-primary,hold,planned-switch,pipeline-killed"),
+        REPLICATION("kill-primary-external,there-and-back"),
+        THREE_REGIONS("link-cut,region-dead,evenkeel-dead,region-drill"),
+        KAFKA_GONE("kill-data-node,kafka-gone"),
+        NODES("red-index,agent-dead,two-nodes-at-once,zone-out,no-capacity"),
+        CLUSTERS("kill-master,kill-quorum,standby-dead,standby-returns,dns-changed-back"),
+        OPERATOR_COMMANDS("balancer-dead,switch-killed,replace-on-purpose,replace-killed,failback"),
+        WRITES("freeze-primary,kill-primary-under-load,quorum-restored"),
+        GRAY("gray-primary,health-broken"),
+        TWO_REGIONS("link-cut,region-dead", "--regions=2"),
+        NODE_DRILLS("node-drills,drill-real-failure,drill-refused"),
+        TRAFFIC_DRILLS("traffic-drills,drill-interrupted"),
+        ELASTICSEARCH_8("kill-primary,kill-data-node", "--engine=" + Engine.ELASTICSEARCH_8),
+        OPENSEARCH_2("kill-primary,kill-data-node", "--engine=" + Engine.OPENSEARCH_2),
+        OPENSEARCH_3("kill-primary,kill-data-node", "--engine=" + Engine.OPENSEARCH_3),
+        /** Two cores cannot serve the six nodes of kill-data-node with the security plugin. */
+        OPENSEARCH_2_SECURED("kill-primary", "--engine=" + Engine.OPENSEARCH_2_SECURED);
+
+        private final List<String> scenarios;
+        private final List<String> options;
+
         Plan(String scenarios, String... options) {
-            this(List.of(scenarios.split(",", -1)), List.of(options));
+            this.scenarios = List.of(scenarios.split(",", -1));
+            this.options = List.of(options);
         }
-    }
-
-    /** A scenario is played with its way back if another one follows. */
-    private static final Map<String, Plan> LABS = Map.ofEntries(
-            entry("failover", new Plan("kill-primary,hold,planned-switch,pipeline-killed")),
-            entry("nodes", new Plan("red-index,agent-dead,two-nodes-at-once,zone-out,no-capacity")),
-            entry("clusters",
-                    new Plan("kill-data-node,kill-master,kill-quorum,standby-dead,standby-returns,dns-changed-back")),
-            entry("orders", new Plan("balancer-dead,switch-killed,replace-on-purpose,replace-killed,failback")),
-            entry("replication", new Plan("kill-primary-external,there-and-back")),
-            entry("writes", new Plan("freeze-primary,kill-primary-under-load,quorum-restored")),
-            entry("node-drills", new Plan("node-drills,drill-real-failure,drill-refused")),
-            entry("traffic-drills", new Plan("traffic-drills,drill-interrupted")),
-            entry("three-regions", new Plan("link-cut,region-dead,evenkeel-dead,region-drill")),
-            entry("two-regions", new Plan("link-cut,region-dead", "--regions=2")),
-            entry("gray", new Plan("gray-primary,health-broken")), entry("kafka-gone", new Plan("kafka-gone")),
-            // Two cores cannot serve the six nodes of kill-data-node with the security plugin.
-            entry("opensearch-2-secured", new Plan("kill-primary", "--engine=" + Engine.OPENSEARCH_2_SECURED)),
-            onEngine(Engine.ELASTICSEARCH_8), onEngine(Engine.OPENSEARCH_2), onEngine(Engine.OPENSEARCH_3));
-
-    private static Map.Entry<String, Plan> onEngine(Engine engine) {
-        return entry(engine.toString(), new Plan("kill-primary,kill-data-node", "--engine=" + engine));
     }
 
     @Test
     void everyScenarioIsInALab() {
-        assertThat(LABS.values().stream().flatMap(plan -> plan.scenarios().stream()))
-                .hasSameElementsAs(Scenario.titles());
+        var played = Stream.of(LabFaultIT.class.getDeclaredMethods())
+                .flatMap(test -> Stream.ofNullable(test.getAnnotation(EnumSource.class)))
+                .flatMap(plans -> Stream.of(plans.names()).map(Plan::valueOf))
+                .toList();
+
+        assertThat(played).containsExactlyInAnyOrder(Plan.values());
+        assertThat(played).flatMap(plan -> plan.scenarios).hasSameElementsAs(Scenario.titles());
     }
 
-    @Test
-    @EnabledIfSystemProperty(named = "lab", matches = ".+")
-    void scenariosPassAndLeaveNothingBehind() throws Exception {
-        assertThat(LABS.keySet()).as("the names for -Dlab").contains(System.getProperty("lab"));
-        var plan = LABS.get(System.getProperty("lab"));
+    @ParameterizedTest
+    @EnumSource(names = {"FAILOVER", "REPLICATION"})
+    @Tag("long")
+    @Tag("lab-failover")
+    void failoversAndSwitchesPass(Plan plan) throws Exception {
+        play(plan);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"THREE_REGIONS", "KAFKA_GONE"})
+    @Tag("long")
+    @Tag("lab-regions")
+    void theLossOfARegionOrOfKafkaPasses(Plan plan) throws Exception {
+        play(plan);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NODES", "CLUSTERS"})
+    @Tag("long")
+    @Tag("lab-nodes")
+    void failuresOfNodesAndClustersPass(Plan plan) throws Exception {
+        play(plan);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OPERATOR_COMMANDS", "WRITES"})
+    @Tag("long")
+    @Tag("lab-operations")
+    void operatorCommandsAndQueuedWritesPass(Plan plan) throws Exception {
+        play(plan);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"GRAY", "TWO_REGIONS"})
+    @Tag("long")
+    @Tag("lab-gray")
+    void ambiguousFailuresPass(Plan plan) throws Exception {
+        play(plan);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NODE_DRILLS", "TRAFFIC_DRILLS"})
+    @Tag("long")
+    @Tag("lab-drills")
+    void drillsPass(Plan plan) throws Exception {
+        play(plan);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ELASTICSEARCH_8", "OPENSEARCH_2", "OPENSEARCH_3", "OPENSEARCH_2_SECURED"})
+    @Tag("long")
+    @Tag("lab-engines")
+    void otherEnginesPass(Plan plan) throws Exception {
+        play(plan);
+    }
+
+    private static void play(Plan plan) throws Exception {
         var arguments = new ArrayList<>(
-                List.of("--scenario", String.join(",", plan.scenarios()), "--output", "json", "--verbose"));
-        arguments.addAll(plan.options());
+                List.of("--scenario", String.join(",", plan.scenarios), "--output", "json", "--verbose"));
+        arguments.addAll(plan.options);
         try (var lab = LaunchedLab.start(arguments, Map.of())) {
             int code = lab.await(LIMIT);
             assertThat(code).as(lab.out() + lab.err()).isZero();
@@ -78,7 +137,7 @@ final class LabFaultIT {
                 played.add(report.path("scenario").asText());
                 hasPassed(report);
             }
-            assertThat(played).isEqualTo(plan.scenarios());
+            assertThat(played).isEqualTo(plan.scenarios);
             assertThat(lab.processes()).isEmpty();
             assertThat(lab.folders()).isEmpty();
         }

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** An application with django-elasticsearch-dsl goes to the standby and back. It needs .ci/install.sh. */
 @Tag("long")
+@Tag("applications")
 final class DjangoClientIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

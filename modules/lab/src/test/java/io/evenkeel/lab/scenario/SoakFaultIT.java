@@ -23,14 +23,15 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * A long bad day, under load. Each round breaks a part of Elasticsearch and a part of the pipeline together, and then
  * lets the lab recover. {@code .ci/full soak} runs it. The seed repeats the faults, but not their exact timing.
  */
-@EnabledIfSystemProperty(named = "soak.for", matches = ".+")
+@Tag("long")
+@Tag("soak")
 final class SoakFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(4);

@@ -21,14 +21,15 @@ import java.util.List;
 import java.util.Set;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Follows docs/operate/upgrade.md there and back, while the primary is dead. {@code .ci/full upgrade} builds the
  * baseline.
  */
-@EnabledIfSystemProperty(named = "baseline.lib", matches = ".+")
+@Tag("long")
+@Tag("upgrade")
 final class UpgradeFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -25,9 +25,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** After a failover, a rewind makes the old primary a copy again, and loses none of its acknowledged writes. */
+@Tag("slow")
+@Tag("on-whole-opensearch")
 final class RewindFaultIT extends ShopFixture {
 
     private static final int DOCUMENTS = 100;

@@ -1,6 +1,5 @@
 package io.evenkeel.server.doctor;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,9 +27,11 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class PipelineChecksFaultIT {
 
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
@@ -119,6 +120,7 @@ final class PipelineChecksFaultIT {
 
     @Test
     @Tag("long")
+    @Tag("modules")
     void noCheckGivesUpOnKafkaBeforeTheTimeout() throws Exception {
         var config = ConfigFile.parse("test.yaml",
                 """

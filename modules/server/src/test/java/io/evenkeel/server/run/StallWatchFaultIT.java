@@ -55,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** ALERT and its ticks on a real broker. The test is the clock of the watch, so that a minute takes a few checks. */
 @Tag("long")
+@Tag("modules")
 final class StallWatchFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -26,9 +26,11 @@ import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What another account of the machine can do with {@code watch}. It finds the ports as that account would. */
+@Tag("slow")
 final class LocalEvenkeelFaultIT {
 
     private static final String PASSWORD = "not-for-others";

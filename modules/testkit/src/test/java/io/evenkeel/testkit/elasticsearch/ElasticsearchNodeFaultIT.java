@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
+@Tag("modules")
 final class ElasticsearchNodeFaultIT {
 
     private static final String HOST = "127.0.41.1";

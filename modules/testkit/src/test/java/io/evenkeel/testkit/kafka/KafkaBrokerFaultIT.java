@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
+@Tag("modules")
 final class KafkaBrokerFaultIT {
 
     private static final TopicPartition PARTITION = new TopicPartition("numbers", 0);

@@ -25,10 +25,13 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The copy into one order on a real broker. */
+@Tag("slow")
+@Tag("on-testcontainers")
 final class CopyFaultIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -19,10 +19,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A policy for a large fleet, on a broker with its default limit of 1 MiB for a record. */
+@Tag("slow")
 final class LargePolicyFaultIT {
 
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Logs change on a real broker while their reader is stopped. The reader is the copy, whose output is its input. */
 @Tag("long")
+@Tag("modules")
 final class PositionsFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);

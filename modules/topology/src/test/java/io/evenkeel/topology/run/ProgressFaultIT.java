@@ -44,10 +44,12 @@ import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** DECISION on a real broker, with ticks of its own; the test is HEALTH, and stands still. */
+@Tag("slow")
 final class ProgressFaultIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

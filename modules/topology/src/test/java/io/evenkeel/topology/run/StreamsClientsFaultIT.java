@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
+@Tag("modules")
 final class StreamsClientsFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);

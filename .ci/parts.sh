@@ -1,0 +1,172 @@
+# Sourced by .ci/run, .ci/release-check and .ci/full: all parts of the tests, and when each one runs.
+# "set -e" has no effect inside a part, so its commands are joined with &&.
+
+names=()
+declare -A tiers purposes commands
+part() { # tier, name, what it covers, command
+  names+=("$2")
+  tiers[$2]=$1 purposes[$2]=$3 commands[$2]=$4
+}
+
+# Each change. The first part builds the jars that all later parts test.
+part change verify 'the build with lint, and the tests of mvn verify' 'verify'
+part change workflow-audit 'zizmor on the workflows of GitHub' 'audit_workflows'
+part change seeds 'the rules against 2 simulated hours per seed' 'simulate_tagged seeds -Dhours=2'
+part change python 'the Python client' '.ci/python.sh'
+part change slow 'the safety of replication, a rewind, killed processes, and other clients' "tagged 'slow & !long'"
+part change lab 'one lab with kcat, the AWS CLI and a drill' '.ci/lab.sh'
+
+# Each release, and every night.
+part release linters 'actionlint on the workflows, and promtool on the alert rules' 'workflows && prometheus'
+part release replication 'all kinds of documents and indices, random faults, and rewinds by real writers' 'tagged replication'
+part release queue '20 kills of the writer, comparisons, repairs and restores' 'tagged queue'
+part release lab-failover 'failovers, a hold, a switch, a killed pipeline, and the way back' 'tagged lab-failover'
+part release lab-regions 'the loss of a node, a Region, Evenkeel and Kafka, and a drill' 'tagged lab-regions'
+part release protect 'evenkeel prepare and docs/start/protect.md, on both secured engines' 'tagged protect'
+part release three-brokers 'Kafka as on MSK: a zone or the registry is lost while the primary dies' 'on_msk tagged three-brokers'
+part release terraform 'the Terraform modules on moto' '.ci/terraform.sh check'
+# Last, because it builds the files of a release twice to check that they are reproducible.
+part release packages 'the archive and the Debian package; needs root' 'deploy/verify.sh packages'
+
+# Every night.
+part nightly simulator 'the rules against 12 simulated hours per seed' "simulate_tagged 'seeds | simulator' -Dhours=12"
+part nightly fuzz 'random input for the decoders of all topics, and for the configuration reader' 'fuzz Event Policy Checkpoint Config'
+part nightly modules 'actions and other single modules on real servers' 'tagged modules'
+part nightly commands 'the processes and their commands, also with TLS and least privileges' 'tagged commands && tagged secured'
+part nightly pipeline-faults '20 kills of run, lost state, stalls, a broker restart, and 20,000 nodes' 'alone tagged pipeline-faults'
+part nightly three-brokers-more 'the other zones, a rolling restart, and slow commits' 'on_msk tagged three-brokers-more'
+part nightly clients 'Java, Python, Spring Boot and HAProxy under faults, and their latency' 'tagged clients && alone tagged fallback -Dtest.compiler='
+part nightly libraries 'each row of docs/start/libraries.md: healthy, with a dead primary, and while it boots' 'libraries'
+part nightly applications 'Django, Wagtail, LangChain and Spring Data with replication' 'applications'
+part nightly elasticsearch-8 'replication, the queue and compare on a secured Elasticsearch 8, and between engines' 'elasticsearch_8'
+part nightly opensearch 'the same on OpenSearch, with ingest pipelines and data streams' 'opensearch'
+part nightly lab-nodes 'failures of several nodes, agents, masters and the standby' 'tagged lab-nodes'
+part nightly lab-operations 'switches and replacements by an operator, and failovers with queued writes' 'tagged lab-operations'
+part nightly lab-gray 'partial failures, a broken /health, and the loss of one of two Regions' 'tagged lab-gray'
+part nightly lab-drills 'drills that break nodes or move traffic; needs root' 'on_busy_machine tagged lab-drills'
+part nightly lab-engines 'a replacement and a failover on Elasticsearch 8, and OpenSearch 2 and 3' 'tagged lab-engines'
+part nightly lab-clients 'applications under load, and the dashboard in a browser' 'on_busy_machine tagged lab-clients'
+part nightly upgrade 'from the last tag to this code and back, during an incident' 'upgrade'
+part nightly soak 'at least six rounds of random faults under load. SOAK_FOR=15m and SOAK_SEED choose them' 'soak'
+part nightly terraform-failover 'the Terraform modules in the lab' '.ci/terraform.sh failover'
+part nightly terraform-boot 'the hosts of examples/complete in containers; needs root' '.ci/terraform.sh boot'
+part nightly terraform-existing 'the same for examples/existing, with stack confirm' '.ci/terraform.sh boot-existing'
+
+parts_of() { # tiers...
+  local name
+  for name in "${names[@]}"; do
+    [[ " $* " != *" ${tiers[$name]} "* ]] || echo "$name"
+  done
+}
+run_part() { step "$1" eval "${commands[$1]}"; }
+
+# The file "built" keeps ./evenkeel from building again.
+build() { maven "$@" && touch modules/cli/target/dist/built; }
+verify_arguments=()
+verify() { build clean verify -Plint -DexcludedGroups=slow,long "${verify_arguments[@]}"; }
+
+# Runs the integration tests that match an expression of JUnit tags, one module after the other.
+tagged() { # expression, Maven arguments...
+  # A module that runs no test would report the failure of an earlier call again.
+  rm -f modules/*/target/failsafe-reports/failsafe-summary.xml
+  maven -T1 -Dquick verify -Pslow,prebuilt "-Dgroups=$1" "${@:2}"
+}
+# Seeds 0 to 23 cover every kind of world. They are the same each time, so that only a change of the code can break them.
+simulate_tagged() { maven -Dquick -Pprebuilt -pl modules/core test -Dseeds=24 -DexcludedGroups= "-Dgroups=$1" "${@:2}"; }
+
+# For classes that measure times or need both cores: they run one after the other.
+alone() { "$@" -Dslow.forks=1; }
+# On two cores, the load makes healthy nodes miss the lab's usual probe timeout of 1 s.
+on_busy_machine() { EVENKEEL_LAB_SLOW=true "$@"; }
+
+on_msk() {
+  local jars=$HOME/.cache/evenkeel/msk.classpath code=0
+  maven -q -f modules/testkit/src/test/msk validate "-Dmdep.outputFile=$jars" || return
+  "$@" "-Dmsk.classpath=$jars" || code=$?
+  sed -n 's/^times: //p' modules/lab/target/failsafe-reports/*ThreeBrokersFaultIT-output.txt
+  return $code
+}
+
+# The zips on Maven Central have no modules. conda-forge has the whole server.
+on_whole_opensearch() {
+  local prefix=$HOME/.cache/evenkeel/opensearch
+  if [ ! -f "$prefix.zip" ]; then
+    conda_install "$prefix" --no-deps opensearch=3.5.0 || return
+    mkdir -p "$prefix/libexec/opensearch/plugins"
+    python3 -m zipfile -c "$prefix.zip" "$prefix/libexec/opensearch" || return
+  fi
+  "$@" -Dengine=opensearch-3 "-Dengine.zip=$prefix.zip"
+}
+
+conda_install() { # directory, packages...
+  command -v micromamba >/dev/null || { echo 'this part needs micromamba' >&2 && return 1; }
+  micromamba create -qy -c conda-forge -p "$@"
+}
+
+workflows() {
+  local prefix=$HOME/.cache/evenkeel/actionlint
+  [ -x "$prefix/bin/shellcheck" ] || conda_install "$prefix" actionlint shellcheck || return
+  PATH=$prefix/bin:$PATH actionlint
+}
+
+# The package is only unpacked, because to install it would start a server. On newer systems it is called promtool.
+prometheus() {
+  local prefix=$HOME/.cache/evenkeel/prometheus
+  local promtool=$prefix/usr/bin/promtool
+  if [ ! -x "$promtool" ]; then
+    mkdir -p "$prefix" && (cd "$prefix" && { apt-get -qq download promtool 2>/dev/null || apt-get -qq download prometheus; } && dpkg -x ./*.deb .) || return
+  fi
+  (cd deploy/prometheus && "$promtool" check config prometheus.yml && "$promtool" test rules ./*.test.yml)
+}
+
+elasticsearch_8() {
+  tagged on-elasticsearch-8 -Dengine=elasticsearch-8 &&
+    tagged on-mixed-engines -Dengine=elasticsearch-8 -DstandbyEngine=elasticsearch-9
+}
+
+opensearch() {
+  tagged on-opensearch-3 -Dengine=opensearch-3 && tagged on-mixed-engines -DstandbyEngine=opensearch-3 &&
+    on_whole_opensearch tagged 'on-whole-opensearch & !applications'
+}
+
+applications() {
+  local python=$HOME/.cache/evenkeel/applications
+  [ -x "$python/bin/pip" ] || python3 -m venv "$python" || return
+  "$python/bin/pip" install -q -r modules/replication/src/test/applications/requirements.txt &&
+    tagged applications && on_whole_opensearch tagged 'on-whole-opensearch & applications'
+}
+
+libraries() {
+  local folder=$HOME/.cache/evenkeel/libraries sources=modules/client/src/test/libraries
+  need npm npm && need go golang-go && need gcc gcc && need python3-config python3-dev && install_missing &&
+    python3 -m venv "$folder/python" && python3 -m venv "$folder/haystack" &&
+    "$folder/python/bin/pip" install -q -e modules/client-python -r $sources/requirements.txt &&
+    "$folder/haystack/bin/pip" install -q -r $sources/requirements-haystack.txt &&
+    npm install --silent --prefix "$folder" @elastic/elasticsearch@8.19.1 &&
+    cp -r $sources/go "$folder" && go build -C "$folder/go" -mod=mod &&
+    tagged libraries && on_whole_opensearch tagged libraries
+}
+
+# Jazzer runs only one test per JVM, so each call names its class.
+# FUZZ_FOR=10m gives each one more time. An input that fails is kept in src/test/resources.
+fuzz() {
+  for input; do
+    JAZZER_FUZZ=1 maven -Dquick -pl modules/server -am package "-Dtest=${input}Fuzz" -Dsurefire.failIfNoSpecifiedTests=false \
+      "-Djazzer.max_duration=${FUZZ_FOR:-60s}" '-Djazzer.instrument=io.evenkeel.**' -Dtest.compiler= || return
+  done
+}
+
+upgrade() {
+  local folder
+  folder=$(.ci/baseline --check) || return
+  on_busy_machine tagged upgrade "-Dbaseline.lib=$folder/modules/cli/target/dist/lib"
+}
+
+soak() {
+  local seed=${SOAK_SEED:-$RANDOM} length=${SOAK_FOR:-15m} code=0
+  echo "To repeat this: SOAK_SEED=$seed SOAK_FOR=$length .ci/full soak"
+  on_busy_machine tagged soak "-Dsoak.for=$length" "-Dsoak.seed=$seed" || code=$?
+  sed -n 's/^soak: //p' modules/lab/target/failsafe-reports/*SoakFaultIT-output.txt
+  echo "The seed was $seed."
+  return $code
+}
