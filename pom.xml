@@ -69,9 +69,13 @@
     <aws-msk-iam-auth.version>2.4.0</aws-msk-iam-auth.version>
     <elasticsearch.version>9.2.0</elasticsearch.version>
     <elasticsearch-java.version>9.2.9</elasticsearch-java.version>
-    <httpclient5.version>5.6.3</httpclient5.version>
+    <httpclient5.version>5.6.4</httpclient5.version>
     <httpcore5.version>5.4.3</httpcore5.version>
     <jackson.version>2.23.0</jackson.version>
+    <jackson3.version>3.1.5</jackson3.version>
+    <parsson.version>1.1.8</parsson.version>
+    <opentelemetry.version>1.62.0</opentelemetry.version>
+    <zstd.version>1.5.7-14</zstd.version>
     <nimbus.version>10.5</nimbus.version>
     <commonmark.version>0.33.0</commonmark.version>
     <jetty.version>12.1.16</jetty.version>
@@ -166,6 +170,13 @@
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>
+
+      <!-- The clients of Elasticsearch and Kafka ask for older versions, which have security advisories. -->
+      <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson3.version}</version></dependency>
+      <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson3.version}</version></dependency>
+      <dependency><groupId>org.eclipse.parsson</groupId><artifactId>parsson</artifactId><version>${parsson.version}</version></dependency>
+      <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId><version>${opentelemetry.version}</version></dependency>
+      <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
 
       <!-- Calls to AWS use url-connection-client. The SDK would add two larger HTTP clients to each service. -->
       <dependency>
