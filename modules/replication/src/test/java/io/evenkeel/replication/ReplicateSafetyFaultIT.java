@@ -286,6 +286,19 @@ final class ReplicateSafetyFaultIT extends ShopFixture {
         assertThat(shop.changes(STANDBY, 10)).isEqualTo("1=2");
     }
 
+    @Test
+    void unreadableStateInTheSourceDoesNotHideThatTheUrlsAreSwapped() {
+        assumeTrue(clusters.certificate(PRIMARY).isEmpty(), "the API keys would refuse it");
+        replication.createAndCatchUp(10);
+        editState(document -> document.put("links", "another format"));
+        shop.call(PRIMARY, "DELETE", "/@", "");
+        shop.source = shop.url(STANDBY);
+        shop.target = shop.url(PRIMARY);
+
+        replication.assertFails(FailureCode.STATE_UNREADABLE);
+        assertThat(shop.get(PRIMARY, "/@*")).isEmpty();
+    }
+
     private void editState(Consumer<ObjectNode> edit) {
         shop.documents(STANDBY, "evenkeel-replication").forEach((id, document) -> {
             edit.accept((ObjectNode) document);

@@ -6,7 +6,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.replication.rules.Failure;
-import io.evenkeel.replication.rules.FailureCode.Effect;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Owners;
 import io.evenkeel.replication.rules.Position;
@@ -86,7 +86,7 @@ public final class StateStore {
         try {
             return Optional.of(reader.read(new StateStore(cluster.client())));
         } catch (ClusterException failed) {
-            if (Failure.of(failed).effect() == Effect.WAIT) {
+            if (Failure.of(failed).code() == FailureCode.BLOCKED) {
                 return Optional.empty();
             }
             throw failed;

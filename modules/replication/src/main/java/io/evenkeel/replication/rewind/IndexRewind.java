@@ -170,6 +170,6 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
     }
 
     private ClusterException taken() {
-        return FailureCode.TRANSIENT.exception("another process is working on " + target.name());
+        return FailureCode.TAKEN_OVER.exception("another process is working on " + target.name());
     }
 }

@@ -14,7 +14,7 @@ public enum FailureCode {
     TRANSIENT(Effect.RETRY),
     /** The target has not accepted a batch, for example because it is busy. */
     BATCH_DEFERRED(Effect.RETRY),
-    /** Another process has moved the position of a shard. */
+    /** Another process has changed the stored state of the index. */
     TAKEN_OVER(Effect.YIELD),
 
     /** A missing privilege, an index block, a hold or a similar setting prevents the work. */
