@@ -11,13 +11,15 @@ part() { # tier, name, what it covers, command
 # Each change. The first part builds the jars that all later parts test.
 part change verify 'the build with lint, and the tests of mvn verify' 'verify'
 part change workflow-audit 'zizmor on the workflows of GitHub' 'audit_workflows'
-part change seeds 'the rules against 2 simulated hours per seed' 'simulate_tagged seeds -Dhours=2'
+part change seeds 'the rules against the simulations that find each broken part, and 24 short ones' 'simulate_tagged seeds -Dhours=0.5'
 part change python 'the Python client' '.ci/python.sh'
 part change slow 'the safety of replication, a rewind, killed processes, and other clients' "tagged 'slow & !long'"
 part change lab 'one lab with kcat, the AWS CLI and a drill' '.ci/lab.sh'
 
 # Each release, and every night.
 part release linters 'actionlint on the workflows, and promtool on the alert rules' 'workflows && prometheus'
+part release seeds-longer 'the rules against 2 simulated hours per seed' "simulate_tagged 'seeds & !slow' -Dhours=2"
+part release interfaces 'the dashboard in a browser, watch, and applications in Python and Spring Boot' 'tagged interfaces'
 part release replication 'all kinds of documents and indices, random faults, and rewinds by real writers' 'tagged replication'
 part release queue '20 kills of the writer, comparisons, repairs and restores' 'tagged queue'
 part release lab-failover 'failovers, a hold, a switch, a killed pipeline, and the way back' 'tagged lab-failover'
@@ -35,7 +37,7 @@ part nightly modules 'actions and other single modules on real servers' 'tagged 
 part nightly commands 'the processes and their commands, also with TLS and least privileges' 'tagged commands && tagged secured'
 part nightly pipeline-faults '20 kills of run, lost state, stalls, a broker restart, and 20,000 nodes' 'alone tagged pipeline-faults'
 part nightly three-brokers-more 'the other zones, a rolling restart, and slow commits' 'on_msk tagged three-brokers-more'
-part nightly clients 'Java, Python, Spring Boot and HAProxy under faults, and their latency' 'tagged clients && alone tagged fallback -Dtest.compiler='
+part nightly clients 'Java, Python and HAProxy under faults, and their latency' 'tagged clients && alone tagged fallback -Dtest.compiler='
 part nightly libraries 'each row of docs/start/libraries.md: healthy, with a dead primary, and while it boots' 'libraries'
 part nightly applications 'Django, Wagtail, LangChain and Spring Data with replication' 'applications'
 part nightly elasticsearch-8 'replication, the queue and compare on a secured Elasticsearch 8, and between engines' 'elasticsearch_8'

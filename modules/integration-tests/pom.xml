@@ -13,32 +13,13 @@
   <description>Tests that run several processes of Evenkeel against real servers</description>
   <properties>
     <test.jar.skip>false</test.jar.skip>
-    <!-- Lets "mvn install" pass without a main jar. -->
-    <allowIncompleteProjects>true</allowIncompleteProjects>
   </properties>
   <dependencies>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-testkit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-elasticsearch</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-topology</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-actions</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-writer</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-replication</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-cli</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <!-- This module has only tests. -->
-          <execution><id>default-jar</id><phase>none</phase></execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("slow")
+@Tag("long")
+@Tag("interfaces")
 final class ApplicationsClientIT {
     private static final String EXAMPLE = "deploy/examples/search-service";
 
@@ -150,8 +151,6 @@ final class ApplicationsClientIT {
     }
 
     @Test
-    @Tag("long")
-    @Tag("clients")
     void springBoot3StaysUpThroughAFailover() throws Exception {
         runSpringBootThroughAFailover(3);
     }

@@ -21,13 +21,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replication and new indices, rebuilds, aliases and templates. */
-@Tag("long")
-@Tag("replication")
+@Tag("slow")
 @Tag("on-elasticsearch-8")
 @Tag("on-whole-opensearch")
 final class ReplicateIndicesFaultIT extends ShopFixture {
 
     @Test
+    @Tag("long")
+    @Tag("replication")
     void aNewIndexFollowsWithItsDefinitionsButWithoutThoseOfItsCluster() {
         shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@", "{'processors': []}");
         shop.call(PRIMARY, "PUT", "/_component_template/@",
@@ -110,6 +111,8 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
     }
 
     @Test
+    @Tag("long")
+    @Tag("replication")
     void anIndexThatBecomesAnAliasFollows() {
         replication.createAndCatchUp(10);
         shop.write("@-2", IntStream.range(0, 10), 2);
@@ -166,6 +169,8 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
     }
 
     @Test
+    @Tag("long")
+    @Tag("replication")
     void aNewAnalyzerStopsItsIndexUntilAPersonHasChangedTheCopy() {
         replication.createAndCatchUp(10);
         Consumer<ClusterId> addAnalyzer = cluster -> {
@@ -197,6 +202,8 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
     }
 
     @Test
+    @Tag("long")
+    @Tag("replication")
     void aSplitIndexKeepsItsRouting() {
         shop.call(PRIMARY, "PUT", "/@-1",
                 "{'settings': {'number_of_shards': 2, 'number_of_routing_shards': 12, 'number_of_replicas': 0}}");
@@ -230,6 +237,8 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
     }
 
     @Test
+    @Tag("long")
+    @Tag("replication")
     void aDataStreamIsRefused() {
         assumeTrue(clusters.engine(PRIMARY).isOpenSearch());
         shop.call(PRIMARY, "PUT", "/_index_template/@", "{'index_patterns': ['@*'], 'data_stream': {}}");

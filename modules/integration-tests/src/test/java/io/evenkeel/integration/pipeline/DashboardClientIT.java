@@ -38,8 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The page in Chromium, and the API against its OpenAPI document, on a real broker and pipeline. This class plays the
  * agents. {@code dashboard.py} plays the operator, and leaves its screenshots in {@code target/dashboard}.
  */
-@Tag("slow")
-@Tag("commands")
+@Tag("long")
+@Tag("interfaces")
 final class DashboardClientIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(10);

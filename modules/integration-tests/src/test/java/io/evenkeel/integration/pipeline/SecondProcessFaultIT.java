@@ -58,6 +58,8 @@ final class SecondProcessFaultIT {
     }
 
     @Test
+    @Tag("long")
+    @Tag("interfaces")
     void aSecondProcessWithTheSamePortRunsWithoutMetrics() throws Exception {
         var second = bench.run("second");
         await().atMost(LIMIT)

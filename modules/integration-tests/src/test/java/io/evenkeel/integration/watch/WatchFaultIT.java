@@ -39,7 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code evenkeel watch} on real clusters. {@code EVENKEEL_LAUNCHER} tests that of an unpacked archive instead. */
-@Tag("slow")
+@Tag("long")
+@Tag("interfaces")
 final class WatchFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -114,8 +115,6 @@ final class WatchFaultIT {
     }
 
     @Test
-    @Tag("long")
-    @Tag("commands")
     void itExplainsASecuredClusterWhoseNodesHaveAllRoles() throws Exception {
         var distribution = ElasticsearchDistribution.unpack(processes.folder(), Engine.ELASTICSEARCH_8, HOSTS);
         var nodes = Stream.of(0, 1, 2).map(i -> new ElasticsearchNode(oneOfThree(i), distribution, processes)).toList();

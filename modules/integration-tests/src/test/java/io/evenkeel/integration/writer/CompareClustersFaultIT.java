@@ -34,7 +34,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code evenkeel compare URL URL}. {@code .ci/full compare} runs it between different engines. */
-@Tag("slow")
+@Tag("long")
+@Tag("queue")
 @Tag("on-elasticsearch-8")
 @Tag("on-whole-opensearch")
 @Tag("on-mixed-engines")
@@ -134,8 +135,6 @@ final class CompareClustersFaultIT {
 
     /** The counts stay equal, and the few documents without an update have most of the sequence numbers around them. */
     @Test
-    @Tag("long")
-    @Tag("queue")
     void twoPercentOfOutdatedDocumentsAreFoundEachTimeAlsoAfterMostWereUpdated() {
         fill(20_000);
         for (int round = 0; round < 3; round++) {
@@ -209,8 +208,6 @@ final class CompareClustersFaultIT {
     }
 
     @Test
-    @Tag("long")
-    @Tag("queue")
     void aFewLargeDocumentsAmongManySmallOnesAreCompared() {
         createBoth("{'dynamic': false}");
         BOTH.forEach(cluster -> write(cluster, "", IntStream.range(0, 4_000), 1));
