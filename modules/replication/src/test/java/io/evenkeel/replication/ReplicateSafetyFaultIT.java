@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopFixture;
@@ -21,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -275,11 +274,12 @@ final class ReplicateSafetyFaultIT extends ShopFixture {
     @Test
     void stateFromANewerVersionIsUsedAndItsUnknownStopIsRespected() {
         replication.createAndCatchUp(10);
-        editState(document -> document.put("added", 1));
+        shop.edit(STANDBY, Registry.INDEX, document -> document.put("added", 1));
         shop.change(PRIMARY, "1=2");
         replication.catchUp();
 
-        editState(document -> document.putObject("stopped").put("code", "ADDED").put("message", "a new reason"));
+        shop.edit(STANDBY, Registry.INDEX,
+                document -> document.putObject("stopped").put("code", "ADDED").put("message", "a new reason"));
         shop.change(PRIMARY, "2=2");
 
         replication.assertFails(FailureCode.UNKNOWN);
@@ -290,20 +290,13 @@ final class ReplicateSafetyFaultIT extends ShopFixture {
     void unreadableStateInTheSourceDoesNotHideThatTheUrlsAreSwapped() {
         assumeTrue(clusters.certificate(PRIMARY).isEmpty(), "the API keys would refuse it");
         replication.createAndCatchUp(10);
-        editState(document -> document.put("links", "another format"));
+        shop.edit(STANDBY, Registry.INDEX, document -> document.put("links", "another format"));
         shop.call(PRIMARY, "DELETE", "/@", "");
         shop.source = shop.url(STANDBY);
         shop.target = shop.url(PRIMARY);
 
         replication.assertFails(FailureCode.STATE_UNREADABLE);
         assertThat(shop.get(PRIMARY, "/@*")).isEmpty();
-    }
-
-    private void editState(Consumer<ObjectNode> edit) {
-        shop.documents(STANDBY, "evenkeel-replication").forEach((id, document) -> {
-            edit.accept((ObjectNode) document);
-            shop.call(STANDBY, "PUT", "/evenkeel-replication/_doc/" + id, document.toString());
-        });
     }
 
     @Test

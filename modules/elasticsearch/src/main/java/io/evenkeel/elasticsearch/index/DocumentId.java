@@ -1,9 +1,15 @@
 package io.evenkeel.elasticsearch.index;
 
+import static java.util.Objects.requireNonNull;
+
 import org.jspecify.annotations.Nullable;
 
 /** @param routing null unless the document was written with custom routing */
 public record DocumentId(String id, @Nullable String routing) {
+
+    public DocumentId {
+        requireNonNull(id);
+    }
 
     public static DocumentId of(String id) {
         return new DocumentId(id, null);

@@ -1,5 +1,7 @@
 package io.evenkeel.replication.cluster;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * During an upgrade or a rollback, two versions share these documents. So a reader ignores unknown fields, and reads an
- * unknown {@link FailureCode} as {@code UNKNOWN}. A missing number is an error, because 0 is a valid sequence number.
+ * unknown {@link FailureCode} as {@code UNKNOWN}. A missing field is an error unless it is nullable, because a guessed
+ * value could destroy data.
  */
 public final class StoredJson {
 
@@ -36,6 +39,8 @@ public final class StoredJson {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+            .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
             .build();
 
     private StoredJson() {}

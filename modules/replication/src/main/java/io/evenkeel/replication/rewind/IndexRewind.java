@@ -10,12 +10,14 @@ import io.evenkeel.replication.cluster.Primary;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.IndexDefinition;
+import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Link;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.RewindRules;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,13 +46,23 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
 
     /** Whether a copy in the wanted direction waits for a person. */
     boolean isStopped() throws ClusterException {
+        return !readStops().isEmpty() || (own != null && own.isTurned());
+    }
+
+    /** This version cannot judge whether a rewind resolves a stop that only a newer version knows. */
+    Optional<String> findUnknownStop() throws ClusterException {
+        return readStops().stream()
+                .filter(stop -> stop.code() == FailureCode.UNKNOWN)
+                .findFirst()
+                .map(stop -> "a newer version of Evenkeel has stopped it: " + stop.message());
+    }
+
+    private List<Failure> readStops() throws ClusterException {
+        var stops = new ArrayList<Failure>();
         for (int shard = 0; shard < target.shards(); shard++) {
-            var stored = readFork(shard);
-            if (stored != null && stored.value().stopped() != null) {
-                return true;
-            }
+            Optional.ofNullable(readFork(shard)).map(stored -> stored.value().stopped()).ifPresent(stops::add);
         }
-        return own != null && own.isTurned();
+        return stops;
     }
 
     /** Why the two indices have no common history that could be continued. */

@@ -164,8 +164,9 @@ public final class Rewind {
             add(name, new RewindStep.Refill(rewind.target(), loss.get(), false));
         } else {
             rewinds.add(rewind);
-            entries.add(new RewindPlan.Entry(name, RewindPlan.Action.REWIND, rewind.countUnreplicated(), doubt,
-                    doubt != null));
+            String reason = rewind.findUnknownStop().orElse(doubt);
+            entries.add(new RewindPlan.Entry(name, RewindPlan.Action.REWIND, rewind.countUnreplicated(), reason,
+                    reason != null));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.evenkeel.replication.rules;
 
+import static java.util.Objects.requireNonNull;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,4 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param replaces the sequence number that the document must still have; null if it must not exist
  * @param digest of the new content; null for a delete
  */
-public record Claim(String id, @Nullable Long replaces, @Nullable Long digest) {}
+public record Claim(String id, @Nullable Long replaces, @Nullable Long digest) {
+
+    public Claim {
+        requireNonNull(id);
+    }
+}

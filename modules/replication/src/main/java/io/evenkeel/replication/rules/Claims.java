@@ -1,5 +1,7 @@
 package io.evenkeel.replication.rules;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,7 +26,17 @@ public record Claims(List<Batch> batches) {
     /** Of the claims that repeated failures leave behind. They are a part of each write of the position. */
     private static final int MOST_KEPT = 25_000;
 
-    public record Batch(Instant at, List<Claim> claims) {}
+    public Claims {
+        requireNonNull(batches);
+    }
+
+    public record Batch(Instant at, List<Claim> claims) {
+
+        public Batch {
+            requireNonNull(at);
+            requireNonNull(claims);
+        }
+    }
 
     public Stream<Claim> stream() {
         return batches.stream().flatMap(batch -> batch.claims().stream());

@@ -20,6 +20,14 @@ public record Link(String selectedBy, String sourceCluster, long sourceVersion, 
         Instant sourceCreatedAt, @Nullable String targetUuid, @Nullable Instant targetCreatedAt,
         Set<String> soleAliases, boolean isTurned) {
 
+    public Link {
+        requireNonNull(selectedBy);
+        requireNonNull(sourceCluster);
+        requireNonNull(sourceUuid);
+        requireNonNull(sourceCreatedAt);
+        requireNonNull(soleAliases);
+    }
+
     public static Link to(String selectedBy, Catalog cluster, IndexMetadata source) {
         return new Link(selectedBy, cluster.clusterUuid(), cluster.version(), source.uuid(), source.createdAt(), null,
                 null, Set.of(), false);

@@ -1,5 +1,7 @@
 package io.evenkeel.replication.rules;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +16,10 @@ import java.util.TreeMap;
 public record Owners(Map<String, List<String>> patterns) {
 
     public static final Owners NONE = new Owners(Map.of());
+
+    public Owners {
+        requireNonNull(patterns);
+    }
 
     public Owners with(String service, List<String> replicated) {
         var changed = new TreeMap<>(patterns);

@@ -1,5 +1,7 @@
 package io.evenkeel.replication.rules;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.ShardStats;
@@ -38,12 +40,23 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
     private static final int MAX_OUTDATED = 10_000;
     private static final int REASONS_KEPT = 10;
 
+    public Position {
+        requireNonNull(source);
+        requireNonNull(target);
+        requireNonNull(rejected);
+        requireNonNull(outdated);
+    }
+
     /**
      * @param term the primary term under which the history was last checked
      * @param copiedUpTo the target has each document whose sequence number in the source is at most this
      * @param deletedUpTo the same for deletes. While it is lower, a search for deletes is due
      */
     public record Source(String history, long term, long copiedUpTo, long deletedUpTo) {
+
+        public Source {
+            requireNonNull(history);
+        }
 
         public boolean isKeptBy(ShardStats shard) {
             return shard.history().equals(history) && shard.maxSeqNo() >= copiedUpTo;
@@ -55,6 +68,11 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
      * @param documents that the shard had then
      */
     public record Target(String history, long ownUpTo, long documents, Claims claims) {
+
+        public Target {
+            requireNonNull(history);
+            requireNonNull(claims);
+        }
 
         public boolean isKeptBy(ShardStats shard) {
             return shard.history().equals(history) && shard.maxSeqNo() >= ownUpTo;

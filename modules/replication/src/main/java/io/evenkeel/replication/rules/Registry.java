@@ -1,5 +1,7 @@
 package io.evenkeel.replication.rules;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +24,12 @@ public record Registry(Map<String, Link> links, List<RetiredCopy> retired, Map<S
     /** The hidden index in which a rewind saves the writes that it undoes. */
     public static final String UNREPLICATED = "evenkeel-unreplicated";
     public static final Registry EMPTY = new Registry(Map.of(), List.of(), Map.of());
+
+    public Registry {
+        requireNonNull(links);
+        requireNonNull(retired);
+        requireNonNull(definitions);
+    }
 
     /** Changes nothing if another process was faster. Null stands for no link. */
     public Registry replaceLink(String name, @Nullable Link expected, @Nullable Link next) {

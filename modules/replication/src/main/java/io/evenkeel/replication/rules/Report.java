@@ -1,5 +1,7 @@
 package io.evenkeel.replication.rules;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.ReplicationReading;
@@ -23,6 +25,11 @@ public record Report(Instant at, ReplicationReading.State state, @Nullable Insta
 
     /** Longer than a takeover by another writer. */
     private static final Duration SILENT_AFTER = Duration.ofSeconds(30);
+
+    public Report {
+        requireNonNull(at);
+        requireNonNull(state);
+    }
 
     /** For a target that has not caught up, and into which nothing is copied now. */
     public static Report waiting(Instant at, ReplicationReading.State state, String problem) {

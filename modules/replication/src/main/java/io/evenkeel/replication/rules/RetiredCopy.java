@@ -1,5 +1,7 @@
 package io.evenkeel.replication.rules;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Instant;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,12 @@ public record RetiredCopy(String name, String uuid, Instant at, @Nullable Link d
 
     /** The name of an index has at most 255 bytes, and a character up to 4. */
     private static final int LONGEST_NAME = 55;
+
+    public RetiredCopy {
+        requireNonNull(name);
+        requireNonNull(uuid);
+        requireNonNull(at);
+    }
 
     public RetiredCopy expiring() {
         return new RetiredCopy(name, uuid, at, deleted, true);

@@ -1,7 +1,9 @@
 package io.evenkeel.replication.rules;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.bulk.Write;
@@ -15,15 +17,23 @@ import org.jspecify.annotations.Nullable;
  * A write or a delete that one cluster has acknowledged, and that the other one never got. The first one stores it.
  *
  * @param aliases that the index had. If one has moved, applications may no longer read this index
- * @param source the document; null for a delete
+ * @param source the document; null for a delete. The stored field is required, so that a missing one deletes nothing
  * @param otherIndex the UUID of the index in the other cluster; null if that had deleted it
  * @param base the version of the document there, from before this write; null if it had none, or had changed it
  * @param wasAbsent whether the other cluster had no such document
  */
 @SuppressWarnings("ArrayRecordComponent") // They are never compared.
 public record UnreplicatedWrite(String service, String index, Set<String> aliases, String id, @Nullable String routing,
-        byte @Nullable [] source, @Nullable String otherIndex, Write.@Nullable Unchanged base, boolean wasAbsent,
-        Instant savedAt) {
+        @JsonProperty(required = true) byte @Nullable [] source, @Nullable String otherIndex,
+        Write.@Nullable Unchanged base, boolean wasAbsent, Instant savedAt) {
+
+    public UnreplicatedWrite {
+        requireNonNull(service);
+        requireNonNull(index);
+        requireNonNull(aliases);
+        requireNonNull(id);
+        requireNonNull(savedAt);
+    }
 
     /** Stands for all documents of an index that a rewind hides. */
     public static UnreplicatedWrite ofIndex(ServiceId service, IndexMetadata index, long documents, Instant now) {

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
@@ -13,8 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two versions of Evenkeel can share the state of replication. {@code BaselineTest} checks the types themselves. */
 final class StoredJsonTest {
@@ -74,10 +76,69 @@ final class StoredJsonTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"copiedUpTo", "ownUpTo", "code"})
-    void aMissingNumberOrCodeIsNeverGuessed(String field) {
-        assertThatThrownBy(() -> read(document("position", "").replace(field, "renamed"), Position.class))
-                .isInstanceOfSatisfying(ReplicationException.class,
-                        failed -> assertThat(Failure.of(failed).code()).isEqualTo(FailureCode.STATE_UNREADABLE));
+    @CsvSource({"position, copiedUpTo", "position, ownUpTo", "position, code", "unreplicated, source"})
+    void aRenamedFieldIsNeverGuessed(String type, String field) {
+        assertUnreadable(type, document(type, "").replace(field, "renamed"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            position, /source
+            position, /source/history
+            position, /target/claims
+            position, /target/claims/batches
+            position, /rejected
+            position, /outdated
+            position, /outdated/0/id
+            registry, /links
+            registry, /retired
+            registry, /definitions
+            registry, /links/shop-2/sourceUuid
+            registry, /links/shop-2/isTurned
+            report, /at
+            report, /state
+            owners, /patterns
+            unreplicated, /id
+            unreplicated, /aliases
+            """)
+    void aRequiredFieldMayBeNeitherNullNorMissing(String type, String path) {
+        var document = Json.tree(document(type, ""));
+        var field = JsonPointer.compile(path);
+        var parent = (ObjectNode) document.at(field.head());
+
+        parent.putNull(field.last().getMatchingProperty());
+        assertUnreadable(type, document.toString());
+        parent.remove(field.last().getMatchingProperty());
+        assertUnreadable(type, document.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            position, /stopped, "a sentence"
+            position, /stopped/code, 2
+            position, /source/copiedUpTo, 99999999999999999999
+            position, /source/copiedUpTo, ""
+            position, /rejected, []
+            position, /outdated, [null]
+            registry, /links/shop-2, null
+            report, /state, "ADDED"
+            report, /at, "yesterday"
+            unreplicated, /source, {}
+            unreplicated, /source, "%"
+            """)
+    void aValueOfAnotherTypeIsNeverGuessed(String type, String path, String value) {
+        var document = Json.tree(document(type, ""));
+        var field = JsonPointer.compile(path);
+        var parent = (ObjectNode) document.at(field.head());
+
+        parent.set(field.last().getMatchingProperty(), Json.tree(value));
+
+        assertUnreadable(type, document.toString());
+    }
+
+    private static void assertUnreadable(String type, String json) {
+        assertThatThrownBy(() -> read(json, StoredJson.TYPES.get(type))).isInstanceOfSatisfying(
+                ReplicationException.class,
+                failed -> assertThat(Failure.of(failed).code()).isEqualTo(FailureCode.STATE_UNREADABLE));
     }
 }

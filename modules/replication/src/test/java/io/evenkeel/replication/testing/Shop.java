@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.events.json.Json;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -135,6 +137,14 @@ public final class Shop implements AutoCloseable {
                         .map(parts -> parts[1].isEmpty()
                                 ? "{'delete': {'_id': '" + parts[0] + "'}}"
                                 : "{'index': {'_id': '%s'}}\n{'price': %s}".formatted(parts[0], parts[1])));
+    }
+
+    /** Rewrites each document of an index, as another version of Evenkeel would do with the stored state. */
+    public void edit(ClusterId cluster, String index, Consumer<ObjectNode> edit) {
+        documents(cluster, index).forEach((id, document) -> {
+            edit.accept((ObjectNode) document);
+            call(cluster, "PUT", "/" + index + "/_doc/" + id, document.toString());
+        });
     }
 
     /** How the index differs from one with so many documents of price 1, in the form that {@link #change} takes. */
