@@ -34,7 +34,8 @@ part release packages 'the archive and the Debian package; needs root' 'deploy/v
 part nightly simulator 'the rules against 12 simulated hours per seed' "simulate_tagged 'seeds | simulator' -Dhours=12"
 part nightly fuzz 'random input for the decoders of all topics, and for the configuration reader' 'fuzz Event Policy Checkpoint Config'
 part nightly modules 'actions and other single modules on real servers' 'tagged modules'
-part nightly commands 'the processes and their commands, also with TLS and least privileges' 'tagged commands && tagged secured'
+part nightly commands 'the processes and their commands' 'tagged commands'
+part nightly secured 'the pipeline with TLS, authentication and least privileges' 'tagged secured'
 part nightly pipeline-faults '20 kills of run, lost state, stalls, a broker restart, and 20,000 nodes' 'alone tagged pipeline-faults'
 part nightly three-brokers-more 'the other zones, a rolling restart, and slow commits' 'on_msk tagged three-brokers-more'
 part nightly clients 'Java, Python and HAProxy under faults, and their latency' 'tagged clients && alone tagged fallback -Dtest.compiler='

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code evenkeel compare URL URL}. {@code .ci/full compare} runs it between different engines. */
+/** {@code evenkeel compare URL URL}. The nightly tests also run it between different engines. */
 @Tag("long")
 @Tag("queue")
 @Tag("on-elasticsearch-8")

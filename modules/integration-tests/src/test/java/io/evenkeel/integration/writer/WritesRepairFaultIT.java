@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @Tag("queue")
 @Tag("on-elasticsearch-8")
+@Tag("on-opensearch-3")
 @Tag("on-whole-opensearch")
 final class WritesRepairFaultIT {
 
