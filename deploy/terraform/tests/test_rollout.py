@@ -10,7 +10,7 @@ from unittest import mock
 sys.path += [str(Path(__file__).absolute().parents[1] / "modules" / name) for name in ("machines", "evenkeel")]
 
 import process  # noqa: E402
-from machine import NotReady  # noqa: E402
+from machine import NotReady, run  # noqa: E402
 
 
 class RolloutTest(unittest.TestCase):
@@ -59,6 +59,14 @@ class RolloutTest(unittest.TestCase):
     def test_a_bad_change_stops_the_process_only_once(self):
         self.apply("bad", minutes=600)
         self.assertEqual(self.started, ["first", "bad", "first"])
+
+    def test_a_refused_change_reports_every_error_and_no_note(self):
+        script = 'echo a note; echo "$0: wrong" >&2; echo "its data is not checked" >&2; exit 2'
+        self.machine.installed_package.return_value = self.machine.manifest["package"]
+        self.enterContext(mock.patch("process.run", lambda *words: run("sh", "-c", script, words[-1])))
+        with self.assertRaises(NotReady) as refusal:
+            self.process.check(self.machine.manifest)
+        self.assertEqual(str(refusal.exception), "evenkeel.yaml: wrong its data is not checked")
 
     def test_a_shared_machine_goes_back_if_any_process_is_not_ready(self):
         self.units, self.broken = ["evenkeel-run", "evenkeel-writer"], "evenkeel-writer"

@@ -10,7 +10,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from machine import EVENKEEL, Machine, NotReady, read, require_answer, run, succeeds, write
+from machine import EVENKEEL, CommandFailed, Machine, NotReady, read, require_answer, run, succeeds, write
 
 FOLDER = Path("/etc/evenkeel")
 STATE = Path("rollout.json")
@@ -83,9 +83,8 @@ class Process:
                 write(f"{copy}/{name}", text.replace(str(FOLDER), copy))
             try:
                 run(evenkeel, "config", "check", "--config", f"{copy}/evenkeel.yaml")
-            except NotReady as error:
-                lines = str(error).removeprefix("evenkeel failed: ").replace(f"{copy}/", "").splitlines()
-                errors = " ".join(line for line in lines if "not checked" not in line)
+            except CommandFailed as error:
+                errors = " ".join(error.output.replace(f"{copy}/", "").splitlines())
                 raise self.refuse(manifest, errors or str(error)) from None
 
     def refuse(self, manifest, reason):

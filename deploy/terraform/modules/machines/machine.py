@@ -38,11 +38,19 @@ class NotReady(Exception):
     """Its message says why, for people. It must contain no secret."""
 
 
+class CommandFailed(NotReady):
+    """Its `output` is the end of standard error, or of standard output if standard error is empty."""
+
+    def __init__(self, program, output):
+        super().__init__(f"{program} failed: {output}")
+        self.output = output
+
+
 def run(*command, stdin=""):
     """Returns the output. Secrets go through stdin, because every user can list the arguments."""
     done = subprocess.run(command, input=stdin, capture_output=True, text=True, timeout=900)
     if done.returncode != 0:
-        raise NotReady(f"{Path(command[0]).name} failed: {(done.stderr or done.stdout).strip()[-600:]}")
+        raise CommandFailed(Path(command[0]).name, (done.stderr or done.stdout).strip()[-600:])
     return done.stdout
 
 

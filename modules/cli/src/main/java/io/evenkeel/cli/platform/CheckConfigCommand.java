@@ -50,7 +50,7 @@ final class CheckConfigCommand implements Callable<Integer> {
         for (var cluster : read.clusters()) {
             var credentials = cluster.credentials(cluster.login());
             var missing = credentials.files().stream().filter(file -> !Files.isReadable(file)).toList();
-            missing.forEach(file -> spec.commandLine().getErr().println("not checked, cannot be read here: " + file));
+            missing.forEach(file -> printNote("not checked, cannot be read here: " + file));
             try {
                 if (missing.isEmpty()) {
                     var _ = TlsTrust.context(credentials);
@@ -62,11 +62,16 @@ final class CheckConfigCommand implements Callable<Integer> {
     }
 
     private void report(List<SecretCheck> checks) {
-        checks.forEach(check -> check.unchecked().forEach(spec.commandLine().getErr()::println));
+        checks.forEach(check -> check.unchecked().forEach(this::printNote));
         var faults = checks.stream().flatMap(check -> check.faults().stream()).toList();
         if (!faults.isEmpty()) {
             throw new ConfigException(faults.stream().map(fault -> config.file() + ": " + fault).toList());
         }
+    }
+
+    /** Notes are part of the text report, so that a script finds only the errors on standard error. */
+    private void printNote(String note) {
+        (output.isJson() ? spec.commandLine().getErr() : spec.commandLine().getOut()).println(note);
     }
 
     private void print(Summary summary) {

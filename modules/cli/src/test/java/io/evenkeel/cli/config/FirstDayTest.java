@@ -102,6 +102,25 @@ class FirstDayTest {
                 .doesNotContain("User:");
     }
 
+    /** The Terraform module reports standard error as the reason why it refuses a change. */
+    @Test
+    void aSecretThatCannotBeCheckedIsNotAmongTheErrors() throws IOException {
+        Files.writeString(folder.resolve("short"), "12345");
+        String tokens =
+                "api: {tokens: [{name: ann, token: {file: DIR/short}}, {name: bob, token: {file: DIR/absent}}]}";
+        var file = Files.writeString(folder.resolve("evenkeel.yaml"), FILE + tokens.replace("DIR", folder.toString()));
+        var out = new StringWriter();
+        var errors = new StringWriter();
+
+        Evenkeel.commandLine()
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(errors, true))
+                .execute("config", "check", "--config", file.toString());
+
+        assertThat(out.toString()).contains("absent");
+        assertThat(errors.toString()).contains("short").doesNotContain("absent");
+    }
+
     private String call(int exit, String config, String line) throws IOException {
         var file = Files.writeString(folder.resolve("evenkeel.yaml"), config.replace("DIR", folder.toString()));
         var printed = new StringWriter();
