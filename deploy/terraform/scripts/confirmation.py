@@ -115,7 +115,8 @@ def rights(trial):
     """The networks and the roles let Evenkeel use Kafka, both clusters and AWS"""
     trial.evenkeel("doctor --timeout 1m")
     if trial.is_complete:
-        trial.require("each queued index has a snapshot", re.search(r"ok +snapshots", trial.notes[-1]))
+        checks = json.loads(trial.on(trial.machine_for_commands(), "evenkeel doctor --timeout 1m --output json"))
+        trial.require("each queued index has a snapshot", all(each["level"] == "OK" for each in checks["snapshots"]))
 
 
 @check
