@@ -87,7 +87,10 @@ final class TopicsCommand implements Callable<Integer> {
     private static Map<String, String> problems(KafkaSettings kafka, List<TopicSpec<?>> all)
             throws InterruptedException {
         try (var admin = Admin.create(kafka.admin("evenkeel-cli"))) {
-            return TopicReview.of(admin, all);
+            return TopicReview.of(admin, all)
+                    .entrySet()
+                    .stream()
+                    .collect(Collectors.toMap(Map.Entry::getKey, topic -> topic.getValue().describe()));
         } catch (KafkaException failed) {
             throw new IllegalStateException(
                     KafkaFailures.text(failed) + ". To list the topics without Kafka, add --offline", failed);

@@ -2,7 +2,6 @@ package io.evenkeel.events.kafka;
 
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,8 +18,6 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 /** Compares existing topics with how they must be. */
 public final class TopicReview {
 
-    public static final String MISSING = "missing";
-
     private TopicReview() {}
 
     /**
@@ -28,19 +25,24 @@ public final class TopicReview {
      *
      * @throws KafkaException when Kafka does not answer or refuses
      */
-    public static Map<String, String> of(Admin admin, Collection<TopicSpec<?>> topics) throws InterruptedException {
+    public static Map<String, TopicProblem> of(Admin admin, Collection<TopicSpec<?>> topics)
+            throws InterruptedException {
         var existing = existing(admin, topics);
         var resources =
                 existing.keySet().stream().map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name)).toList();
         var configs = new HashMap<String, Config>();
         KafkaFailures.await(admin.describeConfigs(resources).all())
                 .forEach((resource, config) -> configs.put(resource.name(), config));
-        var wrong = new TreeMap<String, String>();
+        var wrong = new TreeMap<String, TopicProblem>();
         for (var topic : topics) {
             var found = existing.get(topic.name());
             var config = configs.get(topic.name());
-            var problem = found == null || config == null ? Optional.of(MISSING) : difference(topic, found, config);
-            problem.ifPresent(text -> wrong.put(topic.name(), text));
+            if (found == null || config == null) {
+                wrong.put(topic.name(), new TopicProblem.Missing());
+            } else {
+                difference(topic, found.partitions().size(), config)
+                        .ifPresent(problem -> wrong.put(topic.name(), problem));
+            }
         }
         return wrong;
     }
@@ -60,20 +62,20 @@ public final class TopicReview {
         return found;
     }
 
-    private static Optional<String> difference(TopicSpec<?> wanted, TopicDescription found, Config config) {
-        var differences = new ArrayList<String>();
-        if (found.partitions().size() != wanted.partitions()) {
-            differences.add(found.partitions().size() + " partitions");
-        }
-        wanted.configs().entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(setting -> {
-            var actual = config.get(setting.getKey());
+    static Optional<TopicProblem> difference(TopicSpec<?> wanted, int partitions, Config config) {
+        var settings = new TreeMap<String, String>();
+        wanted.configs().forEach((key, value) -> {
+            var actual = config.get(key);
             // Evenkeel works without these, and some managed services set them themselves.
-            boolean required = !Set.of(Topics.SEGMENT_MS, Topics.DELETE_RETENTION_MS, Topics.MAX_RECORD_BYTES)
-                    .contains(setting.getKey());
-            if (required && actual != null && !setting.getValue().equals(actual.value())) {
-                differences.add(setting.getKey() + "=" + actual.value());
+            boolean required =
+                    !Set.of(Topics.SEGMENT_MS, Topics.DELETE_RETENTION_MS, Topics.MAX_RECORD_BYTES).contains(key);
+            if (required && actual != null && !value.equals(actual.value())) {
+                settings.put(key, actual.value());
             }
         });
-        return differences.isEmpty() ? Optional.empty() : Optional.of("has " + String.join(", ", differences));
+        Integer wrongPartitions = partitions == wanted.partitions() ? null : partitions;
+        return wrongPartitions == null && settings.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new TopicProblem.Misconfigured(wrongPartitions, settings));
     }
 }

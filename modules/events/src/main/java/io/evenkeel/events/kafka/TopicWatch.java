@@ -55,7 +55,8 @@ public final class TopicWatch implements AutoCloseable {
         return TopicReview.of(admin, topics)
                 .entrySet()
                 .stream()
-                .filter(topic -> topic.getValue().contains("cleanup.policy"))
+                .filter(topic -> topic.getValue() instanceof TopicProblem.Misconfigured wrong
+                        && wrong.settings().containsKey("cleanup.policy"))
                 .map(Map.Entry::getKey)
                 .toList();
     }

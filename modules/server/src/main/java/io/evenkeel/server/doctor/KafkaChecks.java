@@ -6,6 +6,7 @@ import io.evenkeel.core.text.Plural;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.events.kafka.TopicProblem;
 import io.evenkeel.events.kafka.TopicReview;
 import io.evenkeel.events.registry.RegistryClient;
 import io.evenkeel.events.registry.RegistrySettings;
@@ -56,14 +57,14 @@ record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaAccess kafka) {
         }
     }
 
-    private static Finding finding(String topic, @Nullable String problem) {
+    private static Finding finding(String topic, @Nullable TopicProblem problem) {
         if (problem == null) {
             return Finding.OK;
         }
         String list = CommandLine.of(new Remedy.ListTopics());
-        return problem.equals(TopicReview.MISSING)
+        return problem instanceof TopicProblem.Missing
                 ? Finding.failed("topic " + topic + " is missing", "evenkeel run, or create it: see " + list)
-                : Finding.failed("topic " + topic + " " + problem, list);
+                : Finding.failed("topic " + topic + " " + problem.describe(), list);
     }
 
     /** Of the person who runs this command. The processes check their own. */
