@@ -142,6 +142,14 @@ public final class WatchTest {
     }
 
     @Test
+    void theLossOfAZoneIsNotCalledSafeIfANodeHasNone() {
+        var targets = List.of(TARGETS.get(0), TARGETS.get(1), node("m3", NodeTarget.UNKNOWN_ZONE, "master"));
+
+        assertThat(findings(targets, Optional.of(LAYOUT)).sections()).containsEntry("The cluster could lose",
+                List.of("any one node"));
+    }
+
+    @Test
     void thePrintedConfigurationIsAcceptedAndIsADryRun() {
         var standby = new NamedCluster("standby", URI.create("http://other:9200"), new NamedCluster.Login.None(),
                 Optional.empty(), "products", "other", false);

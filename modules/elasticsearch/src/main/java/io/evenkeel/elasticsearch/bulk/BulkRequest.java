@@ -151,7 +151,7 @@ public record BulkRequest(List<Write> writes, String index, boolean appends) {
     private static WriteOutcome failure(Answer answer, Write write) {
         String reason = answer.status() == 413
                 ? "413: the document is larger than http.max_content_length of the cluster"
-                : Redaction.of(answer.error(), write.source());
+                : Redaction.of(answer, write.source());
         if (!isNeverTheDocument(answer)) {
             return new WriteOutcome.Refused(reason);
         }

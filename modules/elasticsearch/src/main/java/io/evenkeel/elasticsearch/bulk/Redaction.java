@@ -1,5 +1,6 @@
 package io.evenkeel.elasticsearch.bulk;
 
+import io.evenkeel.elasticsearch.client.Answer;
 import io.evenkeel.elasticsearch.client.Sources;
 import java.util.Comparator;
 import java.util.Locale;
@@ -24,13 +25,16 @@ final class Redaction {
 
     private Redaction() {}
 
-    static String of(String error, byte @Nullable [] document) {
+    static String of(Answer answer, byte @Nullable [] document) {
+        String error = answer.error();
         if (document == null) {
             return error;
         }
         var values = Sources.values(document).orElse(null);
         if (values == null) {
-            return error.split(":", 2)[0];
+            // The values are unknown, so any reason of the cluster may quote them. An error without a type has no such
+            // reason.
+            return answer.errorType().isEmpty() ? error : answer.status() + " " + answer.errorType();
         }
         String text = CONVERTED.matcher(error).replaceAll(HIDDEN);
         for (String value : values.stream().sorted(Comparator.comparingInt(String::length).reversed()).toList()) {

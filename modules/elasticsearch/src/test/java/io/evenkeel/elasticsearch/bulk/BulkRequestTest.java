@@ -64,6 +64,16 @@ final class BulkRequestTest {
     }
 
     @Test
+    void theReasonForAnUnreadableDocumentIsOnlyTheStatusAndTheType() {
+        var body = new ObjectMapper().<JsonNode>valueToTree(
+                Map.of("error", Map.of("type", "parse_exception", "reason", "unknown token Jane")));
+        var request = new BulkRequest(List.of(write("{\"pin\": Jane")), "products", false);
+
+        assertThat(request.evaluate(new Answer(400, body)))
+                .containsExactly(new WriteOutcome.Refused("400 parse_exception"));
+    }
+
+    @Test
     void aWriteThatIsDroppedOrGoesElsewhereIsRefused() {
         assertThat(evaluate(Map.of("status", 201, "_index", "products", "_id", "other")))
                 .isInstanceOf(WriteOutcome.Refused.class);

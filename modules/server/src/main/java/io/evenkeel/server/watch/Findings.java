@@ -1,5 +1,6 @@
 package io.evenkeel.server.watch;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.evenkeel.admin.status.ClusterRow;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.health.event.ClusterState;
@@ -23,14 +24,12 @@ import org.jspecify.annotations.Nullable;
  * @param couldNotLose empty if it survives the loss of any one node or zone
  * @param notChecked one sentence each
  * @param judged whether the pipeline has judged the cluster, and each node that the cluster lists
+ * @param hasLayout whether the cluster has listed its nodes and shards. Otherwise {@code couldNotLose} proves nothing
  */
 public record Findings(String id, String clusterName, ClusterState state, String reason, List<Node> nodes,
-        List<Loss> couldNotLose, List<String> notChecked, boolean judged) {
+        List<Loss> couldNotLose, List<String> notChecked, boolean judged, @JsonIgnore boolean hasLayout) {
 
     private static final int NAMES_SHOWN = 6;
-    private static final String NO_LAYOUT = "What the cluster could lose. It did not list its nodes and shards.";
-    private static final String NO_ZONE =
-            "The loss of a zone, for nodes without one: set node.attr.zone in their configuration.";
     private static final Set<NodeState> UNDECIDED = Set.of(NodeState.UNKNOWN, NodeState.JOINING, NodeState.SUSPECT);
 
     /** @param obstacles why Evenkeel could not replace it; empty if it could */
@@ -62,7 +61,8 @@ public record Findings(String id, String clusterName, ClusterState state, String
                     "The state of each node. Not all are judged yet: check that this machine can reach them.");
         }
         return new Findings(cluster.id(), cluster.learnedName(), row.state(), row.reason(), nodes,
-                layout.map(known -> losses(targets, row, known)).orElse(List.of()), notChecked, judged);
+                layout.map(known -> losses(targets, row, known)).orElse(List.of()), notChecked, judged,
+                layout.isPresent());
     }
 
     /** Lines for people, by their headings. The terminal and the page show the same. */
@@ -71,9 +71,9 @@ public record Findings(String id, String clusterName, ClusterState state, String
         var losses =
                 couldNotLose.stream().map(loss -> loss.subject() + ": " + String.join("; ", loss.damage())).toList();
         sections.put("The cluster could not lose", losses);
-        if (losses.isEmpty() && !nodes.isEmpty() && !notChecked.contains(NO_LAYOUT)) {
-            sections.put("The cluster could lose",
-                    List.of(notChecked.contains(NO_ZONE) ? "any one node" : "any one node or zone"));
+        if (losses.isEmpty() && !nodes.isEmpty() && hasLayout) {
+            boolean lacksZone = nodes.stream().anyMatch(node -> node.zone().equals(NodeTarget.UNKNOWN_ZONE));
+            sections.put("The cluster could lose", List.of(lacksZone ? "any one node" : "any one node or zone"));
         }
         sections.put("Evenkeel could not replace", describeObstacles());
         sections.put("Not checked", notChecked);
@@ -162,10 +162,10 @@ public record Findings(String id, String clusterName, ClusterState state, String
             return lines;
         }
         if (layout.isEmpty() || targets.isEmpty()) {
-            lines.add(NO_LAYOUT);
+            lines.add("What the cluster could lose. It did not list its nodes and shards.");
         }
         if (targets.stream().anyMatch(target -> target.zone().equals(NodeTarget.UNKNOWN_ZONE))) {
-            lines.add(NO_ZONE);
+            lines.add("The loss of a zone, for nodes without one: set node.attr.zone in their configuration.");
         }
         layout.ifPresent(known -> {
             unknown(known.voters(), targets).forEach(id -> lines

@@ -31,7 +31,7 @@ async function predict(event) {
 
 const outlookView = ({ subject, would, verdict, after, stoppedBy }) => html`
   <li>
-    <p><b>${subject}</b>: ${would.replace(/^(be|stay) /, 'would $&')} ${verdict && badge(verdict)}
+    <p><b>${subject}</b>: ${verdict || would === 'nothing' ? would : `would ${would}`} ${verdict && badge(verdict)}
       ${after && `after ${after.slice(2).toLowerCase()}`}</p>
     ${stoppedBy && empty(stoppedBy)}
   </li>`;
