@@ -15,17 +15,21 @@ import java.util.List;
  * What happens about a service that is down: it fails over now, later, or not until a person acts.
  *
  * @param isMoving whether traffic moves without a person
+ * @param shortSentence the sentence without its condition, if it has one
  * @param next ends the first block, or moves traffic by hand. A change of the plan is sent as an update only if it has
  *     one
  */
-record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List<? extends Remedy> next) {
+record FailoverTexts(boolean isMoving, String sentence, String shortSentence, List<String> lines,
+        List<? extends Remedy> next) {
 
-    private static final String UNLESS = ", unless ";
+    FailoverTexts(boolean isMoving, String sentence, List<String> lines, List<? extends Remedy> next) {
+        this(isMoving, sentence, sentence, lines, next);
+    }
 
     /** What clients feel, and what happens about it. Leaves out the condition if the title has no room for it. */
     String title(String impact) {
         String title = impact + ". " + sentence;
-        return isMoving && !Alert.fittingTitle(title).equals(title) ? title.split(UNLESS, 2)[0] : title;
+        return Alert.fittingTitle(title).equals(title) ? title : impact + ". " + shortSentence;
     }
 
     static FailoverTexts of(ServiceUse use, KnownCluster failed, Instant now) {
@@ -49,8 +53,9 @@ record FailoverTexts(boolean isMoving, String sentence, List<String> lines, List
             // A hold of the service would also end the fallback of its searches.
             lines.add("To keep traffic on " + failed.cluster() + ": "
                     + CommandLine.of(new Remedy.Hold(Subject.of(failed.cluster()))));
-            return new FailoverTexts(true, "Traffic moves to " + use.other() + " " + decision.when(now) + UNLESS
-                    + failed.cluster() + " recovers", lines, List.of(AlertTexts.why(failed.cluster())));
+            String move = "Traffic moves to " + use.other() + " " + decision.when(now);
+            return new FailoverTexts(true, move + ", unless " + failed.cluster() + " recovers", move, lines,
+                    List.of(AlertTexts.why(failed.cluster())));
         }
         return blocked(use, decision, lasting, lines);
     }

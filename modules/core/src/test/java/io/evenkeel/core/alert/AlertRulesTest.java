@@ -128,6 +128,26 @@ class AlertRulesTest {
         assertThat(alerts.getLast().command()).as("so that a change of the plan is sent").isNotNull();
     }
 
+    @Test
+    void aTitleWithoutRoomLeavesOutTheConditionOfTheMove() {
+        var service = new ServiceId("search-of-the-shop-in-north-america");
+        policy = new AlertPolicy(List.of(new Service(service, DecisionWorld.PRIMARY, DecisionWorld.STANDBY)),
+                Set.of("pager"));
+        cluster(ClusterState.HEALTHY, ClusterState.FAILED);
+        var gate = GateAnswer.waitUntil(T0.plusSeconds(90), GateName.FAIL_OVER_AFTER, "not for long enough");
+
+        apply(new AlertInput.Decided(new ActionVerdict(alerts.getFirst().key(), service.value(), Action.FAIL_OVER,
+                Verdict.WAIT, gate.detail(), List.of(gate), T0, 1, "r1")));
+
+        assertThat(alerts.getLast().title()).contains("Traffic moves to standby").endsWith(" UTC");
+    }
+
+    /** Stored decisions have no code for this answer. Another wording needs a new field in their schema. */
+    @Test
+    void aSwitchInProgressIsRecognizedInADecisionOfAnEarlierVersion() {
+        assertThat(GateAnswer.notYet(GateName.ACTIVE_CLUSTER, "a switch is in progress").isSwitchInProgress()).isTrue();
+    }
+
     private void failoverWaitsFor(GateAnswer gate) {
         apply(new AlertInput.Decided(new ActionVerdict(alerts.getFirst().key(), "search", Action.FAIL_OVER,
                 Verdict.WAIT, gate.detail(), List.of(gate), T0, 1, "r1")));

@@ -16,6 +16,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.notification.Notification.Kind;
 import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.testing.SampleAlerts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class NotificationRulesTest {
@@ -428,6 +430,20 @@ class NotificationRulesTest {
 
         assertThat(world.lines()).hasSize(3).endsWith("0 UPDATED primary ClusterFailed");
         assertThat(world.sent.getLast().page()).isEqualTo(2);
+    }
+
+    /** An alert has its share only in its title, so the rules must recognize it in the real titles. */
+    @ParameterizedTest
+    @EnumSource(names = {"SEARCHES_FAILING", "SEARCHES_SLOW"})
+    void theShareIsRecognizedInTheTitleOfItsAlert(AlertName name) {
+        String title = SampleAlerts.of(name).title();
+        world.fires(name, "primary", Severity.PAGE);
+        for (String next : List.of(title, title.replaceAll("[0-9]+", "77"))) {
+            world.retitles("primary", next);
+            world.pass(Duration.ofMinutes(1));
+        }
+
+        assertThat(world.sent.getLast().title()).isEqualTo(title);
     }
 
     @Test
