@@ -1,6 +1,7 @@
 package io.evenkeel.lab;
 
 import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.embedded.registry.SchemaRegistry;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.testkit.aws.AutoScalingGroupSpec;
@@ -328,7 +329,8 @@ public final class Lab implements AutoCloseable {
     private void awaitCommand(String... words) {
         await("evenkeel " + String.join(" ", words) + " did not succeed", HEALTHY_WITHIN, () -> {
             var result = own.run(List.of(words));
-            if (result.output().contains("a person must confirm the rewind")) {
+            if (result.exitCode() != 0
+                    && view.advises(AlertName.REPLICATION_STOPPED, new Remedy.Rewind(LabPlan.SERVICE))) {
                 log("rewind", own.run(List.of("rewind", LabPlan.SERVICE.value(), "--yes")).output().strip());
             }
             return result.exitCode() == 0 ? List.of() : List.of(result.output());

@@ -9,6 +9,8 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,6 +44,12 @@ public final class LabView {
 
     boolean isFiring(AlertName name) {
         return firing().anyMatch(alert -> alert.label(Labels.NAME).equals(name.label()));
+    }
+
+    /** Whether this alert fires, and has this remedy as its next command. */
+    boolean advises(AlertName name, Remedy remedy) {
+        return firing().anyMatch(alert -> alert.label(Labels.NAME).equals(name.label())
+                && CommandLine.of(remedy).equals(alert.command()));
     }
 
     private Stream<Alert> firing() {

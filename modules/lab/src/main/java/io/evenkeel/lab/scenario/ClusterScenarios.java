@@ -1,6 +1,5 @@
 package io.evenkeel.lab.scenario;
 
-import io.evenkeel.drills.load.WriteKind;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
@@ -11,11 +10,15 @@ import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.OperationProgress;
+import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.drills.load.WriteKind;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.testkit.aws.HeldCalls;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
@@ -83,8 +86,8 @@ final class ClusterScenarios {
         PeopleNotified.awaitPaged(stage);
         stage.require("no node was DOWN",
                 () -> stage.noneSinceFault(NodeTransition.class, t -> t.to() == NodeState.DOWN));
-        stage.await("proved through the name", Alert.class, alert -> alert.title().contains("works again, on standby"),
-                Alert::title, ACTED_WITHIN);
+        stage.await("proved through the name", Alert.class, ClusterScenarios::isSurvivedFailure, Alert::title,
+                ACTED_WITHIN);
         String id = UUID.randomUUID().toString();
         var at = Instant.now();
         stage.act("a client still writes to the primary", () -> Indices.writeOrder(lab.primaryUrl(), id, at));
@@ -93,6 +96,13 @@ final class ClusterScenarios {
         stage.act("a person copies that order", () -> Indices.writeOrder(lab.standby().url(), id, at));
         goBack(stage);
         stage.reach("a search through the name works", NamedClient.search(lab));
+    }
+
+    /** The page about the primary becomes a warning when the service is proved to work on its standby. */
+    private static boolean isSurvivedFailure(Alert alert) {
+        return alert.fires() && alert.severity() == Alert.Severity.WARN
+                && alert.subject().equals(LabPlan.PRIMARY.value())
+                && alert.label(Labels.NAME).equals(AlertName.CLUSTER_FAILED.label());
     }
 
     static void failOver(Stage stage) throws InterruptedException {
@@ -119,8 +129,11 @@ final class ClusterScenarios {
     static void dnsChangedBack(Stage stage) throws InterruptedException {
         failOver(stage);
         stage.act("a person moves traffic back to the dead primary", stage.lab()::leadToPrimary);
-        stage.await("page", Alert.class, alert -> alert.severity() == Alert.Severity.PAGE
-                && alert.lines().toString().contains("changed Route 53 back"), Alert::title, ACTED_WITHIN);
+        var noticed = stage.await("detected: changed back", OperationProgress.class,
+                progress -> progress.step() == OperationStep.CHANGED_BACK, OperationProgress::reason, ACTED_WITHIN);
+        stage.await("page", Alert.class,
+                alert -> alert.severity() == Alert.Severity.PAGE && alert.lines().toString().contains(noticed.reason()),
+                Alert::title, ACTED_WITHIN);
         stage.stays("no second failover",
                 () -> stage.all(FailoverTransition.class, FailoverTransition::isSwitching).size() == 1,
                 LabPlan.REPLACE_AFTER.multipliedBy(3));
@@ -233,7 +246,8 @@ final class ClusterScenarios {
                 ClusterTransition::reason, DETECTED_WITHIN);
         stage.await("page", Alert.class,
                 alert -> alert.severity() == Alert.Severity.PAGE && alert.subject().equals(LabPlan.PRIMARY.value())
-                        && alert.title().contains("1 of 3 masters up, 2 needed"),
+                        && alert.label(Labels.NAME).equals(AlertName.CLUSTER_QUORUM_LOST.label())
+                        && alert.title().contains(Voters.of(3, 1).toString()),
                 Alert::title, ACTED_WITHIN);
         stage.await("decided to refuse", ActionVerdict.class,
                 decision -> decision.action() == Action.FAIL_OVER && decision.verdict() == Verdict.REFUSE,

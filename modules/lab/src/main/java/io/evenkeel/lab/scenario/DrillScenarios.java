@@ -5,6 +5,8 @@ import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.testkit.process.ChildProcess;
@@ -14,7 +16,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 
 /** Runs {@code evenkeel drill} as a person does. */
 final class DrillScenarios {
@@ -86,7 +87,7 @@ final class DrillScenarios {
         var killed = awaitFault(startDrill("kill-primary", "3m"));
         stage.fault("kill -9 the drill", killed::kill9);
         stage.await("page", Alert.class,
-                alert -> alert.fires() && Objects.equals(alert.command(), "evenkeel drill undo"), Alert::title,
+                alert -> alert.fires() && CommandLine.of(new Remedy.UndoDrill()).equals(alert.command()), Alert::title,
                 STEP_WITHIN);
         stage.await("the failure is no longer marked", Alert.class,
                 alert -> alert.fires() && !alert.hasDrill() && alert.subject().equals(LabPlan.PRIMARY.value()),

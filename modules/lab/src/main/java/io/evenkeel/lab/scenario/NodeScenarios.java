@@ -10,6 +10,7 @@ import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
@@ -51,8 +52,8 @@ final class NodeScenarios {
         var before = stage.resolved();
         stage.fault("kill -9 " + victim.spec().name(), victim::kill9);
         Replacement.on(stage).awaitDown(victim.spec().name());
-        stage.await("alert", Alert.class, alert -> alert.lines().toString().contains("2 of 3 masters up"), Alert::title,
-                ACTED_WITHIN);
+        stage.await("alert", Alert.class, alert -> alert.lines().toString().contains(Voters.of(3, 2).toString()),
+                Alert::title, ACTED_WITHIN);
         stage.await("decided to refuse", ActionVerdict.class, decision -> decision.verdict() == Verdict.REFUSE,
                 ActionVerdict::reason, ACTED_WITHIN);
         stage.stays(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.drills.stage.StageFailure;
@@ -250,12 +251,12 @@ final class OrderScenarios {
 
     /** Repeats the command while a gate refuses it. An operation that has begun must work. */
     private void run(List<String> command) throws InterruptedException {
-        requireSuccess(command, awaitResult("evenkeel " + String.join(" ", command), command,
-                result -> result.output().contains("ordered by")));
+        requireSuccess(command, awaitResult("evenkeel " + String.join(" ", command), with(command, "--output", "json"),
+                result -> result.json().path("decisions").findValuesAsText("verdict").contains(Verdict.ACT.name())));
     }
 
     private void requireSuccess(List<String> command, CommandResult result) {
-        result.output().lines().forEach(stage::print);
+        result.textLines().forEach(stage::print);
         stage.require("evenkeel " + command.getFirst() + " has worked", () -> result.exitCode() == 0);
     }
 

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.Lab;
@@ -83,7 +85,11 @@ final class ReplicationScenario {
     void awaitRewound() throws InterruptedException {
         stage.act("the primary returns", lab::restartPrimary);
         awaitAlert(AlertName.UNREPLICATED_WRITES);
-        stage.await("the primary is rewound", Alert.class, alert -> alert.title().contains("has caught up"),
+        // The alert advises the switch only when the primary has caught up.
+        String switchBack = CommandLine.of(new Remedy.Switch(LabPlan.SERVICE, LabPlan.PRIMARY));
+        stage.await("the primary is rewound", Alert.class,
+                alert -> alert.label(Labels.NAME).equals(AlertName.SERVICE_UNPROTECTED.label())
+                        && switchBack.equals(alert.command()),
                 Alert::title, WITHIN);
     }
 
@@ -120,8 +126,7 @@ final class ReplicationScenario {
 
     /** Returns the state of each write that is left, by its id. */
     Map<String, String> recover() {
-        String output = lab.command(List.of("writes", "unreplicated", SERVICE, "--apply", "--output", "json")).output();
-        var result = Json.tree(output.substring(Math.max(0, output.indexOf('{'))));
+        var result = lab.command(List.of("writes", "unreplicated", SERVICE, "--apply", "--output", "json")).json();
         stage.reach("the unreplicated writes are applied", result.required("counts").toString());
         return result.path("writes")
                 .valueStream()

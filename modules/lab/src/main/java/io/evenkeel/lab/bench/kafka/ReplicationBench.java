@@ -140,15 +140,22 @@ public final class ReplicationBench implements Bench {
         }
 
         private static void awaitCaughtUp(ChildProcess replicator) throws IOException, InterruptedException {
-            while (!Files.readString(replicator.log()).contains("lag ")) {
+            while (Files.readAllLines(replicator.log()).stream().noneMatch(Run::reportsCaughtUp)) {
                 KafkaWorld.requireAlive(replicator);
                 Thread.sleep(200);
             }
         }
 
+        /** The log has one status per line as JSON, between the lines of progress. */
+        private static boolean reportsCaughtUp(String line) {
+            var indices = Json.tree(line).path("indices");
+            return !indices.isEmpty()
+                    && indices.valueStream().allMatch(index -> index.path("state").asText().equals("FOLLOWING"));
+        }
+
         List<Figure> measureDelays() throws Exception {
             options.log("writes and deletes");
-            var replicator = replicate(INDEX);
+            var replicator = replicate(INDEX, "--output", "json");
             awaitCaughtUp(replicator);
             var pending = new ConcurrentLinkedQueue<Change>();
             var application = new FutureTask<>(() -> writeAndDelete(pending));
@@ -215,7 +222,7 @@ public final class ReplicationBench implements Bench {
                     .forEach(cluster -> Indices.call(cluster, "PUT", "/_cluster/settings",
                             "{\"persistent\": {\"cluster.max_shards_per_node\": 3000}}"));
             IntStream.range(0, count).forEach(number -> send(source, "idle-" + number, action(1, 1)));
-            var replicator = replicate("idle-*");
+            var replicator = replicate("idle-*", "--output", "json");
             awaitCaughtUp(replicator);
             options.log("measuring them");
             // Otherwise each shard flushes by itself after five idle minutes, which counts as a refresh.
