@@ -5,13 +5,15 @@ import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.Coverage;
+import io.evenkeel.elasticsearch.compare.IndexResult;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
-import io.evenkeel.events.json.Json;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,6 +30,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -111,23 +114,49 @@ final class CompareClustersFaultIT {
         return WriterConfig.command(exitCode, arguments);
     }
 
-    private long differing(int exitCode, String... options) {
+    private CompareOutput report(int exitCode, String... options) {
         var json = Stream.concat(Stream.of(options), Stream.of("--output", "json")).toArray(String[]::new);
-        return Json.tree(compare(exitCode, json)).at("/indices/0/result/differing").asLong();
+        return CompareOutput.parse(compare(exitCode, json));
+    }
+
+    private long differing(int exitCode, String... options) {
+        return report(exitCode, options).result().differing();
+    }
+
+    private static void assertBothHave(long documents, IndexResult result) {
+        assertThat(List.of(result.primary(), result.standby())).containsOnly(documents);
+    }
+
+    /** The path, the value in the primary, the value in the standby, and whether it breaks searches. */
+    private List<Tuple> differingDefinitions() {
+        return report(1).definitions()
+                .stream()
+                .map(found -> tuple(found.path(), found.primary(), found.standby(), found.breaksSearches()))
+                .toList();
+    }
+
+    /** How the report names a document that only this cluster has. */
+    private static String onlyIn(ClusterId cluster, String id) {
+        return "document " + id + " is only in " + cluster;
+    }
+
+    private static String changed(String id) {
+        return "document " + id + " has other content in standby than in primary";
     }
 
     @Test
     void aSampleSaysWhatItCoversAndAFullPassFindsSingleDocuments() {
         fill(20_000);
         assertThat(compare(0)).contains("sampled 3,000 of 20,000", "no difference found", "The definitions are equal");
-        assertThat(compare(0, "--full", "--output", "json")).contains("\"EQUAL\"");
+        assertThat(report(0, "--full").verdict()).isEqualTo("EQUAL");
 
         call(STANDBY, "DELETE", "/" + shop + "/_doc/7?refresh=true", "");
         compare(1);
         write(STANDBY, "", IntStream.of(8, 20_000), 2);
 
-        assertThat(compare(1, "--full")).contains("3 documents differ", "document 7 is only in primary",
-                "document 8 has other content", "document 20000 is only in standby");
+        var found = report(1, "--full").result();
+        assertThat(found.differing()).isEqualTo(3);
+        assertThat(found.examples()).contains(onlyIn(PRIMARY, "7"), changed("8"), onlyIn(STANDBY, "20000"));
         BOTH.forEach(cluster -> assertThat(
                 call(cluster, "GET", "/" + shop + "/_stats/search", "").at("/_all/total/search/open_contexts").asInt())
                 .isZero());
@@ -170,7 +199,7 @@ final class CompareClustersFaultIT {
         try (var load = Executors.newSingleThreadScheduledExecutor()) {
             var _ = load.scheduleWithFixedDelay(() -> write(PRIMARY, "", IntStream.of(3), price.incrementAndGet()), 0,
                     50, TimeUnit.MILLISECONDS);
-            assertThat(compare(1, "--max-lag", "1s")).contains("document 3 has other content");
+            assertThat(report(1, "--max-lag", "1s").result().examples()).contains(changed("3"));
         }
     }
 
@@ -186,7 +215,7 @@ final class CompareClustersFaultIT {
         call(PRIMARY, "PUT", "/" + shop + "/_doc/moved?routing=tenant&refresh=true", "{}");
         call(STANDBY, "PUT", "/" + shop + "/_doc/moved?refresh=true", "{}");
 
-        assertThat(compare(1)).contains("document moved (routing tenant) is only in primary");
+        assertThat(report(1).result().examples()).contains(onlyIn(PRIMARY, "moved (routing tenant)"));
         assertThat(differing(1, "--full")).isEqualTo(2);
     }
 
@@ -219,7 +248,9 @@ final class CompareClustersFaultIT {
             }
         }
 
-        assertThat(compare(1, "--full")).contains("1 document differs", "document large-0");
+        var found = report(1, "--full").result();
+        assertThat(found.differing()).isOne();
+        assertThat(found.examples()).contains(changed("large-0"));
     }
 
     @Test
@@ -241,14 +272,15 @@ final class CompareClustersFaultIT {
                     "{'index_patterns': ['%1$s*'], 'composed_of': ['%1$s']}".formatted(shop));
         }
 
-        assertThat(compare(1).replace(shop, "shop")).contains("7 definitions differ",
-                "shop: mappings.properties.sku.type is keyword in primary, and text in standby. This breaks searches",
-                "shop: aliases.shop-live is present in primary, and missing in standby. This breaks searches",
-                "shop: mappings.properties.size is {\"type\":\"long\"} in primary, and missing in standby\n",
-                "shop: settings.max_result_window is 50000 in primary, and 10000 in standby",
-                "shop: settings.default_pipeline is shop in primary, and _none in standby",
-                "pipelines.shop is present in primary",
-                "component_template.shop.settings.analysis.analyzer.own.filter[0] is lowercase in primary, and stop in standby");
+        assertThat(differingDefinitions()).containsExactlyInAnyOrder(
+                tuple(shop + ": mappings.properties.sku.type", "keyword", "text", true),
+                tuple(shop + ": aliases." + shop + "-live", "present", null, true),
+                tuple(shop + ": mappings.properties.size", "{\"type\":\"long\"}", null, false),
+                tuple(shop + ": settings.max_result_window", "50000", "10000", false),
+                tuple(shop + ": settings.default_pipeline", shop, "_none", false),
+                tuple("pipelines." + shop, "present", null, false),
+                tuple("component_template." + shop + ".settings.analysis.analyzer.own.filter[0]", "lowercase", "stop",
+                        false));
     }
 
     @Test
@@ -257,7 +289,11 @@ final class CompareClustersFaultIT {
         fill(1);
         call(STANDBY, "PUT", "/_scripts/" + shop, "{'script': {'lang': 'painless', 'source': '1 + 1'}}");
         try {
-            assertThat(compare(1)).contains("scripts." + shop + " is missing in primary", "1 + 1");
+            assertThat(report(1).definitions()).anySatisfy(found -> {
+                assertThat(found.path()).isEqualTo("scripts." + shop);
+                assertThat(found.primary()).isNull();
+                assertThat(found.standby()).contains("1 + 1");
+            });
         } finally {
             call(STANDBY, "DELETE", "/_scripts/" + shop, "");
         }
@@ -267,14 +303,14 @@ final class CompareClustersFaultIT {
     void theNamesOfUsersAndRolesAreCompared() {
         fill(1);
         if (!BOTH.stream().allMatch(cluster -> clusters.engine(cluster).isSecured())) {
-            assertThat(compare(0)).contains("Not compared: users and roles");
+            assertThat(report(0).notCompared()).anyMatch(what -> what.startsWith("users and roles"));
             return;
         }
         call(PRIMARY, "PUT", "/_security/role/shopper", "{}");
         call(PRIMARY, "PUT", "/_security/user/shop", "{'password': 'not-a-secret', 'roles': ['shopper']}");
         try {
-            assertThat(compare(1)).contains("2 definitions differ", "roles.shopper is present in primary",
-                    "users.shop is present in primary");
+            assertThat(differingDefinitions()).containsExactlyInAnyOrder(tuple("roles.shopper", "present", null, false),
+                    tuple("users.shop", "present", null, false));
         } finally {
             List.of("role/shopper", "user/shop").forEach(path -> call(PRIMARY, "DELETE", "/_security/" + path, ""));
         }
@@ -291,12 +327,17 @@ final class CompareClustersFaultIT {
         call(STANDBY, "POST", "/" + shop + "-log/_rollover", "");
         BOTH.forEach(cluster -> write(cluster, "-log", IntStream.range(10, 20), 1));
 
-        assertThat(compare(0)).containsPattern("-live +10 +10 ").containsPattern("-log +20 +20 ");
+        var paired = report(0);
+        assertBothHave(10, paired.result(shop + "-live"));
+        assertBothHave(20, paired.result(shop + "-log"));
         compare(0, "--full");
 
         create(PRIMARY, "-new", 1, "'mappings': {}");
         write(PRIMARY, "-new", IntStream.range(0, 4), 1);
-        assertThat(compare(1)).contains("4 documents differ", "the index is only in primary");
+        var unpaired = report(1);
+        assertThat(unpaired.result(shop + "-new").differing()).isEqualTo(4);
+        assertThat(unpaired.definitions())
+                .anyMatch(found -> found.path().startsWith(shop + "-new") && found.standby() == null);
     }
 
     @Test
@@ -309,12 +350,12 @@ final class CompareClustersFaultIT {
                     id -> "{'create': {'_id': '%d'}}\n{'@timestamp': '2026-01-01'}".formatted(id));
         }
         call(STANDBY, "POST", "/" + shop + "/_rollover", "");
-        assertThat(compare(0)).containsPattern(shop + " +10 +10 ");
+        assertBothHave(10, report(0).result(shop));
 
         bulk(STANDBY, "", IntStream.of(10),
                 id -> "{'create': {'_id': '%d'}}\n{'@timestamp': '2026-01-01'}".formatted(id));
 
-        assertThat(compare(1, "--full")).contains("document 10 is only in standby");
+        assertThat(report(1, "--full").result().examples()).contains(onlyIn(STANDBY, "10"));
     }
 
     @Test
@@ -322,7 +363,9 @@ final class CompareClustersFaultIT {
         createBoth("{'_source': {'enabled': false}}");
         BOTH.forEach(cluster -> write(cluster, "", IntStream.range(0, 5), BOTH.indexOf(cluster)));
 
-        assertThat(compare(1)).contains("compared 0 of 5", "only the ids were compared");
+        var report = report(1);
+        assertThat(report.coverage()).isEqualTo(Coverage.all(5).without(5));
+        assertThat(report.result().limits()).anyMatch(limit -> limit.contains("only the ids were compared"));
     }
 
     @Test
@@ -373,7 +416,9 @@ final class CompareClustersFaultIT {
         call(STANDBY, "PUT", "/" + shop + "-red?wait_for_active_shards=0",
                 "{'settings': {'routing.allocation.require._name': 'nowhere'}}");
         create(PRIMARY, "-red", 1, "'mappings': {}");
-        assertThat(compare(4)).containsPattern(shop + " .* equal").containsPattern("-red .* could not be compared");
+        var report = report(4);
+        assertThat(report.result(shop)).matches(result -> result.foundEqual() && result.coversAll());
+        assertThat(report.row(shop + "-red").result()).isNull();
         call(STANDBY, "DELETE", "/" + shop + "-red", "");
     }
 }

@@ -10,6 +10,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.actions.Effect;
 import io.evenkeel.actions.elasticsearch.AdminAccess;
 import io.evenkeel.actions.elasticsearch.ElasticsearchTasks;
@@ -72,6 +73,11 @@ final class RestoreAndSwitchFaultIT {
 
     private String command(int exitCode, String line) throws IOException {
         return WriterConfig.command(index, clusters, exitCode, line);
+    }
+
+    /** The result of a command for the only index. */
+    private JsonNode result(int exitCode, String line) throws IOException {
+        return Json.tree(command(exitCode, line + " --output json")).requiredAt("/0/result");
     }
 
     @Test
@@ -245,7 +251,7 @@ final class RestoreAndSwitchFaultIT {
 
         assertThat(command(1, command)).contains("writes that Kafka has deleted", "--accept-loss");
         assertThat(index.exists(PRIMARY)).isFalse();
-        assertThat(command(1, command + " --accept-loss")).contains("DIFFERS");
+        assertThat(result(1, command + " --accept-loss").required("succeeded").asBoolean()).isFalse();
         assertThat(index.documents(PRIMARY)).isNotEmpty().doesNotContainKey("lost");
     }
 
@@ -261,9 +267,10 @@ final class RestoreAndSwitchFaultIT {
         index.change(20);
         index.assertApplied(PRIMARY);
 
-        assertThat(command(1, "restore standby --yes --repository " + index.name))
-                .contains("DIFFERS: 10 documents differ");
+        var restored = result(1, "restore standby --yes --repository " + index.name);
 
+        assertThat(restored.required("succeeded").asBoolean()).isFalse();
+        assertThat(requireNonNull(index.read(STANDBY).comparison()).wrong()).isEqualTo(10);
         assertThat(awaitingStep().read()).isInstanceOf(CallResult.Blocked.class);
         command(0, "compare search --repair --from primary --yes");
         index.assertApplied(PRIMARY, STANDBY);

@@ -13,6 +13,7 @@ import io.evenkeel.cli.Evenkeel;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.embedded.registry.SchemaRegistry;
 import io.evenkeel.events.kafka.TopicReader;
@@ -220,7 +221,8 @@ final class WriterProcessFaultIT {
         startWriter();
 
         index.awaitNoLag(PRIMARY, STANDBY);
-        assertThat(WriterConfig.command(index, clusters, 0, "compare search --full")).contains("compared all 1,500");
+        String json = WriterConfig.command(index, clusters, 0, "compare search --full --output json");
+        assertThat(CompareOutput.parse(json).coverage()).isEqualTo(Coverage.all(1_500));
     }
 
     @Test

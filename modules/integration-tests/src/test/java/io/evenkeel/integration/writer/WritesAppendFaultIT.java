@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.testkit.kafka.SharedKafka;
@@ -61,6 +62,10 @@ final class WritesAppendFaultIT {
         return WriterConfig.command(index, clusters, exitCode, line);
     }
 
+    private CompareOutput report(int exitCode, String line) throws IOException {
+        return CompareOutput.parse(command(exitCode, line + " --output json"));
+    }
+
     private void createDataStream(ClusterId cluster) {
         clusters.call(cluster, "PUT", "/_index_template/" + index.name, """
                 {"index_patterns": ["%s"], "data_stream": {}, "template": {"settings": {"number_of_replicas": 0}}}"""
@@ -102,7 +107,7 @@ final class WritesAppendFaultIT {
                     .as("%s has each line once", cluster)
                     .isTrue();
         }
-        assertThat(command(0, "compare search --full")).contains("compared all 100,001");
+        assertThat(report(0, "compare search --full").coverage()).isEqualTo(Coverage.all(100_001));
     }
 
     private ChildProcess startRsyslog(Path file) throws IOException {
@@ -134,11 +139,13 @@ final class WritesAppendFaultIT {
         index.call(PRIMARY, "POST", "/_rollover", "");
         index.growTopic(3);
         index.call(PRIMARY, "POST", "-000001/_close", "");
-        assertThat(command(1, "compare search --full")).contains("compared 0 of 40");
+        assertThat(report(1, "compare search --full").coverage()).isEqualTo(Coverage.all(40).without(40));
         log(160, Instant.now());
 
         index.call(PRIMARY, "DELETE", "-000001", "");
-        assertThat(command(0, "compare search --full")).contains("compared 160 of 200", "NOT compared");
+        var report = report(0, "compare search --full");
+        assertThat(report.coverage()).isEqualTo(Coverage.all(200).without(40));
+        assertThat(report.row().notes()).anyMatch(note -> note.contains("NOT compared"));
 
         index.call(STANDBY, "DELETE", "/_doc/1-2-5", "");
         index.awaitWrong(STANDBY, 1);
@@ -187,6 +194,6 @@ final class WritesAppendFaultIT {
         log(20, Instant.now());
 
         assertThat(command(1, "writes dead-letters")).contains("2 PENDING", "1-0-1");
-        assertThat(command(0, "compare search --full")).contains("compared all 21");
+        assertThat(report(0, "compare search --full").coverage()).isEqualTo(Coverage.all(21));
     }
 }

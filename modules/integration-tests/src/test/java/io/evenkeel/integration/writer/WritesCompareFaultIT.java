@@ -11,7 +11,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.Coverage;
+import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.elasticsearch.compare.IndexResult;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.kafka.TopicBootstrap;
@@ -73,6 +76,10 @@ final class WritesCompareFaultIT {
         return WriterConfig.command(index, clusters, exitCode, line);
     }
 
+    private CompareOutput report(int exitCode, String line) throws IOException {
+        return CompareOutput.parse(command(exitCode, line + " --output json"));
+    }
+
     private static Stream<String> ids(String prefix, int count) {
         return IntStream.range(0, count).mapToObj(i -> prefix + i);
     }
@@ -110,7 +117,7 @@ final class WritesCompareFaultIT {
     @Test
     void aSingleDeletedDocumentOfALargeIndexRaisesTheAlertUntilItIsRepaired() throws Exception {
         start(30_000);
-        assertThat(comparison(STANDBY).coverage().describe()).isEqualTo("sampled 3,000 of 30,000");
+        assertThat(comparison(STANDBY).coverage()).isEqualTo(new Coverage(30_000, 0, 3_000L));
 
         index.deleteDirectly(STANDBY, Stream.of("old-7"));
 
@@ -118,8 +125,9 @@ final class WritesCompareFaultIT {
         assertThat(index.differences().severity()).isEqualTo(Alert.Severity.WARN);
         assertThat(scrolls("")).isZero();
         command(1, "compare search");
-        assertThat(command(0, "compare search --repair --from primary --yes")).contains("repaired 1 document",
-                "compared all 30,000");
+        var repair = report(0, "compare search --repair --from primary --yes");
+        assertThat(repair.repaired()).isOne();
+        assertThat(repair.coverage()).isEqualTo(Coverage.all(30_000));
         // One pass with two listings of two shards.
         assertThat(scrolls("")).isEqualTo(4);
         awaitRounds();
@@ -148,7 +156,8 @@ final class WritesCompareFaultIT {
         index.startWriter();
         eventually(() -> comparison(STANDBY));
 
-        assertThat(command(1, "compare search --full")).contains("document old-7");
+        assertThat(report(1, "compare search --full").result().examples())
+                .anyMatch(example -> example.contains("old-7"));
 
         awaitRounds();
         assertThat(comparison(STANDBY).wrong()).isPositive();
@@ -236,8 +245,9 @@ final class WritesCompareFaultIT {
 
         eventually(() -> assertThat(index.differences().title()).endsWith("lacks recent writes in both clusters"));
         assertThat(index.differences().severity()).isEqualTo(Alert.Severity.PAGE);
-        assertThat(command(1, "compare search")).contains("both clusters lack 900 of 1,000 recent writes",
-                "--replay-only");
+        var found = report(1, "compare search").result();
+        assertThat(found.lostInBoth()).isEqualTo(900);
+        assertThat(found.examples()).anySatisfy(advice -> assertThat(advice).contains("1,000", "--replay-only"));
     }
 
     @Test
@@ -249,7 +259,9 @@ final class WritesCompareFaultIT {
 
         index.deleteAllRecords();
 
-        assertThat(command(1, "compare search")).contains("both clusters lack 5 recent writes");
+        var found = report(1, "compare search").result();
+        assertThat(found.lostInBoth()).isEqualTo(5);
+        assertThat(found.differing()).isZero();
         ids("lost-", 5).forEach(index::delete);
         index.awaitNoLag(PRIMARY, STANDBY);
         command(0, "compare search");
@@ -280,7 +292,9 @@ final class WritesCompareFaultIT {
         ids("new-", 200).forEach(id -> index.write(id, "{}"));
         index.awaitNoLag(PRIMARY);
 
-        assertThat(command(4, "compare search")).contains("compared 0 of 200", "too many writes are in flight");
+        var found = report(4, "compare search").result();
+        assertThat(found.coverage()).isEqualTo(Coverage.all(200));
+        assertThat(found.inFlight()).isEqualTo(200);
         assertThat(index.differences().status()).isEqualTo(Alert.Status.RESOLVED);
     }
 
@@ -310,9 +324,12 @@ final class WritesCompareFaultIT {
 
         index.call(STANDBY, "DELETE", "-000001", "");
 
-        assertThat(command(1, "compare search")).contains("compared 10 of 2,010", "too much was left out");
-        eventually(
-                () -> assertThat(index.differences().lines()).anyMatch(line -> line.contains("compared 10 of 2,010")));
+        var coverage = Coverage.all(2_010).without(2_000);
+        assertThat(report(1, "compare search").result())
+                .extracting(IndexResult::coverage, IndexResult::differing, IndexResult::inFlight,
+                        IndexResult::lostInBoth)
+                .containsExactly(coverage, 0L, 0L, 0L);
+        eventually(() -> assertThat(index.differences().lines()).anyMatch(line -> line.contains(coverage.describe())));
         assertThat(comparison(STANDBY).isComplete()).isTrue();
     }
 
@@ -333,8 +350,8 @@ final class WritesCompareFaultIT {
         index.awaitNoLag(PRIMARY, STANDBY);
         index.awaitWrong(STANDBY, 1_000);
         assertThat(comparison(STANDBY).lacking()).isZero();
-        assertThat(command(1, "compare search"))
-                .contains("mappings.properties.app.type is keyword in primary, and object in standby");
+        assertThat(report(1, "compare search").definitions()).contains(new DefinitionDifference(index.name,
+                index.name + ": mappings.properties.app.type", "keyword", "object", true));
         // Refused lines are tested together. One request for each would make more than 1,000.
         assertThat(index.call(PRIMARY, "GET", "/_stats", "").at("/_all/total/bulk/total_operations").asInt())
                 .isLessThan(300);
@@ -420,8 +437,8 @@ final class WritesCompareFaultIT {
         writeAndApply("erased-", 50, "{}");
         index.deleteDirectly(PRIMARY, ids("erased-", 50));
 
-        assertThat(command(1, "compare search --repair --from primary --delete --yes")).contains("leave 50 documents",
-                "erased-0");
+        assertThat(report(1, "compare search --repair --from primary --delete --yes").unrepaired())
+                .containsExactlyInAnyOrderElementsOf(ids("erased-", 50).toList());
 
         assertThat(index.documents(PRIMARY)).isEmpty();
         assertThat(index.documents(STANDBY)).hasSize(50);
@@ -438,8 +455,8 @@ final class WritesCompareFaultIT {
         index.deleteAllRecords();
         index.call(PRIMARY, "PUT", "/_mapping", "{\"dynamic\": false}");
 
-        assertThat(command(1, "compare search --repair --from primary --delete --yes"))
-                .contains("leave 6 documents in standby", "old-5");
+        assertThat(report(1, "compare search --repair --from primary --delete --yes").unrepaired())
+                .containsExactlyInAnyOrderElementsOf(ids("old-", 6).toList());
 
         index.assertApplied(STANDBY);
         command(0, "compare search --repair --from standby --yes");

@@ -7,7 +7,9 @@ import static io.evenkeel.writer.testing.TestIndex.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.testkit.elasticsearch.Indices;
@@ -52,6 +54,15 @@ final class WritesRepairFaultIT {
 
     private String command(int exitCode, String line) throws IOException {
         return WriterConfig.command(index, clusters, exitCode, line);
+    }
+
+    private CompareOutput report(int exitCode, String line) throws IOException {
+        return CompareOutput.parse(command(exitCode, line + " --output json"));
+    }
+
+    /** The result of a subcommand of {@code writes} for the only index. */
+    private JsonNode result(int exitCode, String line) throws IOException {
+        return Json.tree(command(exitCode, line + " --output json")).requiredAt("/0/result");
     }
 
     @Test
@@ -132,8 +143,10 @@ final class WritesRepairFaultIT {
             index.call(PRIMARY, "POST", "/_bulk?filter_path=errors", "{\"index\": {}}\n{}\n".repeat(250));
         }
 
-        assertThat(command(0, "compare search --repair --from primary --yes"))
-                .contains("write 12,500 documents from primary", "repaired 12,500 documents");
+        var repair = report(0, "compare search --repair --from primary --yes");
+
+        assertThat(repair.repaired()).isEqualTo(12_500);
+        assertThat(repair.row().plan()).singleElement().matches(line -> line.text().contains("12,500"));
     }
 
     @Test
@@ -185,15 +198,18 @@ final class WritesRepairFaultIT {
         index.delete("moved-1");
         index.flush();
 
-        assertThat(command(1, "writes dead-letters")).contains("36 PENDING, 2 MALFORMED, 4 SUPERSEDED",
-                "murmur2_random");
+        var listed = result(1, "writes dead-letters");
+        assertThat(listed.path("counts"))
+                .isEqualTo(Json.tree("{\"PENDING\": 36, \"MALFORMED\": 2, \"SUPERSEDED\": 4}"));
+        assertThat(listed.findValuesAsText("reason")).anyMatch(reason -> reason.contains("murmur2_random"));
         command(0, "writes dead-letters --apply");
 
         index.assertApplied(PRIMARY, STANDBY);
-        assertThat(Json.tree(command(0, "writes dead-letters --output json")).at("/0/result/counts/APPLIED").asInt())
-                .isEqualTo(36);
+        assertThat(result(0, "writes dead-letters").at("/counts/APPLIED").asInt()).isEqualTo(36);
         index.deleteAllRecords();
-        assertThat(command(0, "writes dead-letters --apply")).contains("40 EXPIRED", "repaired 0 documents");
+        var expired = result(0, "writes dead-letters --apply");
+        assertThat(expired.at("/counts/EXPIRED").asInt()).isEqualTo(40);
+        assertThat(expired.requiredAt("/applied/written").asInt()).isZero();
     }
 
     @Test
@@ -224,7 +240,7 @@ final class WritesRepairFaultIT {
         index.startWriter();
 
         index.awaitNoLag(PRIMARY, STANDBY);
-        assertThat(command(0, "writes dead-letters --apply")).contains("2 PENDING");
+        assertThat(result(0, "writes dead-letters --apply").at("/counts/PENDING").asInt()).isEqualTo(2);
         index.assertApplied(PRIMARY, STANDBY);
     }
 
@@ -239,7 +255,7 @@ final class WritesRepairFaultIT {
         index.call(PRIMARY, "PUT", "/_doc/same", "{\"a\": 1, \"b\": null}");
         index.call(STANDBY, "PUT", "/_doc/same", "{\"b\":null,\n\"a\":1}");
 
-        assertThat(command(0, "compare search --repair --from primary --yes")).contains("repaired 1 document");
+        assertThat(report(0, "compare search --repair --from primary --yes").repaired()).isOne();
 
         assertThat(Indices.call(clusters.url(STANDBY), "GET", "/" + index.name + "/_source/odd", "")).contains(odd);
     }
@@ -304,9 +320,9 @@ final class WritesRepairFaultIT {
 
         index.awaitNoLag(PRIMARY, STANDBY);
         BOTH.forEach(cluster -> assertThat(index.deadLetters(cluster)).hasSize(2));
-        assertThat(command(0, "compare search --full")).contains("compared all 300");
+        assertThat(report(0, "compare search --full").coverage()).isEqualTo(Coverage.all(300));
         index.call(STANDBY, "DELETE", "/_doc/good-7", "");
-        assertThat(command(0, "compare search --repair --yes")).contains("repaired 1 document");
+        assertThat(report(0, "compare search --repair --yes").repaired()).isOne();
     }
 
     @Test
@@ -316,7 +332,7 @@ final class WritesRepairFaultIT {
         index.startAndFill();
         BOTH.forEach(cluster -> index.call(cluster, "PUT", "-2", ""));
         String swap = "writes swap %1$s %1$s-2 --yes".formatted(index.name);
-        assertThat(command(1, swap)).contains("was not swapped");
+        assertThat(result(1, swap).required("swapped").asBoolean()).isFalse();
         BOTH.forEach(cluster -> index.reindex(cluster, source -> source));
 
         try (var load = Executors.newSingleThreadScheduledExecutor()) {
@@ -332,7 +348,7 @@ final class WritesRepairFaultIT {
         BOTH.forEach(cluster -> index.call(cluster, "DELETE", "-000001", ""));
         index.change(10);
         index.assertApplied(PRIMARY, STANDBY);
-        assertThat(command(0, swap)).contains("already stands for");
+        assertThat(result(0, swap).required("comparisons")).as("no cluster is left to swap").isEmpty();
     }
 
 }
