@@ -3,6 +3,7 @@ package io.evenkeel.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.events.Topics;
 import io.evenkeel.testkit.aws.CallJournal;
 import io.evenkeel.testkit.dns.LabResolver;
@@ -177,7 +178,7 @@ final class ThreeBrokersFaultIT {
             deaths++;
             var moved = awaitTime(diedAt,
                     () -> lab.aws.journal().calls("UpdateHealthCheck").stream().map(CallJournal.Call::time));
-            return report(name, diedAt, new Times(awaitPage(diedAt, "direct"), moved));
+            return report(name, diedAt, new Times(awaitPage(diedAt, "direct-primary"), moved));
         } finally {
             lab.directPrimary.revive();
             lab.startMissing();
@@ -186,9 +187,15 @@ final class ThreeBrokersFaultIT {
         }
     }
 
-    private static Duration awaitPage(Instant since, String service) {
-        return awaitTime(since, () -> pages(since).filter(page -> page.summary().contains(service + " is down"))
-                .map(LabPager.Page::receivedAt));
+    private static Duration awaitPage(Instant since, String cluster) {
+        return awaitTime(since,
+                () -> pages(since).filter(page -> reportsFailure(page, cluster)).map(LabPager.Page::receivedAt));
+    }
+
+    private static boolean reportsFailure(LabPager.Page page, String cluster) {
+        var mostUrgent = page.payload().at("/custom_details/alerts/0");
+        return mostUrgent.at("/labels/name").asText().equals(AlertName.CLUSTER_FAILED.label())
+                && mostUrgent.at("/labels/cluster").asText().equals(cluster);
     }
 
     private static Stream<LabPager.Page> pages(Instant since) {
@@ -245,7 +252,7 @@ final class ThreeBrokersFaultIT {
         try (var thread = Executors.newSingleThreadExecutor()) {
             var untilThePage = thread.submit(() -> {
                 try (starved) {
-                    awaitPage(diedAt, "direct");
+                    awaitPage(diedAt, "direct-primary");
                     return countAborts();
                 }
             });
@@ -288,8 +295,9 @@ final class ThreeBrokersFaultIT {
         lab.awaitReady("direct");
         await().atMost(Deployment.LIMIT)
                 .pollInterval(Duration.ofSeconds(2))
-                .untilAsserted(
-                        () -> assertThat(lab.call("status").toString()).contains("cannot reach the schema registry"));
+                .untilAsserted(() -> assertThat(
+                        lab.call("status --output json").json().path("alerts").findValuesAsText("incident"))
+                        .anyMatch(incident -> incident.startsWith(AlertName.REGISTRY_DOWN.label() + "/")));
 
         failOver(name, lab.registry::start);
     }
@@ -318,7 +326,7 @@ final class ThreeBrokersFaultIT {
             var diedAt = Instant.now();
             lab.searchPrimary.close();
             var moved = awaitTime(diedAt, () -> published(0));
-            report(name, diedAt, new Times(awaitPage(diedAt, "search"), moved));
+            report(name, diedAt, new Times(awaitPage(diedAt, "primary"), moved));
             await().atMost(Deployment.LIMIT)
                     .until(() -> new LabResolver(lab.dns.address()).resolve(LabPlan.DNS_NAME),
                             List.of(InetAddress.ofLiteral(LabPlan.standbyHost()))::equals);

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -117,7 +118,9 @@ final class ApiFaultIT {
     void aSilenceLastsUntilItIsReleased() throws Exception {
         api.post(201, SILENCES, "{\"subject\": \"cluster=quiet\", \"reason\": \"known disk\", \"for\": \"1h\"}");
         assertThat(api.get(200, SILENCES).findValuesAsText("subject")).contains("cluster=quiet");
-        assertThat(call(0, "orders", "--config", config)).containsPattern("silence +cluster=quiet .* ann +known disk");
+        assertThat(PipelineBench.json(0, "orders", "--config", config)).map(
+                order -> Stream.of("kind", "subject", "by", "reason").map(key -> order.path(key).asText()).toList())
+                .contains(List.of("SILENCE", "cluster=quiet", "ann", "known disk"));
         down(bench.reports("quiet"));
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(firing("quiet").findValuesAsText("suppressed"))

@@ -10,6 +10,9 @@ import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
@@ -21,6 +24,7 @@ import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.order.OrderKeys;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ProbeResult;
@@ -170,10 +174,11 @@ final class LostStateFaultIT {
                 .stream()
                 .anyMatch(StandingOrder.Hold.class::isInstance));
         lose(List.of(topics.standingOrders()));
-        assertThat(call(0, "orders", "--config", config)).contains("has lost records", "upgrade");
-        until(fleet -> fleet.alerts()
-                .toString()
-                .contains("Kafka has lost records of " + topics.standingOrders().name()));
+        var orders = PipelineBench.json(0, "orders", "--config", config);
+        assertThat(orders.findValuesAsText("id")).contains(OrderKeys.AFTER_LOSS_ID);
+        assertThat(orders.findValuesAsText("reason")).contains("upgrade")
+                .anyMatch(reason -> reason.contains(topics.standingOrders().name()));
+        awaitAlert(AlertName.RECORDS_LOST, topics.standingOrders().name());
         call(0, "release", "*", "--by", "ann", "--reason", "done", "--config", config);
         PipelineBench.arm(config);
 
@@ -302,7 +307,7 @@ final class LostStateFaultIT {
         var file = Files.createFile(folder.resolve("bench").resolve("HOLD"));
         until(fleet -> !fleet.obstacles().isEmpty());
         for (String command : List.of("can-failover", "status")) {
-            assertThat(call(1, command, "--config", config)).contains("the file " + file.getParent().getParent());
+            assertThat(call(1, command, "--config", config)).contains(file.getParent().getParent().toString());
         }
         var settings = bench.kafka().transactionalProducer("stuck", topics.prefix() + "stuck");
         settings.put("transaction.timeout.ms", "120000");
@@ -316,10 +321,17 @@ final class LostStateFaultIT {
             stuck.initTransactions();
             stuck.beginTransaction();
             stuck.send(new ProducerRecord<>(topics.probeResults().name(), "primary", "text")).get();
-            until(fleet -> fleet.obstacles().toString().contains("keeps a transaction open"));
+            until(fleet -> fleet.obstacles().contains(RunProblems.openTransactions(List.of()).title()));
             stuck.abortTransaction();
         }
-        until(fleet -> fleet.alerts().toString().contains("wrong cleanup.policy"));
+        awaitAlert(AlertName.TOPIC_WRONG, "kafka");
+    }
+
+    private void awaitAlert(AlertName name, String source) {
+        until(fleet -> fleet.alerts()
+                .stream()
+                .anyMatch(alert -> alert.label(Labels.NAME).equals(name.label())
+                        && alert.subject().endsWith("/" + source)));
     }
 
     @Test

@@ -135,10 +135,13 @@ final class ManagedDomainClientIT {
             String config = start(bench, dns);
             await().atMost(LIMIT).untilAsserted(() -> call(0, "can-failover", "--config", config));
             queueOneWrite(topics);
+            // The text is the subject here: it must not count nodes.
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(call(0, "status", "--config", config))
                             .startsWith("OK: 1 service served, 2 clusters healthy\n"));
-            assertThat(call(0, "what-if", "primary", "--config", config)).contains("gates passed");
+            assertThat(PipelineBench.json(0, "what-if", "primary", "--config", config)
+                    .path("events")
+                    .findValuesAsText("verdict")).contains("ACT");
 
             for (String side : List.of("standby", "primary")) {
                 call(0, "switch", "search", "--to", side, "--reason", "test", "--config", config);

@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.cli.Evenkeel;
+import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.embedded.registry.SchemaRegistry;
 import io.evenkeel.events.Topics;
+import io.evenkeel.events.json.Json;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.serde.EventSerdes;
@@ -35,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -266,6 +270,26 @@ final class PipelineBench implements AutoCloseable {
         int code = Evenkeel.commandLine(arguments, AdminSessions::open).setOut(out).setErr(out).execute(arguments);
         assertThat(code).as(printed.toString()).isEqualTo(exit);
         return printed.toString();
+    }
+
+    /** Runs a command with {@code --output json}, and returns its standard output. */
+    static JsonNode json(int exit, String... arguments) {
+        var all = Stream.concat(Stream.of(arguments), Stream.of("--output", "json")).toArray(String[]::new);
+        var out = new StringWriter();
+        var errors = new StringWriter();
+        int code = Evenkeel.commandLine(all, AdminSessions::open)
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(errors, true))
+                .execute(all);
+        assertThat(code).as("%s%s", errors, out).isEqualTo(exit);
+        return Json.tree(out.toString());
+    }
+
+    /** The names of the alerts that {@code evenkeel alerts} lists. */
+    static List<AlertName> firingAlerts(String config) {
+        return json(0, "alerts", "--config", config).valueStream()
+                .map(firing -> AlertName.ofLabel(firing.at("/alert/labels/name").asText()))
+                .toList();
     }
 
     private String configuration(String vantages, String clusterItems, String decision) {

@@ -2,10 +2,12 @@ package io.evenkeel.integration.pipeline;
 
 import static io.evenkeel.integration.pipeline.PipelineBench.awaitRunning;
 import static io.evenkeel.integration.pipeline.PipelineBench.call;
+import static io.evenkeel.integration.pipeline.PipelineBench.firingAlerts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.events.Topics;
 import io.evenkeel.testkit.kafka.SharedKafka;
 import io.evenkeel.testkit.process.ChildProcess;
@@ -47,13 +49,12 @@ final class SecondProcessFaultIT {
                 Files.readString(file).replace("armed: false", "armed: true"), UTF_8);
         awaitRunning(bench.evenkeel("armed", List.of("run", "--config", armed.toString())));
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(call(0, "alerts", "--config", file.toString()))
-                        .contains("differs from the policy in force"));
+                .untilAsserted(() -> assertThat(firingAlerts(file.toString())).contains(AlertName.POLICY_DIFFERS));
         assertThat(call(0, "config", "publish", "--config", armed.toString())).contains("ARMED");
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(call(0, "alerts", "--config", file.toString()))
-                        .as("now the other process has the old file")
-                        .contains("differs from the policy in force"));
+                .untilAsserted(
+                        () -> assertThat(firingAlerts(file.toString())).as("now the other process has the old file")
+                                .contains(AlertName.POLICY_DIFFERS));
         call(0, "config", "publish", "--config", file.toString());
     }
 

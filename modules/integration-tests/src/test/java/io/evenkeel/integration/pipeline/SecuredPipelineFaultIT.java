@@ -3,6 +3,7 @@ package io.evenkeel.integration.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.rights.Right;
 import io.evenkeel.events.rights.Rights;
@@ -108,8 +109,8 @@ final class SecuredPipelineFaultIT {
         kafka.users().revoke(settings.acls("run"));
         awaitReady(run, "503", "--operation DescribeConfigs --topic acme.");
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(PipelineBench.call(0, "alerts", "--config", configuration()))
-                        .contains("lacks rights on Kafka"));
+                .untilAsserted(() -> assertThat(PipelineBench.firingAlerts(configuration()))
+                        .contains(AlertName.RIGHTS_MISSING));
         kafka.users().grant(settings.acls("run"));
         awaitReady(run, "200");
 
@@ -135,8 +136,11 @@ final class SecuredPipelineFaultIT {
         Files.copy(kafka.listener().certificate(), trusted);
         awaitReady(run, "200");
 
-        assertThat(PipelineBench.call(1, "doctor", "--config", configuration()))
-                .contains("no agent of vantage a is running", "evenkeel agent --config FILE --vantage a")
-                .doesNotContain("FAIL  kafka", "FAIL  pipeline", "FAIL  schema registry");
+        var checks = PipelineBench.json(1, "doctor", "--config", configuration());
+        assertThat(checks.required("vantages").findValuesAsText("fix"))
+                .anyMatch(fix -> fix.contains("evenkeel agent --config FILE --vantage a"));
+        for (String group : List.of("kafka", "pipeline", "schema registry")) {
+            assertThat(checks.required(group).findValuesAsText("level")).as("%s", checks).doesNotContain("FAILED");
+        }
     }
 }

@@ -3,6 +3,8 @@ package io.evenkeel.integration.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeStatus;
@@ -47,7 +49,8 @@ final class SigningKeysFaultIT {
 
                 await().atMost(LIMIT).untilAsserted(() -> {
                     assertThat(fleet.node(node.node()).map(NodeStatus::state)).contains(NodeState.UP);
-                    assertThat(fleet.alerts()).anyMatch(alert -> alert.title().contains("refuses records"));
+                    assertThat(fleet.alerts())
+                            .anyMatch(alert -> alert.label(Labels.NAME).equals(AlertName.RECORDS_REFUSED.label()));
                     assertThat(fleet.age().asOf()).as("the ticks of run count").isNotNull();
                 });
                 assertThat(PipelineBench.call(0, "why", node.node().toString(), "--config", file.toString()))

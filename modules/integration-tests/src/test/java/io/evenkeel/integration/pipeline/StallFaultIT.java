@@ -4,6 +4,7 @@ import static io.evenkeel.integration.pipeline.PipelineBench.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.events.Topics;
 import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.process.AdminSessions;
@@ -71,6 +72,7 @@ final class StallFaultIT {
     void aTransactionThatBlocksAllNotificationsIsPagedAndResolved() throws Exception {
         var settings = bench.kafka().transactionalProducer("stuck", topics.prefix() + "stuck");
         settings.put("transaction.timeout.ms", "600000");
+        String reason = RunProblems.openTransactions(List.of()).title();
         try (var stuck = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             stuck.initTransactions();
             stuck.beginTransaction();
@@ -78,8 +80,8 @@ final class StallFaultIT {
 
             await().atMost(LIMIT).untilAsserted(() -> {
                 assertThat(sent("transactions")).startsWith("FIRING");
-                assertThat(bench.readiness()).contains("keeps a transaction open");
-                assertThat(call(1, "status", "--config", config)).contains("keeps a transaction open");
+                assertThat(bench.readiness()).contains(reason);
+                assertThat(call(1, "status", "--config", config)).contains(reason);
             });
             stuck.abortTransaction();
         }

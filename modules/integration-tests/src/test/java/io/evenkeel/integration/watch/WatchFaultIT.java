@@ -96,7 +96,8 @@ final class WatchFaultIT {
             var status = request(link.group(1) + "/api/v1/status", link.group(2)).build();
             await().atMost(LIMIT).untilAsserted(() -> {
                 var answer = Json.tree(http.send(status, HttpResponse.BodyHandlers.ofString()).body());
-                assertThat(answer.at("/summary/headline/text").asText()).as("%s", answer).startsWith("OK: 1 service");
+                assertThat(answer.at("/summary/headline/verdict").asText()).as("%s", answer).isEqualTo("OK");
+                assertThat(answer.path("services")).hasSize(1);
             });
             assertThat(findingsOnThePage(link)).contains("the last copy of 6 shards");
             var hold = request(link.group(1) + "/api/v1/holds", link.group(2))
