@@ -66,7 +66,7 @@ final class ClusterScenarios {
                             && !stage.resolved().contains(stage.lab().standby().spec().host()));
             stage.fault(name, () -> stage.lab().primaryNodes().parallelStream().forEach(fault));
             awaitFailover(stage);
-            PeopleNotified.awaitPaged(stage);
+            PeopleNotified.awaitPaged(stage, AlertName.CLUSTER_FAILED);
             stage.stays("no node was replaced", () -> stage.calls("SetInstanceHealth") == 0,
                     LabPlan.REPLACE_AFTER.multipliedBy(2));
             applications.judge();
@@ -83,7 +83,7 @@ final class ClusterScenarios {
         var lab = stage.lab();
         stage.fault("the load balancer of the primary dies", lab.balancer()::close);
         awaitFailover(stage);
-        PeopleNotified.awaitPaged(stage);
+        PeopleNotified.awaitPaged(stage, AlertName.CLUSTER_FAILED);
         stage.require("no node was DOWN",
                 () -> stage.noneSinceFault(NodeTransition.class, t -> t.to() == NodeState.DOWN));
         stage.await("proved through the name", Alert.class, ClusterScenarios::isSurvivedFailure, Alert::title,

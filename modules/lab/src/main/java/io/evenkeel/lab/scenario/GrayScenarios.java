@@ -30,7 +30,7 @@ record GrayScenarios(Stage stage) {
         var lab = stage.lab();
         stage.fault("the balancer resets connections", () -> lab.balancer().setFlaky(true));
         awaitAlert("page", AlertName.SEARCHES_FAILING, Severity.PAGE);
-        PeopleNotified.awaitPaged(stage);
+        PeopleNotified.awaitPaged(stage, AlertName.SEARCHES_FAILING);
         stage.require("status needs attention", () -> lab.command(List.of("status")).exitCode() == 1);
         trafficStays(Duration.ofSeconds(10));
         stage.act("the balancer is repaired", () -> lab.balancer().setFlaky(false));

@@ -1,5 +1,6 @@
 package io.evenkeel.lab.scenario;
 
+import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.testkit.receiver.LabPager.Page;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,9 +19,14 @@ final class PageText {
 
     private PageText() {}
 
-    /** The first urgent page and its last update. Empty if there is no such page. */
+    /**
+     * The page about the failed primary, otherwise the first urgent page, and its last update. Empty without a page.
+     */
     static List<String> of(List<Page> pages, Instant fault) {
-        var urgent = pages.stream().filter(Page::isUrgent).findFirst();
+        var urgent = pages.stream()
+                .filter(page -> PeopleNotified.isPageFor(page, AlertName.CLUSTER_FAILED))
+                .findFirst()
+                .or(() -> pages.stream().filter(Page::isUrgent).findFirst());
         if (urgent.isEmpty()) {
             return List.of();
         }

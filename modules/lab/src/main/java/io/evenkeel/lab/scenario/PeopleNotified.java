@@ -1,5 +1,9 @@
 package io.evenkeel.lab.scenario;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.Labels;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.testkit.receiver.LabPager.Page;
 import java.time.Duration;
@@ -14,9 +18,25 @@ final class PeopleNotified {
 
     private PeopleNotified() {}
 
-    static void awaitPaged(Stage stage) throws InterruptedException {
-        stage.await("pager and chat notified", () -> !triggered(stage).isEmpty()
-                && stage.pages().stream().anyMatch(Page::isUrgent) && !stage.messages().isEmpty(), TOLD_WITHIN);
+    /** Waits until this alert about the primary has woken the person on call. No other page counts. */
+    static void awaitPaged(Stage stage, AlertName name) throws InterruptedException {
+        stage.await("paged: " + name.label(),
+                () -> stage.pages().stream().anyMatch(page -> isPageFor(page, name)) && !stage.messages().isEmpty(),
+                TOLD_WITHIN);
+    }
+
+    static boolean isPageFor(Page page, AlertName name) {
+        return page.isUrgent() && page.incident().startsWith(LabPlan.PRIMARY.value())
+                && page.payload()
+                        .at("/custom_details/alerts")
+                        .valueStream()
+                        .anyMatch(alert -> firesAsPage(alert, name));
+    }
+
+    private static boolean firesAsPage(JsonNode alert, AlertName name) {
+        return alert.path("labels").path(Labels.NAME).asText().equals(name.label())
+                && alert.path("status").asText().equals(Alert.Status.FIRING.name())
+                && alert.path("severity").asText().equals(Alert.Severity.PAGE.label());
     }
 
     /** Expects one incident of the primary or of its node, from trigger to resolve, and nothing after that. */

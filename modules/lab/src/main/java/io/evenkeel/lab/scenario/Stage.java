@@ -144,7 +144,7 @@ public final class Stage {
         return all.subList(paged, all.size());
     }
 
-    /** The first urgent page since the fault, as lines for a terminal. Empty if nobody was paged. */
+    /** The main page since the fault, as lines for a terminal. Empty if nobody was paged. */
     public List<String> describePage() {
         return PageText.of(pages(), fault);
     }
