@@ -7,15 +7,16 @@ from pathlib import Path
 
 FAULTS = {
     "dead": "The primary dies",
-    "old-data": "The primary hangs, and returns with old data",
+    "old-data": "The primary hangs for 150 s, and returns",
     "restart": "The primary restarts at once",
 }
 CLIENTS = {
-    "plain.evenkeel.test": ("Route 53 health checks alone", "#8a94a3"),
-    "DNS": ("Evenkeel with DNS only", "#7ba7e8"),
-    "Evenkeel, queued": ("Evenkeel with its client", "#1a58c2"),
+    "plain.evenkeel.test": ("Route 53 alone, plain client", "#8a94a3"),
+    "plain": ("Evenkeel, plain client", "#7ba7e8"),
+    "Evenkeel, replicated": ("Evenkeel's client, direct writes", "#1a58c2"),
+    "Evenkeel, queued": ("Evenkeel's client, queued writes", "#1a58c2"),
 }
-BAR_LEFT, BAR_WIDTH, PAUSE_RIGHT, LOST_RIGHT, ROW = 245, 295, 680, 780, 22
+BAR_LEFT, BAR_WIDTH, PAUSE_RIGHT, LOST_RIGHT, ROW = 275, 265, 680, 780, 22
 NOTE = "Default times, a TTL of 60 s, 5 searches and 5 writes a second, one run each. AWS is simulated."
 
 
@@ -32,7 +33,7 @@ def row(y, name, client, most):
     label, colour = CLIENTS[name]
     failed, pause = client["reads"]["failed"], seconds(client["reads"]["longestPause"])
     width = max(2, BAR_WIDTH * failed / most)
-    style = "strong" if name == "Evenkeel, queued" else ""
+    style = "strong" if name.startswith("Evenkeel") else ""
     yield text(32, y, label, style=style)
     yield f'<rect x="{BAR_LEFT}" y="{y - 13}" width="{width:.0f}" height="17" rx="2" fill="{colour}"/>'
     yield text(BAR_LEFT + width + 6, y, f"{failed:,}", style=style)

@@ -1,4 +1,4 @@
-description: The primary restarts at once. Its five nodes need about 80 s on two cores.
+description: The primary restarts at once.
 before: {active: primary}
 fault: {name: kill-cluster, lasts: 1s}
 # As in old-data.yaml.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs drills in labs with the default times, and draws docs/images/comparison.svg. Takes about 18 minutes. Needs Python 3.
+# Runs drills in labs with the default times, and draws docs/images/comparison.svg. Takes about 14 minutes. Needs Python 3.
 # Usage: deploy/comparison/run.sh [dead] [old-data] [restart]    default: the first two
 # The reports stay in deploy/comparison/target. The chart shows all that are there, so one drill can be repeated alone.
 set -euo pipefail
@@ -11,7 +11,7 @@ mkdir -p "$reports"
 # Each drill has a new lab, which is faster than the way back, and depends on no earlier drill.
 measure() (
   local report=$reports/$1 drill
-  ./evenkeel lab --background --real-times || exit
+  ./evenkeel lab --background --real-times --size small || exit
   trap 'jobs -p | xargs -r kill 2>/dev/null || true; ./evenkeel lab stop' EXIT
   eval "$(./evenkeel lab env)"
 
@@ -22,7 +22,7 @@ measure() (
   tail -n +1 -f --pid=$drill "$report.log" &
   # All figures are known when the last client has read its writes back. The report then says ABORTED.
   while kill -0 $drill 2>/dev/null; do
-    if grep -q '[0-9] s  read back: plain' "$report.log"; then
+    if grep -q '[0-9] s  read back: plain.evenkeel.test' "$report.log"; then
       kill $drill
       wait
       mv "$report.new" "$report.json"

@@ -10,8 +10,8 @@ import java.util.Optional;
  *
  * @param fault the name of a fault that is built in, or of one in the configuration
  * @param lasts after this time the fault is undone; empty if it lasts until the service has recovered without it
- * @param observe for how long all clients must be served after the recovery
- * @param rto limit for the outage of each client
+ * @param observe for how long the judged clients must be served after the recovery
+ * @param rto limit for the outage of each judged client
  * @param rpo limit for the lost writes, as the time in which they were made
  */
 public record Drill(String name, String description, Before before, String fault, Optional<Duration> lasts,
@@ -28,7 +28,7 @@ public record Drill(String name, String description, Before before, String fault
 
     /**
      * @param after limit for the whole drill
-     * @param outage limit for one outage of a client
+     * @param outage limit for one outage of a judged client
      */
     public record Abort(Duration after, Duration outage) {}
 }

@@ -50,6 +50,16 @@ final class DrillClients {
         return clients.stream().filter(client -> client.plan().judged()).toList();
     }
 
+    /** The plain clients that use the service's DNS name. */
+    List<DrillClient> plain() {
+        return clients.stream().filter(client -> !client.plan().isEvenkeel() && usesServiceName(client)).toList();
+    }
+
+    /** False for a client that is only compared, because Evenkeel does not move its DNS name. */
+    boolean usesServiceName(DrillClient client) {
+        return client.plan().url().equals(judged().getFirst().plan().url());
+    }
+
     /** Call this before the fault. */
     void rememberCluster() {
         for (var client : clients) {
@@ -59,22 +69,32 @@ final class DrillClients {
         }
     }
 
+    /** A plain client may never follow by itself, so for it only DNS must lead to this cluster. */
     Optional<String> whyNotUsing(ClusterId cluster) {
-        return find(client -> client.cluster()
-                .filter(used -> used.equals(usedFirst.get(client)) == cluster.equals(first))
-                .isEmpty(), "does not use " + cluster + " yet");
+        return find(judged(), client -> !identifies(client, client.cluster(), cluster),
+                "does not use " + cluster + " yet")
+                .or(() -> find(plain(), client -> !identifies(client, client.clusterAfterRestart(), cluster),
+                        "cannot connect to " + cluster + " through DNS yet"));
+    }
+
+    boolean isServedBy(DrillClient client, ClusterId cluster) {
+        return client.whyNotServed(Duration.ZERO).isEmpty() && identifies(client, client.cluster(), cluster);
+    }
+
+    private boolean identifies(DrillClient client, Optional<String> used, ClusterId cluster) {
+        return used.filter(id -> id.equals(usedFirst.get(client)) == cluster.equals(first)).isPresent();
     }
 
     Optional<String> outageOver(Duration limit) {
-        return find(
+        return find(judged(),
                 client -> Round.outages(client.rounds())
                         .stream()
                         .anyMatch(outage -> outage.length().compareTo(limit) > 0),
                 "was not served for more than " + Durations.text(limit));
     }
 
-    private Optional<String> find(Predicate<DrillClient> affected, String problem) {
-        return judged().stream()
+    private static Optional<String> find(List<DrillClient> which, Predicate<DrillClient> affected, String problem) {
+        return which.stream()
                 .filter(affected)
                 .findFirst()
                 .map(client -> "the client '" + client.plan().name() + "' " + problem);

@@ -149,10 +149,14 @@ public final class DrillRunner {
         int nodes = now.cluster(target.cluster()).nodes().size();
         causeFault();
         awaitRecovery(nodes);
-        await("the clients have been served for " + Durations.text(drill.observe()),
+        await("Evenkeel's clients were served for " + Durations.text(drill.observe()),
                 () -> DrillClients.whyNotServed(awaited(), drill.observe())
                         .or(() -> measurement.whyNotObserved(drill.observe())));
-        clients.readBack(client -> client.plan().judged() || client.whyNotServed(POLL).isEmpty());
+        if (followedAt == null && !now.active().equals(Optional.of(target.cluster()))) {
+            awaitMove();
+        }
+        restartPlainClients(followedAt == null ? target.cluster() : other());
+        clients.readBack(client -> clients.usesServiceName(client) || client.whyNotServed(POLL).isEmpty());
         measurement.recovered();
         undo(record::lookForEnd);
         awaitHealthy("both clusters are healthy", nodes);
@@ -161,13 +165,31 @@ public final class DrillRunner {
         }
         await("its alerts are resolved", () -> now.alertOf(record.run()));
         clients.all().forEach(DrillClient::stop);
-        clients.readBack(client -> client.plan().judged());
+        clients.readBack(clients::usesServiceName);
     }
 
-    /** A client that is only compared must not keep the fault in place. */
+    /**
+     * Restarts the plain clients, as an operator must. With their old connections they could hang forever, or write to
+     * the inactive cluster when its write block is removed, which stops replication. Even a client that is served may
+     * still have such a connection in its pool.
+     */
+    private void restartPlainClients(ClusterId active) throws InterruptedException {
+        for (var client : clients.plain()) {
+            boolean served = clients.isServedBy(client, active);
+            client.restart();
+            stages.reach("restarted: " + client.plan().name(),
+                    (served ? "(it was already served by " : "(until now it was NOT served by ") + active + ")");
+            await("served: " + client.plan().name(), () -> client.whyNotServed(POLL));
+        }
+    }
+
+    /** A client that is not judged must not keep the fault in place, and a plain one may need its restart. */
     private List<DrillClient> awaited() {
         return measurement.sinceFault().compareTo(drill.abort().outage().plus(drill.observe())) < 0
                 ? clients.all()
+                        .stream()
+                        .filter(client -> client.plan().judged() || !clients.usesServiceName(client))
+                        .toList()
                 : clients.judged();
     }
 
@@ -224,11 +246,15 @@ public final class DrillRunner {
                             .noneMatch(node -> node.incarnation().equals(target.instance())
                                     && node.phase() == NodeTarget.Phase.EXPECTED));
         } else {
-            await(other() + " is active", () -> whyNotOn(other()));
-            await("the clients have followed", () -> clients.whyNotUsing(other()));
-            followedAt = Instant.now();
+            awaitMove();
         }
         measurement.observeFromNow();
+    }
+
+    private void awaitMove() throws InterruptedException {
+        await(other() + " is active", () -> whyNotOn(other()));
+        await("Evenkeel's clients have followed", () -> clients.whyNotUsing(other()));
+        followedAt = Instant.now();
     }
 
     private Optional<String> whyNotDetected() {
@@ -253,9 +279,10 @@ public final class DrillRunner {
         }
         waitAfterMove("applications accept a way back", site.staleDnsWindow());
         moves.switchTo(target.cluster());
-        await("the clients are back", () -> clients.whyNotUsing(target.cluster())
+        await("Evenkeel's clients are back", () -> clients.whyNotUsing(target.cluster())
                 .or(() -> DrillClients.whyNotServed(clients.judged(), POLL)));
         followedAt = Instant.now();
+        restartPlainClients(target.cluster());
         unblock();
         if (target.scope() != DrillRun.Scope.SWITCH) {
             await("its unreplicated writes are discarded", site.discardUnreplicated());

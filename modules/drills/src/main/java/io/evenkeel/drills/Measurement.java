@@ -32,7 +32,7 @@ final class Measurement {
     private final History history;
     private final DrillRun run;
     private final List<DrillClient> clients;
-    private final Map<DrillClient, Integer> movesAtRecovery = new HashMap<>();
+    private final Map<DrillClient, Optional<Integer>> movesAtRecovery = new HashMap<>();
     private @Nullable FaultStart fault;
     private @Nullable Instant observedFrom;
     private @Nullable Instant recoveredAt;
@@ -143,7 +143,7 @@ final class Measurement {
 
     private ClientFigures figures(DrillClient client) {
         return ClientFigures.of(client.plan(), client.rounds(), client.writes(),
-                movesAtRecovery.getOrDefault(client, client.moves()), fault().at(), recoveredAt);
+                movesAtRecovery.getOrDefault(client, client.moves()).orElse(null), fault().at(), recoveredAt);
     }
 
     private void judge(ClientFigures client, List<Report.Objective> objectives, List<String> reasons) {
@@ -161,10 +161,13 @@ final class Measurement {
     }
 
     /**
-     * The end of the last outage of the first client, which knows only DNS. Empty if it had none, or is still failing.
+     * The end of the last outage of the first judged client. Empty if it had none, or is still failing.
      */
     private Optional<Course.Milestone> served() {
-        var rounds = clients.getFirst()
+        var rounds = clients.stream()
+                .filter(client -> client.plan().judged())
+                .findFirst()
+                .orElseThrow()
                 .rounds()
                 .stream()
                 .filter(round -> round.endedAt().isAfter(fault().at())

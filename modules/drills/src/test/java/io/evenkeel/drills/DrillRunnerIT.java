@@ -127,6 +127,17 @@ class DrillRunnerIT {
     }
 
     @Test
+    void thePlainClientIsRestartedAfterTheRecoveryAndItsWritesAreReadBack() throws Exception {
+        search.lasts = Optional.of(Duration.ZERO);
+        nodeFailsAndReturns();
+
+        var report = run();
+
+        assertThat(report.course().timeline()).anyMatch(entry -> entry.text().startsWith("restarted: plain"));
+        assertThat(report.clients().getFirst().writes().lost()).isZero();
+    }
+
+    @Test
     void beforeTheFaultADrillWaitsForRecentData() throws Exception {
         patience = Duration.ofMinutes(1);
         search.lasts = Optional.of(Duration.ZERO);

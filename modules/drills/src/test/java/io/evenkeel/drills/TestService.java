@@ -106,8 +106,8 @@ final class TestService implements Connection, PublishedPolicies {
         var tls = SSLContexts.createDefault();
         var access = new ServiceAccess(new ServiceAccess.Side("primary", url, tls),
                 new ServiceAccess.Side("standby", url, tls), "127.0.0.1:1", Optional::empty,
-                new KafkaService("search", Map.of("bootstrap.servers", "unused:1")), "at");
-        var client = new DrillClient.Plan("DNS", url, false, WriteKind.EXTERNAL, "drill", true);
+                new KafkaService("search", Map.of("bootstrap.servers", "unused:1")), "at", Optional.empty());
+        var client = new DrillClient.Plan("plain", url, false, WriteKind.EXTERNAL, "drill", true);
         var site = new Site(service, access, List.of(client), Optional.empty(), Optional.empty(), allowed, isLab,
                 Duration.ZERO, _ -> Duration.ofSeconds(30),
                 (_, _) -> Optional.of(new CallFailure.Denied("AccessDenied")), () -> {

@@ -105,8 +105,7 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                   links: [{text: Dashboard, url: "%s/ui/#/incident/{incident}"}]
                 api: {port: %d, tokens: [{name: lab, token: {file: %s}, access: act}]}
                 drills:
-                  clusters: [primary, standby]
-                  staleDnsWindow: 0s
+                  clusters: [primary, standby]%s
                   simulatedAws: %s
                   user: %s
                   password: {file: %s}
@@ -127,8 +126,8 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                         + "\n  failOverAfter: 6s\n  standbyHealthyFor: 5s"),
                 folder, receiver.pagerUrl(), folder.resolve("pager.key"), folder.resolve("chat.url"),
                 folder.resolve("deadman.url"), aws.topicArn(), LabPlan.EVENT_BUS, dashboard.url(), dashboard.port(),
-                folder.resolve("dashboard.token"), awsEndpoint, ClusterRole.DRILL.roleName(),
-                folder.resolve("drill.password"), LabFaults.settings(folder), registry,
+                folder.resolve("dashboard.token"), fast("\n  staleDnsWindow: 0s"), awsEndpoint,
+                ClusterRole.DRILL.roleName(), folder.resolve("drill.password"), LabFaults.settings(folder), registry,
                 bootstrapServers().split(",", 2)[0]);
     }
 

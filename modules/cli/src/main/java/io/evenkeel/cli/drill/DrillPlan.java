@@ -24,8 +24,7 @@ record DrillPlan(DrillGates gates, DrillRun.Target target) {
         gates.site()
                 .clients()
                 .forEach(client -> lines.add(line("Client",
-                        "follows "
-                                + (client.isEvenkeel() ? "Kafka, and its searches fall back" : client.url().getHost())
+                        (client.isEvenkeel() ? "Evenkeel's" : "plain (no objectives)") + " at " + client.url().getHost()
                                 + ", " + client.writes().label() + " writes to " + client.index())));
         gates.site().unmeasured().ifPresent(advice -> lines.add(line("Left out", advice)));
         lines.add(line("Objectives",

@@ -82,7 +82,7 @@ final class DrillSetup implements AutoCloseable {
         var url = url(recordName());
         var clients = new ArrayList<DrillClient.Plan>();
         var first = indices.entrySet().iterator().next();
-        clients.add(new DrillClient.Plan("DNS", url, false, first.getKey(), first.getValue(), true));
+        clients.add(new DrillClient.Plan("plain", url, false, first.getKey(), first.getValue(), false));
         indices.forEach((kind, index) -> clients
                 .add(new DrillClient.Plan("Evenkeel, " + kind.label(), url, true, kind, index, true)));
         if (compared != null) {
@@ -153,7 +153,8 @@ final class DrillSetup implements AutoCloseable {
                         .filter(index -> index.covers(INDEX) || index.covers(EXTERNAL_INDEX))
                         .flatMap(index -> Stream.ofNullable(index.timeField()))
                         .findFirst()
-                        .orElse("at"));
+                        .orElse("at"),
+                Optional.of(config.drills().staleDnsWindow()));
     }
 
     private ServiceAccess.Side side(ClusterId id) {

@@ -1,8 +1,5 @@
 package io.evenkeel.drills.load;
 
-import co.elastic.clients.elasticsearch.ElasticsearchClient;
-import io.evenkeel.client.Cluster;
-import io.evenkeel.client.FailoverClient;
 import io.evenkeel.client.QueuedWrites;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -17,10 +14,13 @@ import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -30,10 +30,13 @@ import org.jspecify.annotations.Nullable;
 public final class DrillClient implements AutoCloseable {
 
     public static final Duration INTERVAL = Duration.ofMillis(200);
+    /** How long the application waits for the plain client. It equals the default deadline of Evenkeel's client. */
+    private static final Duration PLAIN_WAIT = Duration.ofSeconds(10);
+
     private final Plan plan;
     private final ServiceAccess access;
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final DrillIndex index;
+    private final ClientFactory factory;
     private final @Nullable QueuedWrites queue;
     private final Ledger ledger = new Ledger();
     private final AtomicInteger numbers = new AtomicInteger();
@@ -41,48 +44,60 @@ public final class DrillClient implements AutoCloseable {
     private final ScheduledExecutorService clock =
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("drill-client").factory());
     private final ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
+    private volatile DrillIndex index;
     private volatile String lastError = "no call has ended yet";
     private volatile @Nullable String lastFailedSearch;
 
     /**
-     * @param isEvenkeel whether it follows {@code service-states} and lets searches fall back, or only follows DNS
+     * @param isEvenkeel whether it uses Evenkeel's client or the plain one: see {@link ClientFactory}
      * @param judged whether the objectives apply to it
      */
     public record Plan(String name, URI url, boolean isEvenkeel, WriteKind writes, String index, boolean judged) {}
 
     /** @param mark see {@link DrillIndex} */
     public DrillClient(Plan plan, ServiceAccess access, String mark) {
-        this(plan, access, mark, null);
+        this(plan, access, mark, new ClientFactory(plan.url(), access));
     }
 
-    /** @param given is used and closed instead of the client that the plan describes. Its moves are not counted */
-    public DrillClient(Plan plan, ServiceAccess access, String mark, @Nullable ElasticsearchClient given) {
+    DrillClient(Plan plan, ServiceAccess access, String mark, ClientFactory factory) {
         this.plan = plan;
         this.access = access;
-        index = new DrillIndex(given == null ? connect() : given, access, plan.index(), mark);
+        this.factory = factory;
+        index = connect(mark);
         queue = plan.writes() == WriteKind.QUEUED ? new QueuedWrites(access.kafka()) : null;
         var _ = clock.scheduleAtFixedRate(() -> callers.execute(this::playRound), 0, INTERVAL.toMillis(),
                 TimeUnit.MILLISECONDS);
     }
 
-    private ElasticsearchClient connect() {
-        var builder = FailoverClient.builder(plan.url().toString())
-                .sslContext(access.primary().tls())
-                .resolver(TtlResolver.of(access.resolver()))
-                .metrics(meters);
-        if (!plan.isEvenkeel()) {
-            // An ordinary application follows every answer of DNS.
-            return builder.staleDnsWindow(Duration.ZERO).build();
-        }
-        return builder.clusters(access.kafka().name(), cluster(access.primary()), cluster(access.standby()))
-                .follow(access.kafka())
-                .build();
+    private DrillIndex connect(String mark) {
+        return new DrillIndex(plan.isEvenkeel() ? factory.evenkeel(meters) : factory.plain(), access, plan.index(),
+                mark);
     }
 
-    private Cluster cluster(ServiceAccess.Side side) {
-        var cluster = Cluster.of(side.cluster(), side.url().toString()).sslContext(side.tls());
-        // Each call brings the login, but the client's own check of the mark needs it too.
-        return access.authorization().get().map(cluster::authorization).orElse(cluster);
+    /** Replaces the client and its connections, as a restart of the application does. The DNS cache remains. */
+    public synchronized void restart() {
+        var old = index;
+        index = connect(old.mark());
+        disconnect(old);
+    }
+
+    /**
+     * Limits the wait for the plain client, which has no response timeout. The request is not cancelled: that would
+     * close its connection, and make the client follow DNS when a real one does not.
+     */
+    private <T> T call(Callable<T> request) throws Exception {
+        if (plan.isEvenkeel()) {
+            return request.call();
+        }
+        var response = new FutureTask<>(request);
+        Thread.startVirtualThread(response);
+        try {
+            return response.get(PLAIN_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof Exception cause ? cause : failed;
+        } catch (TimeoutException late) {
+            throw new IOException("no response within " + PLAIN_WAIT.toSeconds() + " s", late);
+        }
     }
 
     public Plan plan() {
@@ -143,9 +158,9 @@ public final class DrillClient implements AutoCloseable {
         return hits.numbers();
     }
 
-    private <T> Optional<T> attempt(Callable<T> call) {
+    private <T> Optional<T> attempt(Callable<T> request) {
         try {
-            return Optional.of(call.call());
+            return Optional.of(call(request));
         } catch (Exception failed) {
             lastError = Objects.requireNonNullElse(failed.getMessage(), failed.getClass().getSimpleName());
             return Optional.empty();
@@ -173,6 +188,16 @@ public final class DrillClient implements AutoCloseable {
     /** Identifies the cluster that it uses now; empty if that does not answer. */
     public Optional<String> cluster() {
         return attempt(index::uuid);
+    }
+
+    /** Identifies the cluster that it would use after a {@link #restart}; empty if that cluster does not respond. */
+    public Optional<String> clusterAfterRestart() {
+        var fresh = connect(index.mark());
+        try {
+            return attempt(fresh::uuid);
+        } finally {
+            disconnect(fresh);
+        }
     }
 
     /** Begins to read back the writes that are acknowledged now. */
@@ -230,9 +255,9 @@ public final class DrillClient implements AutoCloseable {
         return ledger.counts();
     }
 
-    /** How often it has changed the cluster. */
-    public int moves() {
-        return (int) meters.get("evenkeel.client.switches").counter().count();
+    /** How often it has changed the cluster; empty for the plain client, which does not report that. */
+    public Optional<Integer> moves() {
+        return Optional.ofNullable(meters.find("evenkeel.client.switches").counter()).map(moves -> (int) moves.count());
     }
 
     /** Starts no more rounds, and waits for those in flight. */
@@ -248,9 +273,13 @@ public final class DrillClient implements AutoCloseable {
         if (queue != null) {
             queue.close();
         }
+        disconnect(index);
+    }
+
+    private void disconnect(DrillIndex connected) {
         attempt(() -> {
-            index.client().close();
-            return index;
+            connected.client().close();
+            return connected;
         });
     }
 }

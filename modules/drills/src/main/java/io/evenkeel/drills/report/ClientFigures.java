@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  *     RTO
  * @param outageOnWayBack the same while traffic was switched back
  * @param rpo the time in which it has made the writes that are lost; null if they were not read back
- * @param moves how often it changed the cluster before the way back
+ * @param moves how often it changed the cluster before the way back; null for a plain client
  * @param seconds one entry for each second in which it has started a round
  */
 public record ClientFigures(String name, WriteKind kind, Duration outage, Duration outageOnWayBack,
-        @Nullable Duration rpo, int moves, Reads reads, Ledger.Counts writes, List<Second> seconds) {
+        @Nullable Duration rpo, @Nullable Integer moves, Reads reads, Ledger.Counts writes, List<Second> seconds) {
 
     /**
      * @param fallback answered by the cluster that was not active
@@ -65,8 +65,8 @@ public record ClientFigures(String name, WriteKind kind, Duration outage, Durati
     public record Second(long at, int rounds, int answered, int served, int outdated) {}
 
     /** @param recoveredAt null if the drill ended earlier */
-    public static ClientFigures of(DrillClient.Plan plan, List<Round> all, Ledger.Counts writes, int moves,
-            Instant faultAt, @Nullable Instant recoveredAt) {
+    public static ClientFigures of(DrillClient.Plan plan, List<Round> all, Ledger.Counts writes,
+            @Nullable Integer moves, Instant faultAt, @Nullable Instant recoveredAt) {
         // A new client may fail while it connects. The fault begins only after that warm-up.
         var rounds = all.reversed()
                 .stream()

@@ -21,7 +21,7 @@ public record Report(@Nullable String id, String title, String description, Inst
         DrillRun.@Nullable Status verdict, List<String> reasons, List<Objective> objectives,
         List<ClientFigures> clients, Course course) {
 
-    /** @param name such as {@code RTO of the client 'DNS'} */
+    /** @param name such as {@code RTO of the client 'Evenkeel, queued'} */
     public record Objective(String name, Duration limit, Duration measured) {
 
         public boolean isMet() {

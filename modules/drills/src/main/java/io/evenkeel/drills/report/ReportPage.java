@@ -92,8 +92,9 @@ public record ReportPage(Report report) {
                         "Outdated", "Longest pause"),
                 report.clients(),
                 client -> List.of(escape(client.name()), seconds(client.outage()), seconds(client.outageOnWayBack()),
-                        client.moves(), client.reads().total(), client.reads().failed(), client.reads().fallback(),
-                        client.reads().outdated(), seconds(client.reads().longestPause())));
+                        Objects.toString(client.moves(), "not measured"), client.reads().total(),
+                        client.reads().failed(), client.reads().fallback(), client.reads().outdated(),
+                        seconds(client.reads().longestPause())));
         String writes = table(List.of("Client", "Writes", "Acknowledged", "Failed", "Lost", "Doubled", "Late"),
                 report.clients(),
                 client -> List.of(escape(client.name()), client.kind().label(), client.writes().acknowledged(),
@@ -107,7 +108,8 @@ public record ReportPage(Report report) {
                         + """
                                 <p class="muted">Each client sends five searches and five numbered writes a second. An outage lasts from a failed call until the next one that works. \
                                 A failed write counts as outage, not as lost. A write is lost if it was acknowledged, and missing after the recovery. It is late if searches found it only after 10 s. \
-                                A fallback is an answer from the cluster that was not active. An answer is outdated if it lacks a write of 10 s ago. Neither is a failure.</p>""");
+                                A fallback is an answer from the cluster that was not active. An answer is outdated if it lacks a write of 10 s ago. Neither is a failure. \
+                                The client 'plain' is the official Java client, and the objectives do not apply to it. It keeps its connections when traffic moves, so its outage may end only because the drill restarts it: see the timeline.</p>""");
     }
 
     private String timeline() {

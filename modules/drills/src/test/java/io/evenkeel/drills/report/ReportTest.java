@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReportTest {
 
     private static final Instant FAULT = Instant.parse("2026-11-22T10:00:00Z");
-    private static final DrillClient.Plan PLAN = new DrillClient.Plan("DNS", URI.create("http://search.test"), false,
+    private static final DrillClient.Plan PLAN = new DrillClient.Plan("plain", URI.create("http://search.test"), false,
             WriteKind.REPLICATED, "evenkeel-drill", true);
 
     /**

@@ -29,8 +29,6 @@ import java.util.stream.Stream;
  */
 final class Applications implements AutoCloseable {
 
-    /** The default of Evenkeel's client. */
-    private static final Duration DEADLINE = Duration.ofSeconds(10);
     /** The first calls are slow, and so is the first replication. That would exaggerate the loss of direct writes. */
     private static final Duration WARM_UP = Duration.ofSeconds(8);
     private static final Duration WITHIN = Duration.ofMinutes(2);
@@ -52,8 +50,7 @@ final class Applications implements AutoCloseable {
         var access = access(lab.addresses());
         var url = lab.addresses().serviceUrl();
         long run = System.currentTimeMillis();
-        plain = new DrillClient(new DrillClient.Plan("plain", url, false, kind, index, false), access, "plain" + run,
-                NamedClient.official(lab, DEADLINE));
+        plain = new DrillClient(new DrillClient.Plan("plain", url, false, kind, index, false), access, "plain" + run);
         direct = new DrillClient(new DrillClient.Plan("Evenkeel's", url, true, kind, index, true), access,
                 "direct" + run);
         queued = withQueue(lab.addresses());
@@ -69,26 +66,32 @@ final class Applications implements AutoCloseable {
                 Indices.QUEUED_DRILL_INDEX, true), access(lab), "queued" + System.currentTimeMillis());
     }
 
-    private static ServiceAccess access(LabAddresses lab) {
+    static ServiceAccess access(LabAddresses lab) {
         return new ServiceAccess(
                 new ServiceAccess.Side(LabPlan.PRIMARY.value(), lab.primaryEndpoint(), NodeLogin.tls()),
                 new ServiceAccess.Side(LabPlan.STANDBY.value(), URI.create(lab.standbyUrls().getFirst()),
                         NodeLogin.tls()),
                 lab.dns(), () -> Optional.of(NodeLogin.HEADER),
                 new KafkaService(LabPlan.SERVICE.value(), Map.of("bootstrap.servers", lab.bootstrapServers())),
-                Indices.TIME_FIELD);
+                Indices.TIME_FIELD, Optional.empty());
     }
 
     /** Waits until the active cluster serves all. */
     void awaitServed() throws InterruptedException {
+        awaitServed(all());
+    }
+
+    private void awaitServed(List<DrillClient> clients) throws InterruptedException {
         quietly.awaitNone("the applications are served",
-                () -> all().stream().flatMap(client -> client.whyNotServed(WARM_UP).stream()).findFirst(), WITHIN);
+                () -> clients.stream().flatMap(client -> client.whyNotServed(WARM_UP).stream()).findFirst(), WITHIN);
     }
 
     /** Stops them, looks for each acknowledged write in the standby, and reports what they saw. */
     void judge() throws InterruptedException {
-        awaitServed();
-        all().forEach(DrillClient::stop);
+        // The plain client never leaves a cluster that hangs. It needs new connections to read its writes back.
+        awaitServed(List.of(direct, queued));
+        all().reversed().forEach(DrillClient::stop);
+        plain.restart();
         Indices.call(stage.lab().standby().url(), "POST", "/" + index + "/_refresh", "");
         readBack(plain, Duration.ZERO);
         readBack(direct, Duration.ZERO);
@@ -125,6 +128,9 @@ final class Applications implements AutoCloseable {
         var text = new StringWriter();
         text.write("Three applications each sent five searches and five writes a second:\n");
         table.print(new PrintWriter(text));
+        if (plain.rounds().getLast().answer().isEmpty()) {
+            text.write("The plain client was still failing when the scenario ended.\n");
+        }
         return text.toString().lines().toList();
     }
 
