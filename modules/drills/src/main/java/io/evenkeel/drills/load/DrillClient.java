@@ -45,6 +45,7 @@ public final class DrillClient implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("drill-client").factory());
     private final ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor();
     private volatile DrillIndex index;
+    private volatile boolean closed;
     private volatile String lastError = "no call has ended yet";
     private volatile @Nullable String lastFailedSearch;
 
@@ -113,7 +114,10 @@ public final class DrillClient implements AutoCloseable {
                 .map(hits -> new Round.Answer(Instant.now(), hits.isFallback(),
                         due.isPresent() && !hits.numbers().contains(due.get())));
         boolean acknowledged = written.join();
-        rounds.put(number, new Round(startedAt, Instant.now(), answer, acknowledged));
+        // A round that close() has interrupted is not a failure of the service.
+        if (!closed) {
+            rounds.put(number, new Round(startedAt, Instant.now(), answer, acknowledged));
+        }
     }
 
     private boolean write(int number) {
@@ -268,6 +272,7 @@ public final class DrillClient implements AutoCloseable {
 
     @Override
     public void close() {
+        closed = true;
         clock.close();
         callers.shutdownNow();
         if (queue != null) {
