@@ -103,7 +103,7 @@ class AlertRulesTest {
         policy = new AlertPolicy(List.of(search), Set.of("pager"));
         cluster(ClusterState.HEALTHY, ClusterState.FAILED);
 
-        failoverWaitsFor(GateAnswer.notYet(GateName.ACTIVE_CLUSTER, "it is not known yet where traffic goes"));
+        failoverWaitsFor(GateAnswer.activeClusterUnknown("it is not known yet where traffic goes"));
         assertThat(alerts.getLast().title()).contains("Traffic is NOT moved: it is not known");
 
         failoverWaitsFor(GateAnswer.switchInProgress());
@@ -142,10 +142,9 @@ class AlertRulesTest {
         assertThat(alerts.getLast().title()).contains("Traffic moves to standby").endsWith(" UTC");
     }
 
-    /** Stored decisions have no code for this answer. Another wording needs a new field in their schema. */
     @Test
     void aSwitchInProgressIsRecognizedInADecisionOfAnEarlierVersion() {
-        assertThat(GateAnswer.notYet(GateName.ACTIVE_CLUSTER, "a switch is in progress").isSwitchInProgress()).isTrue();
+        assertThat(GateAnswer.notYet(GateName.ACTIVE_CLUSTER, "other words").isSwitchInProgress()).isTrue();
     }
 
     private void failoverWaitsFor(GateAnswer gate) {

@@ -85,8 +85,14 @@ public record GateAnswer(GateName gate, Answer answer, String detail, @Nullable 
         return notYet(GateName.ACTIVE_CLUSTER, "a switch is in progress");
     }
 
+    /** It is not known which cluster has the traffic. */
+    public static GateAnswer activeClusterUnknown(String why) {
+        return new GateAnswer(GateName.ACTIVE_CLUSTER, Answer.WAIT, why, null, List.of(), true);
+    }
+
+    /** The gate waits for only two reasons: {@link #switchInProgress} and {@link #activeClusterUnknown}. */
     public boolean isSwitchInProgress() {
-        return equals(switchInProgress());
+        return gate == GateName.ACTIVE_CLUSTER && answer == Answer.WAIT && !lacksData;
     }
 
     public boolean isYes() {

@@ -19,7 +19,7 @@ final class ServiceGates {
     static GateAnswer activeCluster(GateContext.Move context) {
         var situation = context.state().services().get(context.service().id().value());
         if (situation == null) {
-            return notYet(GateName.ACTIVE_CLUSTER, Gates.whySideIsUnknown(context.state(), context.service().id()));
+            return GateAnswer.activeClusterUnknown(Gates.whySideIsUnknown(context.state(), context.service().id()));
         }
         var status = situation.status();
         if (!status.active().equals(context.from())) {
