@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 public record IndexStats(String uuid, SortedMap<Integer, ShardStats> primaries) {
 
-    private static final String PATH = "/_stats/docs?level=shards&ignore_unavailable=%s&filter_path=error,"
+    private static final String PATH = "/_stats/docs?level=shards&filter_path=error,"
             + "indices.*.uuid,indices.*.shards.*.routing,indices.*.shards.*.seq_no,indices.*.shards.*.docs.count,"
             + "indices.*.shards.*.commit.user_data.history_uuid";
 
@@ -28,7 +28,7 @@ public record IndexStats(String uuid, SortedMap<Integer, ShardStats> primaries) 
      */
     public static Map<String, IndexStats> read(ClusterClient cluster, String path, boolean skipsUnavailable)
             throws ClusterException {
-        var answer = cluster.get(path + PATH.formatted(skipsUnavailable));
+        var answer = cluster.get(path + PATH + "&ignore_unavailable=" + skipsUnavailable);
         return answer.isIndexNotFound() ? Map.of() : parse(answer.orThrow());
     }
 

@@ -1,7 +1,5 @@
 package io.evenkeel.writer.checkpoint;
 
-import static java.util.Objects.requireNonNull;
-
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.elasticsearch.compare.IndexResult;
 import io.evenkeel.elasticsearch.index.DocumentId;
