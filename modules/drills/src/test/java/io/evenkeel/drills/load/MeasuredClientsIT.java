@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that each measured client is what its name says, with two fake clusters and a DNS name that moves. */
-class DrillClientIT {
+class MeasuredClientsIT {
 
     private final List<Headers> requests = new CopyOnWriteArrayList<>();
     private HttpServer primary;
