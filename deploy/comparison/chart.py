@@ -16,7 +16,7 @@ CLIENTS = {
     "Evenkeel, replicated": ("Evenkeel's client, direct writes", "#1a58c2"),
     "Evenkeel, queued": ("Evenkeel's client, queued writes", "#1a58c2"),
 }
-BAR_LEFT, BAR_WIDTH, PAUSE_RIGHT, LOST_RIGHT, ROW = 275, 265, 680, 780, 22
+BAR_LEFT, BAR_WIDTH, PAUSE_RIGHT, FAILED_RIGHT, LOST_RIGHT, ROW = 275, 170, 590, 690, 780, 22
 NOTE = "Default times, a TTL of 60 s, 5 searches and 5 writes a second, one run each. AWS is simulated."
 
 
@@ -38,13 +38,15 @@ def row(y, name, client, most):
     yield f'<rect x="{BAR_LEFT}" y="{y - 13}" width="{width:.0f}" height="17" rx="2" fill="{colour}"/>'
     yield text(BAR_LEFT + width + 6, y, f"{failed:,}", style=style)
     yield text(PAUSE_RIGHT, y, f"{pause:.{0 if pause >= 10 else 1}f} s", "end", style)
+    yield text(FAILED_RIGHT, y, f"{client['writes']['failed']:,}", "end", style)
     yield text(LOST_RIGHT, y, f"{client['writes']['lost']:,}", "end", style)
 
 
 def draw(results):
     most = max(1, *(client["reads"]["failed"] for clients in results.values() for client in clients.values()))
     yield text(BAR_LEFT, 26, "Failed searches", style="muted")
-    yield text(PAUSE_RIGHT, 26, "Longest pause", "end", "muted")
+    yield text(PAUSE_RIGHT, 26, "Longest search pause", "end", "muted")
+    yield text(FAILED_RIGHT, 26, "Failed writes", "end", "muted")
     yield text(LOST_RIGHT, 26, "Lost writes", "end", "muted")
     y = 26
     for fault, clients in results.items():
