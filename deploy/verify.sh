@@ -4,10 +4,14 @@
 # All parts need Debian or Ubuntu, a JDK 25 and Maven. A release must pass the first one, which calls sudo where it needs root.
 # Run the others as root. They first check their tools, and say what to set up. Compose and Testcontainers use the image.
 # If images cannot be pulled, verify/stand-ins.sh makes replacements. EVENKEEL_VERIFY_FOLDER keeps files between runs.
-# Exit codes: 0 passed, 1 failed, 2 not root, 3 a tool is missing or does not work.
+# Exit codes: 0 passed, 1 failed, 2 not root or an unknown part, 3 a tool is missing or does not work.
 # shellcheck disable=SC2317 # Functions are called by point.
 set -euo pipefail
+case "${1:-}" in -h | --help) sed -n '2,7s/^# //p' "$0" && exit ;; esac
 parts=${*:-packages image compose testcontainers}
+for part in $parts; do
+  [[ $part =~ ^(packages|image|compose|testcontainers)$ ]] || { echo "There is no part '$part'. See: $0 --help" >&2 && exit 2; }
+done
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 [[ $parts == packages || $EUID == 0 ]] || { echo "Run this as root, or run only: $0 packages" >&2 && exit 2; }
 JAVA_HOME=$(./evenkeel --java-home)

@@ -170,7 +170,7 @@ final class ReplicationDisplay {
     private static String describe(String index, State state, Failure failure) {
         return index + " is " + word(state) + ": " + failure.message()
                 + (state == State.STOPPED
-                        ? ". To fill it again and keep what the target has, add --refill " + index
+                        ? ". If the source is right, add --refill " + index + ". The target keeps what it has"
                         : "");
     }
 
