@@ -13,9 +13,12 @@ import io.evenkeel.server.watch.NamedCluster;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -23,6 +26,10 @@ import picocli.CommandLine.Option;
 /**
  * How to log in to clusters that the command line names. No option takes a secret, because other users can list
  * processes.
+ *
+ * <p>
+ * The standby inherits the credentials of the first cluster, unless it has options of its own. An https cluster and an
+ * http cluster never share credentials in this way, in either order, because http sends them in clear text.
  */
 public final class LoginOptions {
 
@@ -46,6 +53,8 @@ public final class LoginOptions {
     private @Nullable Path standbyApiKey;
     @Option(names = "--standby-sigv4", paramLabel = "REGION", description = "default: the same as the first")
     private @Nullable String standbySigv4;
+    @Option(names = "--standby-no-credentials", description = "send no credentials to the second cluster")
+    private boolean standbyNoCredentials;
     @Option(names = "--standby-ca-certificate", paramLabel = "FILE", description = "default: the same as the first")
     private @Nullable Path standbyCa;
 
@@ -54,8 +63,9 @@ public final class LoginOptions {
 
     /** Whether the command line has any of these options. */
     public boolean isGiven() {
-        return Stream.of(user, apiKey, sigv4, ca, standbyUser, standbyApiKey, standbySigv4, standbyCa)
-                .anyMatch(Objects::nonNull);
+        return standbyNoCredentials
+                || Stream.of(user, apiKey, sigv4, ca, standbyUser, standbyApiKey, standbySigv4, standbyCa)
+                        .anyMatch(Objects::nonNull);
     }
 
     /**
@@ -67,12 +77,60 @@ public final class LoginOptions {
     }
 
     /** As {@link #primary}. */
-    public NamedCluster standby(String address, @Nullable String index, boolean endpointOnly) {
+    public NamedCluster standby(NamedCluster primary, String address, @Nullable String index, boolean endpointOnly) {
+        requireSafeSharing(List.of(primary.url()), List.of(address(address)));
         return cluster("standby", address, standbyLogin(), standbyCa == null ? ca : standbyCa, index, endpointOnly);
     }
 
-    /** For a cluster of the configuration, whose certificates count unless an option names another CA. */
-    public Credentials credentials(EvenkeelConfig.Cluster cluster, boolean isStandby) {
+    /**
+     * Returns the credentials for each of these clusters of the configuration. Their certificates count unless an
+     * option names another CA.
+     *
+     * @throws ConfigException with one sentence, if an https cluster and an http cluster would share credentials
+     */
+    public Function<EvenkeelConfig.Cluster, Credentials> credentials(List<EvenkeelConfig.Cluster> clusters,
+            Predicate<EvenkeelConfig.Cluster> isStandby) {
+        requireSafeSharing(urls(clusters, isStandby.negate()), urls(clusters, isStandby));
+        return cluster -> credentials(cluster, isStandby.test(cluster));
+    }
+
+    private static List<URI> urls(List<EvenkeelConfig.Cluster> clusters, Predicate<EvenkeelConfig.Cluster> chosen) {
+        return clusters.stream().filter(chosen).flatMap(cluster -> cluster.urls().stream()).toList();
+    }
+
+    private void requireSafeSharing(List<URI> primaries, List<URI> standbys) {
+        String separately = "Run the command separately for the https clusters and for the http clusters.";
+        if (primaryHasCredentials()) {
+            requireOneScheme(primaries, separately);
+        }
+        boolean inherits = primaryHasCredentials() && !standbyHasCredentials() && !standbyNoCredentials;
+        if (inherits || standbyHasCredentials()) {
+            requireOneScheme(standbys, separately);
+        }
+        boolean hasOwnPassword = user != null && System.getenv(STANDBY_PASSWORD) != null;
+        if (inherits && !hasOwnPassword) {
+            requireOneScheme(Stream.concat(primaries.stream(), standbys.stream()).toList(),
+                    "Use https for both, or give the second cluster its own option: --standby-user, "
+                            + "--standby-api-key-file, --standby-sigv4 or --standby-no-credentials.");
+        }
+    }
+
+    private static void requireOneScheme(List<URI> urls, String advice) {
+        if (HttpUrl.mixesSchemes(urls)) {
+            throw NamedCluster.refused(
+                    "The same credentials would go to " + urls + ", and http sends them in clear text. " + advice);
+        }
+    }
+
+    private boolean primaryHasCredentials() {
+        return user != null || apiKey != null || sigv4 != null;
+    }
+
+    private boolean standbyHasCredentials() {
+        return standbyUser != null || standbyApiKey != null || standbySigv4 != null;
+    }
+
+    private Credentials credentials(EvenkeelConfig.Cluster cluster, boolean isStandby) {
         Login login = switch (isStandby ? standbyLogin() : primaryLogin()) {
             case NamedCluster.Login.None _ -> Login.NONE;
             case NamedCluster.Login.SigV4(var region) -> new SigV4Login(region);
@@ -89,10 +147,14 @@ public final class LoginOptions {
     }
 
     private NamedCluster.Login standbyLogin() {
-        return standbyUser == null && standbyApiKey == null && standbySigv4 == null
-                ? login("--", user, apiKey, sigv4,
-                        System.getenv(STANDBY_PASSWORD) == null ? PASSWORD : STANDBY_PASSWORD)
-                : login("--standby-", standbyUser, standbyApiKey, standbySigv4, STANDBY_PASSWORD);
+        if (standbyNoCredentials && standbyHasCredentials()) {
+            throw NamedCluster.refused("Do not combine --standby-no-credentials with --standby-user, "
+                    + "--standby-api-key-file or --standby-sigv4.");
+        }
+        return standbyNoCredentials || standbyHasCredentials()
+                ? login("--standby-", standbyUser, standbyApiKey, standbySigv4, STANDBY_PASSWORD)
+                : login("--", user, apiKey, sigv4,
+                        System.getenv(STANDBY_PASSWORD) == null ? PASSWORD : STANDBY_PASSWORD);
     }
 
     private static NamedCluster cluster(String id, String address, NamedCluster.Login login, @Nullable Path trusted,

@@ -179,7 +179,7 @@ final class DrillSetup implements AutoCloseable {
     }
 
     private URI endpoint(ClusterId id) {
-        return cluster(id).endpoint().orElseGet(() -> cluster(id).urls().getFirst());
+        return cluster(id).clientUrl();
     }
 
     private EvenkeelConfig.Cluster cluster(ClusterId id) {

@@ -57,7 +57,8 @@ public final class PrepareCommand implements Callable<Integer> {
                 .flatMap(cluster -> new ClusterNeeds(read, cluster).describeSharedLogins().stream())
                 .forEach(text -> spec.commandLine().getErr().println("warning: " + text));
         if (confirmed) {
-            preparation.create(cluster -> login.credentials(cluster, isStandby(read, cluster)), this::add);
+            preparation.create(login.credentials(preparation.clusters(), cluster -> isStandby(read, cluster)),
+                    this::add);
         } else {
             preparation.list(this::add);
         }

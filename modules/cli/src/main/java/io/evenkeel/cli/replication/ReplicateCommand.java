@@ -88,7 +88,7 @@ public final class ReplicateCommand implements Callable<Integer> {
     public Integer call() throws JsonProcessingException, InterruptedException {
         var settings = settings();
         var from = logins.primary(source, null, true);
-        var to = logins.standby(target, null, true);
+        var to = logins.standby(from, target, null, true);
         var display = new ReplicationDisplay(spec.commandLine(), output, indices, once);
         try (var signal = new ShutdownSignal(STOP_WITHIN);
                 var sourceClient = new ClusterClient(logins.connect(from), "the source");

@@ -36,7 +36,7 @@ final class ClusterOptions {
         String canary = index == null || index.isEmpty() ? null : index;
         var clusters = new ArrayList<>(List.of(logins.primary(url, canary, endpointOnly)));
         if (standby != null) {
-            clusters.add(logins.standby(standby, canary, endpointOnly));
+            clusters.add(logins.standby(clusters.getFirst(), standby, canary, endpointOnly));
         }
         return clusters.stream().map(cluster -> cluster.connect(this::variable)).toList();
     }

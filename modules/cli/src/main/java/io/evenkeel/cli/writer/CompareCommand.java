@@ -129,7 +129,7 @@ public final class CompareCommand implements Callable<Integer> {
 
     private CompareReport compareClusters(Progress progress) throws ClusterException, InterruptedException {
         var primary = logins.primary(subjects.getFirst(), null, true);
-        var standby = logins.standby(subjects.getLast(), null, true);
+        var standby = logins.standby(primary, subjects.getLast(), null, true);
         var names = indices.isEmpty() ? List.of("*") : indices;
         try (var clusters = ClusterPair.of(new ClusterId(primary.id()), new ClusterId(standby.id()),
                 id -> logins.connect(id.value().equals(primary.id()) ? primary : standby))) {

@@ -151,7 +151,7 @@ public final class WatchTest {
 
     @Test
     void thePrintedConfigurationIsAcceptedAndIsADryRun() {
-        var standby = new NamedCluster("standby", URI.create("http://other:9200"), new NamedCluster.Login.None(),
+        var standby = new NamedCluster("standby", URI.create("https://other:9200"), new NamedCluster.Login.None(),
                 Optional.empty(), "products", "other", false);
         var found = findings(TARGETS, Optional.of(LAYOUT));
         var config =

@@ -2,6 +2,7 @@ package io.evenkeel.events.url;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -27,6 +28,11 @@ public final class HttpUrl {
         } catch (URISyntaxException _) {
             return Optional.empty();
         }
+    }
+
+    /** Whether there are both https and http URLs. If they share credentials, these are sent in clear text too. */
+    public static boolean mixesSchemes(Collection<URI> urls) {
+        return urls.stream().map(URI::getScheme).distinct().count() > 1;
     }
 
     /** What a refused text must be, for an error. It does not repeat the text, which may be a secret. */

@@ -100,7 +100,7 @@ final class ConfigReader {
         var agent = agent(root.section("agent"));
         var metrics = metrics(root.section("metrics"), METRICS_PORT);
         var api = new ApiReader().read(root.section("api"));
-        var drills = Drills.read(root.section("drills"), clusters.stream().map(Cluster::id).toList());
+        var drills = Drills.read(root.section("drills"), clusters, services);
         root.checkKeys();
         complaints.throwIfAny();
         var policies =
@@ -207,7 +207,27 @@ final class ConfigReader {
             section.complain("autoScalingGroups",
                     "needs seeds or nodes. With only an endpoint, no node is watched or replaced");
         }
+        checkSchemes(section, cluster);
         return cluster;
+    }
+
+    /** All URLs of a cluster get its credentials. Only a load balancer may add TLS in front of nodes that have none. */
+    private static void checkSchemes(Section section, Cluster cluster) {
+        var ofNodes = Stream.concat(cluster.seeds().stream(), cluster.nodes().stream().map(StaticNode::url)).toList();
+        var plainEndpoint = cluster.endpoint().filter(url -> url.getScheme().equals("http"));
+        if (HttpUrl.mixesSchemes(ofNodes)) {
+            requireOneScheme(section, HttpUrl.mixesSchemes(cluster.seeds()) ? "seeds" : "nodes", ofNodes);
+        } else {
+            requireOneScheme(section, "endpoint", Stream.concat(ofNodes.stream(), plainEndpoint.stream()).toList());
+        }
+    }
+
+    /** @param urls those that get the same credentials */
+    static void requireOneScheme(Section section, String key, List<URI> urls) {
+        if (HttpUrl.mixesSchemes(urls)) {
+            section.complain(key, "would send the credentials of an https URL in clear text to an http URL. "
+                    + "Use the same scheme in all of " + urls);
+        }
     }
 
     private static Optional<ClientCertificate> clientCertificate(Section section) {

@@ -4,6 +4,8 @@ import java.time.Duration;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.drills.Fault;
+import io.evenkeel.server.config.EvenkeelConfig.Cluster;
+import io.evenkeel.server.config.EvenkeelConfig.Service;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
@@ -25,9 +27,12 @@ import java.util.stream.Collectors;
 public record Drills(Set<ClusterId> clusters, SortedMap<String, Fault> faults, Optional<ClusterLogin> login,
         Duration staleDnsWindow, Optional<URI> simulatedAws) {
 
-    static Drills read(Section section, List<ClusterId> known) {
+    static Drills read(Section section, List<Cluster> known, List<Service> services) {
         var names = section.texts("clusters");
-        var clusters = known.stream().filter(id -> names.contains(id.value())).collect(Collectors.toUnmodifiableSet());
+        var clusters = known.stream()
+                .map(Cluster::id)
+                .filter(id -> names.contains(id.value()))
+                .collect(Collectors.toUnmodifiableSet());
         if (clusters.size() < Set.copyOf(names).size()) {
             section.complain("clusters", "must list ids of clusters in this file, was " + names);
         }
@@ -39,9 +44,23 @@ public record Drills(Set<ClusterId> clusters, SortedMap<String, Fault> faults, O
                 section.section("faults").complain(name, "is built in. Choose another name");
             }
         });
-        return new Drills(clusters, faults, ClusterLogin.readWithSecret(section),
+        var login = ClusterLogin.readWithSecret(section);
+        for (var service : services) {
+            if (login.isPresent() && clusters.stream().anyMatch(service::uses)) {
+                ConfigReader.requireOneScheme(section, "clusters", clientUrls(service, known));
+            }
+        }
+        return new Drills(clusters, faults, login,
                 section.duration("staleDnsWindow", Duration.ofMinutes(2), Duration.ZERO, Duration.ofMinutes(10)),
                 section.optionalUrl("simulatedAws"));
+    }
+
+    /** The clients of a drill connect to both clusters of its service, even if it breaks only one. */
+    private static List<URI> clientUrls(Service service, List<Cluster> known) {
+        return known.stream()
+                .filter(cluster -> service.uses(cluster.id()) && !cluster.urls().isEmpty())
+                .map(Cluster::clientUrl)
+                .toList();
     }
 
     /** In the lab, sends this process's calls to the simulated AWS, whatever credentials its shell has. */

@@ -134,6 +134,10 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
             return seeds.isEmpty() ? nodes.stream().map(StaticNode::url).toList() : seeds;
         }
 
+        /** Where its clients connect: the endpoint, or otherwise the first node. */
+        public URI clientUrl() {
+            return endpoint.orElseGet(() -> urls().getFirst());
+        }
     }
 
     public record StaticNode(String name, URI url, String zone, List<String> roles) {}

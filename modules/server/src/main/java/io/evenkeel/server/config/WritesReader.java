@@ -26,6 +26,7 @@ final class WritesReader {
         if (urls.stream().map(url -> url.getPath().replaceFirst("/+$", "")).distinct().count() > 1) {
             section.complain("urls", "must all have the same path, was " + urls);
         }
+        ConfigReader.requireOneScheme(section, "urls", urls);
         if (urls.isEmpty()) {
             urls = cluster.urls();
         }
