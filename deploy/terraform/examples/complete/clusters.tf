@@ -10,13 +10,14 @@ locals {
   queued  = merge(var.indices, { evenkeel-drill-queued = {} })
   indices = { for name, definition in local.queued : "${name}-1" => merge(definition, { aliases = { (name) = {} } }) }
 
-  # The roles that 'evenkeel prepare' would create. All indices of this example are queued.
+  # The roles that 'evenkeel prepare' would create. All indices of this example are queued,
+  # and both clusters have Auto Scaling groups.
   scopes = {
-    all    = ["*"]
-    canary = ["evenkeel-canary"]
-    marks  = ["evenkeel-canary", "evenkeel-readable-*"]
-    queued = flatten([for name in keys(local.queued) : [name, "${name}-*"]])
-    drill  = ["evenkeel-drill*"]
+    movable = ["*"]
+    canary  = ["evenkeel-canary"]
+    marks   = ["evenkeel-canary", "evenkeel-readable-*"]
+    queued  = flatten([for name in keys(local.queued) : [name, "${name}-*"]])
+    drill   = ["evenkeel-drill*"]
   }
   own_roles = { for name, grants in jsondecode(file("${path.module}/../../modules/elasticsearch-nodes/roles.json")) : name => {
     cluster = distinct(flatten([for grant in grants : grant.cluster if can(local.scopes[grant.scope])]))

@@ -90,7 +90,8 @@ final class SecuredDoctorFaultIT {
         assertThat(doctor(ClusterRole.ADMIN, "orders"))
                 .doesNotContain("login lacks ", "is not checked", "a read of the agents fails")
                 .contains("primary has indices that no check covers: products, reviews.2026, sales-1. ");
-        assertThat(doctor(ClusterRole.AGENT, "sales")).contains("primary: the admin login lacks manage on the cluster",
+        assertThat(doctor(ClusterRole.AGENT, "sales")).contains(
+                "primary: the admin login lacks manage_index_templates on the cluster",
                 "primary: the admin login lacks manage on evenkeel-readable-search",
                 "primary has indices that no check covers: orders, products, reviews.2026. ");
     }

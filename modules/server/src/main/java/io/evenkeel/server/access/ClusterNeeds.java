@@ -102,7 +102,8 @@ public record ClusterNeeds(EvenkeelConfig config, EvenkeelConfig.Cluster cluster
     private Stream<String> names(ClusterRole.Scope scope, ClusterRole role) {
         var direct = config.directIn(cluster.id()).stream();
         return switch (scope) {
-            case ALL -> Stream.of("*");
+            // Evenkeel moves shards only to replace a node, and only an Auto Scaling group can replace one.
+            case MOVABLE -> Stream.of("*").filter(_ -> !cluster.autoScalingGroups().isEmpty());
             case CANARY -> Stream.of(cluster.canaryIndex());
             case MARKS -> services().flatMap(service -> Stream.of(cluster.canaryIndex(), Mark.alias(service.id())));
             case QUEUED -> config.copiesIn(cluster.id())

@@ -13,8 +13,13 @@ public enum ClusterRole {
     AGENT("the login of the agents", "clusters[].user", grant(Scope.CANARY, "read", "monitor"),
             grant(Scope.QUEUED, "read monitor view_index_metadata", "monitor_snapshot"),
             grant(Scope.DIRECT, "read monitor view_index_metadata"), grant(Scope.POSITIONS, "read")),
-    ADMIN("the admin login", "clusters[].admin", grant(Scope.ALL, "monitor", "manage"), grant(Scope.MARKS, "manage"),
-            grant(Scope.QUEUED, "maintenance"), grant(Scope.DIRECT, "manage read")),
+    /**
+     * The cluster privilege {@code manage} can read any index by snapshot and restore. Only node replacement needs it,
+     * to exclude a node from shard allocation. Write blocks are recorded in a component template.
+     */
+    ADMIN("the admin login", "clusters[].admin", grant(Scope.MOVABLE, "monitor", "manage"),
+            grant(Scope.MARKS, "manage", "monitor"), grant(Scope.QUEUED, "maintenance"),
+            grant(Scope.DIRECT, "manage read", "manage_index_templates")),
     /** It cannot create an index, so no write brings back a lost one, empty. */
     WRITER("the login of the writer", "writer.clusters.ID.user",
             grant(Scope.QUEUED, "read write monitor view_index_metadata maintenance"),
@@ -29,7 +34,7 @@ public enum ClusterRole {
 
     /** A kind of indices. {@link ClusterNeeds} knows their names. */
     public enum Scope {
-        ALL, CANARY, MARKS, QUEUED, DIRECT, REPLICATED, POSITIONS, RETIRED, DRILL
+        MOVABLE, CANARY, MARKS, QUEUED, DIRECT, REPLICATED, POSITIONS, RETIRED, DRILL
     }
 
     /** @param onCluster privileges that are needed only if the cluster has indices of this scope */
