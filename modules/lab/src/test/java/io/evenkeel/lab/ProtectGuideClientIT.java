@@ -154,8 +154,8 @@ final class ProtectGuideClientIT {
         LabConfig.secret(home.resolve("slack.url"), receiver.chatUrl().toString());
         environment.putAll(Map.of("AWS_ENDPOINT_URL", aws.uri().toString(), "AWS_ACCESS_KEY_ID", "lab",
                 "AWS_SECRET_ACCESS_KEY", "lab", "AWS_DEFAULT_REGION", "us-east-1", "EVENKEEL_PASSWORD",
-                NodeLogin.PASSWORD, "EVENKEEL_DNS", resolver(), "EVENKEEL_LOG_LEVEL", "WARN", "SEARCH_PASSWORD",
-                APPLICATION_PASSWORD));
+                NodeLogin.PASSWORD, "EVENKEEL_STANDBY_PASSWORD", NodeLogin.PASSWORD, "EVENKEEL_DNS", resolver(),
+                "EVENKEEL_LOG_LEVEL", "WARN", "SEARCH_PASSWORD", APPLICATION_PASSWORD));
         // Older versions of the AWS CLI do not read the variable.
         replacements.put("aws route53", "aws --endpoint-url " + aws.uri() + " route53");
         replacements.put("Z0123456789EXAMPLE",
@@ -165,8 +165,8 @@ final class ProtectGuideClientIT {
         replacements.putAll(Map.of("primary.example.com", clusters.primary().spec().host(), "standby.example.com",
                 clusters.standby().spec().host(), "\"CNAME\"", "\"A\"", ":9200",
                 ":" + clusters.primary().url().getPort(), "kafka.example.com:9092", kafka.bootstrapServers(),
-                "http://schemas.example.com:8081", registry.url().toString(), "--user elastic",
-                "--user " + NodeLogin.USER, "/etc/evenkeel", etc.toString(), "/etc/default/evenkeel",
+                "http://schemas.example.com:8081", registry.url().toString(), "-user elastic",
+                "-user " + NodeLogin.USER, "/etc/evenkeel", etc.toString(), "/etc/default/evenkeel",
                 home.resolve("default").toString()));
     }
 
