@@ -4,6 +4,8 @@ import io.evenkeel.admin.ActiveOrders;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.server.doctor.Finding;
+import io.evenkeel.server.doctor.KafkaAuthentication;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,12 @@ public final class ArmCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (var session = options.openSession(options.read())) {
+        var config = options.read();
+        var authentication = KafkaAuthentication.check(config);
+        if (authentication.level() == Finding.Level.WARNING) {
+            options.warn(authentication.text() + ". To fix it, " + authentication.fix() + ".");
+        }
+        try (var session = options.openSession(config)) {
             if (armed.subject().equals(Subject.everything()) && armed.action() == null && lasting == null
                     && session.orders().confirmOrders(options.attribution(reason.text()))) {
                 options.print("Evenkeel is armed, as its policy says. To end it: "

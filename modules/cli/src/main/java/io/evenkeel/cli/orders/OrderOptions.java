@@ -54,6 +54,10 @@ final class OrderOptions {
         spec.commandLine().getOut().println(line);
     }
 
+    void warn(String text) {
+        spec.commandLine().getErr().println("warning: " + text);
+    }
+
     /** Prints what the order stops, what it does not stop, and how to end it. */
     void printScope(EvenkeelConfig read, StandingOrder order) {
         var scope = OrderScope.of(order, read.clusterIds(), read.policies().decision().services());

@@ -3,6 +3,7 @@ package io.evenkeel.events.kafka;
 import io.evenkeel.events.file.FileReferences;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -51,6 +52,25 @@ public record KafkaSettings(Map<String, String> common) {
 
     public String bootstrapServers() {
         return common.getOrDefault("bootstrap.servers", "");
+    }
+
+    /**
+     * Whether any kind of client connects with neither SASL nor a client certificate. A broker that accepts such a
+     * client cannot distinguish Evenkeel from other clients. False does not prove that the broker enforces ACLs.
+     */
+    public boolean isUnauthenticated() {
+        return !KINDS.stream().allMatch(this::authenticates);
+    }
+
+    private boolean authenticates(String kind) {
+        String protocol = setting(kind, "security.protocol").toUpperCase(Locale.ROOT);
+        boolean hasCertificate =
+                !setting(kind, "ssl.keystore.location").isEmpty() || !setting(kind, "ssl.keystore.key").isEmpty();
+        return protocol.startsWith("SASL_") || (protocol.equals("SSL") && hasCertificate);
+    }
+
+    private String setting(String kind, String key) {
+        return common.getOrDefault(kind + key, common.getOrDefault(key, "")).strip();
     }
 
     /**

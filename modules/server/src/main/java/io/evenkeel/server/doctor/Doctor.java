@@ -48,6 +48,7 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
         var outside = new ClusterChecks(config, timeout.multipliedBy(4).dividedBy(9));
         var groups = new LinkedHashMap<String, Callable<List<Finding>>>();
         groups.put("configuration", () -> Finding.of(SecretCheck.ofApi(config.api())));
+        groups.put("authentication", () -> List.of(KafkaAuthentication.check(config)));
         groups.put("signatures", platform::signatures);
         groups.put(KAFKA, platform::brokers);
         groups.put("schema registry", platform::registry);
