@@ -1,5 +1,6 @@
 package io.evenkeel.cli;
 
+import io.evenkeel.core.decision.policy.IndexPattern;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -9,15 +10,21 @@ public final class IndexNames {
 
     private IndexNames() {}
 
-    /** @throws ParameterException unless each is a name or a pattern */
-    public static void require(CommandLine command, String option, List<String> names) {
+    /**
+     * Returns one {@linkplain IndexPattern expression} for each name or pattern, with the exclusions that follow it.
+     *
+     * @throws ParameterException unless each part is a name, a pattern, or an exclusion after one of these
+     */
+    public static List<String> parse(CommandLine command, String option, List<String> parts) {
         // picocli turns "," into an empty list, which some commands read as all indices.
-        boolean isBlank = names.isEmpty() && command.getParseResult().hasMatchedOption(option);
-        for (String name : isBlank ? List.of("") : names) {
+        boolean isBlank = parts.isEmpty() && command.getParseResult().hasMatchedOption(option);
+        for (String part : isBlank ? List.of("") : parts) {
+            String name = part.equals(parts.stream().findFirst().orElse("")) ? part : part.replaceFirst("^-", "");
             if (!name.matches("[^-_+/\\\\?\"<>|#:\\s][^/\\\\?\"<>|#:\\s]*") || name.matches("\\.+")) {
-                throw new ParameterException(command,
-                        option + " must be a name or a pattern, such as shop-*, was '" + name + "'");
+                throw new ParameterException(command, option + " must be a name or a pattern, such as shop-*, was '"
+                        + part + "'. Exclusions come after it, as in shop-*,-shop-tmp-*");
             }
         }
+        return IndexPattern.toExpressions(parts);
     }
 }

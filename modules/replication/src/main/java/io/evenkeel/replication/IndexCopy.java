@@ -1,221 +1,276 @@
 package io.evenkeel.replication;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.index.ShardStats;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.Limits;
 import io.evenkeel.replication.cluster.Primary;
 import io.evenkeel.replication.definition.IndexDefinition;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
-import io.evenkeel.replication.rules.Freshness;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Step;
 import io.evenkeel.replication.shard.ShardCopy;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Follows the shards of one index and its copy. One thread may copy while another one searches for deletes. */
+/**
+ * Follows the shards of one index and its copy. One thread may {@linkplain #check check} while another one searches for
+ * deletes.
+ *
+ * <p>
+ * The shards are copied independently. But a changed history or a foreign write in one of them is a reason to distrust
+ * the whole index. So no shard starts before all shards with unexplained statistics are checked, and a stop of one
+ * shard ends the work of all.
+ */
 final class IndexCopy {
-
-    private static final Duration RETRY_REJECTED_AFTER = Duration.ofSeconds(30);
-
-    /** A search for deletes keeps a number for each document that is not copied yet. */
-    private static final int MAX_BACKLOG_FOR_DELETES = 100_000;
 
     private final Clusters clusters;
     private final String uuid;
     private final IndexDefinition definition;
-    private final List<ShardCopy> shards;
-    private final List<Freshness> freshness;
-    private volatile List<ShardStats> inSource = List.of();
-    private volatile Deadline nextRetry = Deadline.after(Duration.ZERO);
-    /** The stored positions count only after this process, or another one at work, has checked them. */
-    private volatile boolean isVerified;
+    private final List<ShardWorker> shards;
+    /** How many sequence numbers the copy had used at its last refresh by replication. */
+    private volatile long refreshedWrites;
+    private volatile boolean needsRefresh;
 
-    @FunctionalInterface
-    private interface ShardWork {
-
-        void run(ShardCopy shard, Primary source, Primary target) throws ClusterException, InterruptedException;
-    }
-
-    IndexCopy(Clusters clusters, IndexMetadata copy) {
+    IndexCopy(Clusters clusters, IndexMetadata copy, Executor threads) {
         this.clusters = clusters;
         uuid = copy.uuid();
         definition = new IndexDefinition(clusters);
         shards = IntStream.range(0, copy.shards())
-                .mapToObj(number -> new ShardCopy(clusters, definition, copy, number))
+                .mapToObj(number -> new ShardWorker(clusters, new ShardCopy(clusters, definition, copy, number), number,
+                        threads))
                 .toList();
-        freshness = Stream.generate(Freshness::new).limit(copy.shards()).toList();
     }
 
     String uuid() {
         return uuid;
     }
 
-    /** @param at a time before the statistics were read */
-    void observe(List<ShardStats> source, Instant at) {
-        inSource = source;
-        IntStream.range(0, shards.size())
-                .forEach(number -> freshness.get(number).observe(source.get(number).maxSeqNo(), at));
+    IndexDefinition definition() {
+        return definition;
     }
 
-    /** From the statistics alone, so that an idle index costs no request of its own. */
-    boolean hasWork(Step.Follow step, List<ShardStats> source, List<ShardStats> target) {
-        return !isVerified || !definition.isCurrent(step.source(), step.target()) || IntStream.range(0, shards.size())
-                .anyMatch(number -> hasWork(number, step.source(), source.get(number), target.get(number)));
+    /**
+     * @param source the active primaries by the number of the shard; likewise {@code target}
+     * @param at a time before the statistics were read
+     */
+    void observe(Map<Integer, ShardStats> source, Map<Integer, ShardStats> target, Instant at) {
+        shards.forEach(shard -> shard.observe(source.get(shard.number()), target.get(shard.number()), at));
+        // An application refreshes an index without a refresh interval when it needs to, but only in the source.
+        needsRefresh = !definition.refreshesItself() && target.size() == shards.size()
+                && countWrites(target) != refreshedWrites
+                && shards.stream().allMatch(shard -> shard.lag().writesAsOf() != null);
     }
 
-    private boolean hasWork(int number, IndexMetadata index, ShardStats source, ShardStats target) {
-        return shards.get(number).mayBeOutdated() || shards.get(number)
-                .position()
-                .map(position -> !position.explains(source, index.primaryTerms().get(number), target)
-                        || position.needsRead(source) || (!position.rejected().isEmpty() && nextRetry.hasPassed()))
-                .orElse(true);
+    private static long countWrites(Map<Integer, ShardStats> shards) {
+        return shards.values().stream().mapToLong(shard -> shard.checkpoint() + 1).sum();
     }
 
-    /** Copies what the source has now. No shard is written before all of them are checked. */
-    void copy(Step.Follow step) throws ClusterException, InterruptedException {
-        var original = clusters.source().reread(step.source());
-        var copy = clusters.target().reread(step.target());
-        var sources = primaries(clusters.source(), original);
-        var targets = primaries(clusters.target(), copy);
-        var busy = IntStream.range(0, shards.size())
-                .filter(number -> hasWork(number, original, sources.get(number).stats(), targets.get(number).stats()))
-                .boxed()
-                .toList();
-        try {
-            inParallel(busy, sources, targets, (shard, source, target) -> clusters.limits().runBatch(() -> {
-                shard.verify(source, target);
-                shard.audit(source, target);
-            }));
-        } catch (ClusterException failed) {
-            isVerified |= Failure.of(failed).code() == FailureCode.TAKEN_OVER;
-            throw failed;
-        }
+    boolean isCopying() {
+        return shards.stream().anyMatch(ShardWorker::isRunning);
+    }
+
+    boolean needsCheck(Step.Follow step) {
+        return needsRefresh || !definition.isCurrent(step.source(), step.target())
+                || shards.stream().anyMatch(shard -> shard.needsCheck(step.source()));
+    }
+
+    /**
+     * Checks the idle shards, updates the definition of the copy, and starts the shards that have something to copy.
+     */
+    void check(Step.Follow step) throws ClusterException, InterruptedException {
+        var idle = shards.stream().filter(shard -> !shard.isRunning()).toList();
+        var round = new Round(clusters.source().reread(step.source()), clusters.target().reread(step.target()));
+        round.verify(idle.stream().filter(shard -> shard.needsCheck(round.original, round.stats(shard))).toList());
+        requireNotStopped();
         clusters.limits().runBatch(() -> {
-            var _ = definition.follow(original, copy);
-            if (busy.stream()
-                    .anyMatch(number -> shards.get(number)
-                            .position()
-                            .orElseThrow()
-                            .needsRead(sources.get(number).stats()))) {
-                clusters.source().index(original.name()).refresh();
+            var _ = definition.follow(round.original, round.copy);
+            round.start(idle);
+            if (needsRefresh && clusters.target().refreshIfWhole(round.copy, round.inTarget)) {
+                refreshedWrites = countWrites(round.inTarget);
             }
         });
-        inParallel(busy, sources, targets, ShardCopy::replaceOutdated);
-        if (nextRetry.hasPassed() && positions().anyMatch(position -> !position.rejected().isEmpty())) {
-            // First, so that a retry which fails holds up no other document.
-            nextRetry = Deadline.after(RETRY_REJECTED_AFTER);
-            inParallel(busy, sources, targets, ShardCopy::retryRejected);
+    }
+
+    /** Both indices at the start of one check. */
+    private final class Round {
+
+        private final IndexMetadata original;
+        private final IndexMetadata copy;
+        private final Map<Integer, ShardStats> inSource;
+        private final Map<Integer, ShardStats> inTarget;
+
+        Round(IndexMetadata original, IndexMetadata copy) throws ClusterException {
+            this.original = original;
+            this.copy = copy;
+            inSource = clusters.source().readActive(original);
+            inTarget = clusters.target().readActive(copy);
         }
-        isVerified = true;
-        inParallel(busy, sources, targets, ShardCopy::copy);
-        refreshIfItDoesNotItself(original, copy);
-    }
 
-    private static List<Primary> primaries(Cluster cluster, IndexMetadata index) throws ClusterException {
-        var stats = cluster.readStats(index);
-        return IntStream.range(0, stats.size())
-                .mapToObj(number -> new Primary(cluster, index, number, stats.get(number)))
-                .toList();
-    }
+        /** Null if the shard has no active primary in one of the clusters. */
+        ShardWorker.@Nullable Stats stats(ShardWorker shard) {
+            var source = inSource.get(shard.number());
+            var target = inTarget.get(shard.number());
+            return source == null || target == null ? null : new ShardWorker.Stats(source, target);
+        }
 
-    /** Of several failures, it throws the one that most needs a person. */
-    private void inParallel(List<Integer> numbers, List<Primary> sources, List<Primary> targets, ShardWork work)
-            throws ClusterException, InterruptedException {
-        var tasks = numbers.stream().<Callable<Optional<ClusterException>>>map(number -> () -> {
+        private Primary source(ShardWorker shard) {
+            return new Primary(clusters.source(), original, shard.number(), requireNonNull(stats(shard)).source());
+        }
+
+        private Primary target(ShardWorker shard) {
+            return new Primary(clusters.target(), copy, shard.number(), requireNonNull(stats(shard)).target());
+        }
+
+        void verify(List<ShardWorker> due) throws ClusterException, InterruptedException {
             try {
-                work.run(shards.get(number), sources.get(number), targets.get(number));
-                return Optional.empty();
+                inParallel(due.stream().<Limits.Work>map(shard -> () -> verify(shard)).toList());
             } catch (ClusterException failed) {
-                return Optional.of(failed);
+                if (Failure.of(failed).code() == FailureCode.TAKEN_OVER) {
+                    var _ = definition.follow(original, copy);
+                    shards.forEach(ShardWorker::trustPosition);
+                }
+                throw failed;
             }
-        }).toList();
+        }
+
+        private void verify(ShardWorker shard) throws ClusterException, InterruptedException {
+            if (stats(shard) == null) {
+                var _ = shard.copy().load();
+            } else {
+                shard.copy().verify(source(shard), target(shard));
+                shard.copy().audit(source(shard), target(shard));
+            }
+        }
+
+        void start(List<ShardWorker> idle) throws ClusterException {
+            var due = idle.stream()
+                    .filter(shard -> stats(shard) != null && shard.mayStart(source(shard).stats()))
+                    .toList();
+            boolean isRefreshed = due.stream().anyMatch(shard -> shard.needsRead(source(shard).stats()))
+                    && clusters.source().refreshIfWhole(original, inSource);
+            due.forEach(
+                    shard -> shard.start(source(shard), target(shard), isRefreshed, IndexCopy.this::requireNotStopped));
+        }
+    }
+
+    private void inParallel(List<Limits.Work> batches) throws ClusterException, InterruptedException {
+        var tasks = batches.stream()
+                .<Callable<Optional<ClusterException>>>map(
+                        batch -> () -> attempt(() -> clusters.limits().runBatch(batch)))
+                .toList();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var failures = new ArrayList<ClusterException>();
             for (var task : threads.invokeAll(tasks)) {
                 task.get().ifPresent(failures::add);
             }
-            if (!failures.isEmpty()) {
-                throw Collections.max(failures, Comparator.comparing(failed -> Failure.of(failed).effect()));
-            }
+            throwWorst(failures);
         } catch (ExecutionException bug) {
-            throw new IllegalStateException("failed to copy a shard", bug);
+            throw new IllegalStateException("failed to check a shard", bug);
         }
     }
 
-    /** The application refreshes such an index when it needs to, but only in the source. */
-    private void refreshIfItDoesNotItself(IndexMetadata original, IndexMetadata copy) throws ClusterException {
-        if (!definition.follow(original, copy).refreshesItself()) {
-            clusters.target().index(copy.name()).refresh();
+    private static Optional<ClusterException> attempt(Limits.Work work) throws InterruptedException {
+        try {
+            work.run();
+            return Optional.empty();
+        } catch (ClusterException failed) {
+            return Optional.of(failed);
         }
     }
 
-    /** The positions of the shards in which a search for deletes is due, by their numbers. */
-    Map<Integer, Position> findPendingDeletes() {
-        var source = inSource;
-        var due = new TreeMap<Integer, Position>();
-        for (int number = 0; isVerified && findStop().isEmpty() && number < source.size(); number++) {
-            var position = shards.get(number).position().orElse(null);
-            if (position != null && position.mayLackDeletes() && position.outdated().isEmpty()
-                    && source.get(number).maxSeqNo() - position.source().copiedUpTo() < MAX_BACKLOG_FOR_DELETES) {
-                due.put(number, position);
-            }
+    /** Of several failures, it throws the one that most needs an operator. */
+    private static void throwWorst(List<ClusterException> failures) throws ClusterException {
+        if (!failures.isEmpty()) {
+            throw Collections.max(failures, Comparator.comparing(failed -> Failure.of(failed).effect()));
         }
-        return due;
     }
 
+    boolean needsSearchForDeletes() {
+        return findStop().isEmpty() && shards.stream().anyMatch(ShardWorker::needsSearchForDeletes);
+    }
+
+    /** Searches the shards one after the other. A failure of one does not skip the others. */
     void searchForDeletes(Step.Follow step) throws ClusterException, InterruptedException {
         clusters.limits().runSearch(() -> {
-            var due = findPendingDeletes();
-            clusters.target().index(step.target().name()).refresh();
-            for (var shard : due.entrySet()) {
-                shards.get(shard.getKey()).searchForDeletes(step.source(), step.target(), shard.getValue());
+            var due = new LinkedHashMap<ShardWorker, Position>();
+            shards.stream()
+                    .filter(ShardWorker::needsSearchForDeletes)
+                    .forEach(shard -> due.put(shard, shard.copy().position().orElseThrow()));
+            var target = clusters.target();
+            boolean isRefreshed = target.refreshIfWhole(step.target(), target.readActive(step.target()));
+            var failures = new ArrayList<ClusterException>();
+            for (var each : due.entrySet()) {
+                attempt(() -> {
+                    requireNotStopped();
+                    if (!isRefreshed) {
+                        Primary.read(target, step.target(), each.getKey().number()).refresh();
+                    }
+                    each.getKey().copy().searchForDeletes(step.source(), step.target(), each.getValue());
+                }).ifPresent(failures::add);
             }
-            refreshIfItDoesNotItself(step.source(), step.target());
+            throwWorst(failures);
         });
     }
 
-    private Stream<Position> positions() {
-        return shards.stream().flatMap(shard -> shard.position().stream());
+    Optional<Failure> findStop() {
+        return shards.stream().flatMap(shard -> shard.findStop().stream()).findFirst();
     }
 
-    Optional<Failure> findStop() {
-        return positions().map(Position::stopped).filter(Objects::nonNull).findFirst();
+    private void requireNotStopped() throws ClusterException {
+        var stop = findStop();
+        if (stop.isPresent()) {
+            throw stop.get().exception();
+        }
+    }
+
+    /** The most severe failure of a single shard. */
+    Optional<Failure> findShardFailure() {
+        return shards.stream()
+                .flatMap(shard -> shard.findFailure().stream())
+                .max(Comparator.comparing(Failure::effect));
+    }
+
+    boolean hasExternalVersions() {
+        return shards.stream().anyMatch(shard -> shard.copy().hasExternalVersions());
+    }
+
+    /** The progress of the shards that have not caught up yet. It stands still when all of them are stuck. */
+    long countSyncedWrites() {
+        return shards.stream()
+                .filter(shard -> shard.lag().writesAsOf() == null)
+                .mapToLong(ShardWorker::copiedWrites)
+                .sum();
     }
 
     IndexStatus.Progress progress() {
-        var times = IntStream.range(0, shards.size())
-                .mapToObj(number -> shards.get(number)
-                        .position()
-                        .filter(position -> position.outdated().isEmpty())
-                        .flatMap(position -> freshness.get(number).completeAsOf(position.source().deletedUpTo())))
-                .flatMap(Optional::stream)
-                .toList();
-        var examples = positions().flatMap(position -> position.rejected().entrySet().stream())
+        // The lags come first, so that the rejected documents are at least as new as they are.
+        var lags = shards.stream().map(ShardWorker::lag).toList();
+        var positions = shards.stream().flatMap(shard -> shard.copy().position().stream()).toList();
+        var examples = positions.stream()
+                .flatMap(position -> position.rejected().entrySet().stream())
                 .filter(rejected -> rejected.getValue().reason() != null)
-                .map(rejected -> "document " + rejected.getKey() + ": " + rejected.getValue().reason());
-        return new IndexStatus.Progress(positions().mapToLong(position -> position.target().documents()).sum(),
-                positions().mapToLong(position -> position.source().copiedUpTo() + 1).sum(),
-                inSource.stream().mapToLong(shard -> shard.maxSeqNo() + 1).sum(),
-                isVerified && times.size() == shards.size() ? Collections.min(times) : null,
-                positions().mapToLong(position -> position.rejected().size()).sum(),
+                .map(rejected -> "document " + rejected.getKey() + " is rejected: " + rejected.getValue().reason());
+        return new IndexStatus.Progress(positions.stream().mapToLong(position -> position.target().documents()).sum(),
+                shards.stream().mapToLong(ShardWorker::copiedWrites).sum(),
+                shards.stream().mapToLong(ShardWorker::sourceWrites).sum(), lags,
+                positions.stream().mapToLong(position -> position.rejected().size()).sum(),
                 examples.limit(IndexStatus.EXAMPLES).toList());
     }
 }

@@ -36,22 +36,28 @@ final class IndexWorker {
 
     private final String name;
     private final Clusters clusters;
+    private final Executor threads;
     private final Consumer<String> events;
     private final Job main;
     private final Job deletes;
     private volatile boolean mayRefill;
     private @Nullable IndexCopy copy;
     private boolean wasRunning;
+    private boolean wasCopying;
+    /** The UUID of the source index when its copy was last seen complete or stopped. */
+    private @Nullable String knownSource;
+    private @Nullable String currentSource;
     private Set<String> aliases = Set.of();
     private Instant aliasesSince;
-    private long copiedWrites;
+    private long syncedWrites;
     private Deadline givesUp = Deadline.after(PATIENCE);
 
-    /** @param mayRefill once, if the index is found stopped before it has caught up */
+    /** @param mayRefill once, if the index is found stopped or with another definition before it has caught up */
     IndexWorker(String name, Clusters clusters, Executor threads, Consumer<String> events, boolean mayRefill,
             Instant now) {
         this.name = name;
         this.clusters = clusters;
+        this.threads = threads;
         this.events = events;
         this.mayRefill = mayRefill;
         aliasesSince = now;
@@ -64,14 +70,16 @@ final class IndexWorker {
     /** Call it before the catalogs are read. If a step is running then, they may show half of its effect. */
     void beforePoll() {
         wasRunning = main.isRunning();
+        wasCopying = copy != null && copy.isCopying();
     }
 
-    /** @param stats of the source, by the UUID of the index */
-    void observe(Step step, Map<String, List<ShardStats>> stats, Instant at) {
+    /** @param inSource the active primaries, by the UUID of the index and the shard; likewise {@code inTarget} */
+    void observe(Step step, Map<String, Map<Integer, ShardStats>> inSource,
+            Map<String, Map<Integer, ShardStats>> inTarget, Instant at) {
         if (step instanceof Step.Follow(var source, var target)) {
             var current = copy;
             if (current == null || !current.uuid().equals(target.uuid())) {
-                current = new IndexCopy(clusters, target);
+                current = new IndexCopy(clusters, target, threads);
                 copy = current;
                 main.forgetFailures();
                 deletes.forgetFailures();
@@ -80,11 +88,13 @@ final class IndexWorker {
                 aliases = source.aliases();
                 aliasesSince = at;
             }
-            var shards = stats.get(source.uuid());
-            if (shards != null) {
-                current.observe(shards, at);
-            }
-        } else if (step instanceof Step.Create) {
+            currentSource = source.uuid();
+            current.observe(inSource.getOrDefault(source.uuid(), Map.of()),
+                    inTarget.getOrDefault(target.uuid(), Map.of()), at);
+        } else if (step instanceof Step.Create(var source, _)) {
+            currentSource = source.uuid();
+            copy = null;
+        } else if (step instanceof Step.FinishRetiring(var retired) && retired.deleted() == null) {
             copy = null;
         }
     }
@@ -92,10 +102,11 @@ final class IndexWorker {
     IndexStatus status(Step step) {
         var progress = copy == null ? IndexStatus.Progress.NONE : copy.progress();
         var failure = findFailure(step);
-        if (failure.isEmpty() || progress.copiedWrites() != copiedWrites) {
+        long synced = copy == null ? 0 : copy.countSyncedWrites();
+        if (failure.isEmpty() || synced != syncedWrites) {
             givesUp = Deadline.after(PATIENCE);
         }
-        copiedWrites = progress.copiedWrites();
+        syncedWrites = synced;
         var state = failure.map(found -> switch (found.effect()) {
             case RETRY, YIELD, WAIT -> State.WAITING;
             case REFUSE -> State.REFUSED;
@@ -110,7 +121,29 @@ final class IndexWorker {
                     Step.Stop _,
                     Step.Wait _ -> State.FILLING;
         });
-        return new IndexStatus(Selection.label(name), state, progress, failure.orElse(null));
+        if (progress.completeAsOf() != null || state == State.STOPPED) {
+            knownSource = currentSource;
+        }
+        boolean isResync = progress.completeAsOf() == null && knownSource != null && knownSource.equals(currentSource);
+        return new IndexStatus(Selection.label(name), state, progress, failure.orElse(null),
+                findCopy(step).map(found -> found.definition().differences()).orElse(List.of()), isResync);
+    }
+
+    private Optional<IndexCopy> findCopy(Step step) {
+        return Optional.ofNullable(copy).filter(_ -> step instanceof Step.Follow);
+    }
+
+    /** The paths of the pipelines that the copy names in its settings. */
+    List<String> pipelines(Step step) {
+        return findCopy(step).map(found -> found.definition().pipelines()).orElse(List.of());
+    }
+
+    Optional<String> findWarning() {
+        return Optional.ofNullable(copy)
+                .filter(IndexCopy::hasExternalVersions)
+                .map(_ -> name
+                        + " has documents with external versions, which replication cannot copy. After a failover,"
+                        + " a late write can overwrite a newer document, and after a failback, writes can fail with 409");
     }
 
     private Optional<Failure> findFailure(Step step) {
@@ -124,7 +157,9 @@ final class IndexWorker {
             case Step.Refuse(var failure) -> Optional.of(failure);
             case Step.Stop(var failure) -> Optional.of(failure);
             case Step.Wait(var failure) -> Optional.of(failure);
-            case Step.Follow _ -> findStop().or(main::findFailure).or(deletes::findFailure);
+            case Step.Follow _ -> findStop().or(main::findFailure)
+                    .or(() -> findCopy(step).flatMap(IndexCopy::findShardFailure))
+                    .or(deletes::findFailure);
             case Step.AwaitSuccessor _ -> findStop();
             case Step.Create _,
                     Step.Retire _,
@@ -145,6 +180,7 @@ final class IndexWorker {
     boolean isSettled(Step step, IndexStatus status) {
         return switch (status.state()) {
             case FILLING, FOLLOWING -> status.hasCaughtUpWith(aliasesSince);
+            case INCOMPLETE -> status.hasCaughtUpWith(aliasesSince) && !wasRunning && !mayRefill;
             case DELETED -> step instanceof Step.AwaitSuccessor;
             case WAITING ->
                 givesUp.hasPassed() || findFailure(step).filter(found -> found.effect() == Effect.WAIT).isPresent();
@@ -153,11 +189,10 @@ final class IndexWorker {
         };
     }
 
-    /** @param inSource the statistics by the UUID of the index; likewise {@code inTarget} */
-    void work(Step step, IndexStatus status, IndexRules rules, Map<String, List<ShardStats>> inSource,
-            Map<String, List<ShardStats>> inTarget) {
-        mayRefill &= status.state() != State.FOLLOWING;
-        if (mayRefill && findCause(step).filter(found -> found.effect() == Effect.STOP).isPresent()) {
+    void work(Step step, IndexStatus status, IndexRules rules) {
+        boolean differs = !status.differences().isEmpty();
+        mayRefill &= !status.follows() || differs;
+        if (mayRefill && (differs || findCause(step).filter(found -> found.effect() == Effect.STOP).isPresent())) {
             change(() -> {
                 new Creation(clusters, events).refill(name, rules);
                 mayRefill = false;
@@ -173,26 +208,25 @@ final class IndexWorker {
             case Step.Create create -> change(() -> new Creation(clusters, events).create(create, rules));
             case Step.Retire retire -> change(() -> new Retirement(clusters, events).afterDeletion(name, retire));
             case Step.FinishRetiring(var retired) -> change(() -> new Retirement(clusters, events).finish(retired));
-            case Step.Follow follow ->
-                follow(follow, inSource.get(follow.source().uuid()), inTarget.get(follow.target().uuid()));
+            case Step.Follow follow -> follow(follow);
         }
     }
 
     private void change(Limits.Work work) {
-        if (!wasRunning) {
+        if (!wasRunning && !wasCopying) {
             main.start(() -> clusters.limits().runBatch(work));
         }
     }
 
-    private void follow(Step.Follow step, @Nullable List<ShardStats> source, @Nullable List<ShardStats> target) {
+    private void follow(Step.Follow step) {
         var current = requireNonNull(copy);
         // A stopped index has work too: it reads its positions, until a rewind has replaced them.
-        if (source == null || target == null || current.hasWork(step, source, target)) {
-            main.start(() -> current.copy(step));
+        if (current.needsCheck(step)) {
+            main.start(() -> current.check(step));
         } else if (!main.isRunning()) {
             main.forgetFailures();
         }
-        if (!current.findPendingDeletes().isEmpty()) {
+        if (current.needsSearchForDeletes()) {
             deletes.start(() -> current.searchForDeletes(step));
         } else if (!deletes.isRunning()) {
             deletes.forgetFailures();

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,11 +49,21 @@ final class Job {
         return isRunning;
     }
 
-    /** Unless it is running or pausing. */
+    /** Whether it is neither running nor pausing. */
+    boolean isDue() {
+        return !isRunning && notBefore.hasPassed();
+    }
+
+    /** Does nothing unless it {@link #isDue}. Only one thread at a time may call it. */
     void start(Limits.Work work) {
-        if (!isRunning && notBefore.hasPassed()) {
+        if (isDue()) {
             isRunning = true;
-            threads.execute(() -> run(work));
+            try {
+                threads.execute(() -> run(work));
+            } catch (RejectedExecutionException _) {
+                // The replicator is closing.
+                isRunning = false;
+            }
         }
     }
 
@@ -68,11 +79,16 @@ final class Job {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException bug) {
-            LOG.atError().setCause(bug).log("replication failed");
-            backOff(FailureCode.INTERNAL_ERROR.because("an unexpected error is in the log: " + bug));
+            backOff(logBug(bug));
         } finally {
             isRunning = false;
         }
+    }
+
+    /** Logs the stack trace, and returns the failure to report. */
+    static Failure logBug(RuntimeException bug) {
+        LOG.atError().setCause(bug).log("replication failed");
+        return FailureCode.INTERNAL_ERROR.because("an unexpected error is in the log: " + bug);
     }
 
     private void backOff(Failure failure) {

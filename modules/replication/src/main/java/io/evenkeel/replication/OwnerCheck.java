@@ -32,7 +32,7 @@ final class OwnerCheck {
                 ? StateStore.readIfAllowed(clusters.source(), StateStore::readOwners).orElse(Owners.NONE)
                 : inSource;
         var ofTarget = clusters.store().readOwners();
-        for (String name : rules.selection().findNames(rules.source(), rules.registry())) {
+        for (String name : rules.names()) {
             var copy = rules.target().indices().get(name);
             var index = rules.source().indices().containsKey(name) ? rules.source().indices().get(name) : copy;
             String service = index == null ? null : ofTarget.find(index).or(() -> ofSource.find(index)).orElse(null);

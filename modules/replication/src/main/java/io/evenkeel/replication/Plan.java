@@ -12,6 +12,7 @@ import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -44,11 +45,15 @@ public record Plan(List<Entry> indices, List<String> definitions, List<String> p
                         .filter(index -> index.isOpen() && rules.selection().findPattern(index).isPresent()
                                 && rules.selection().findRefusal(index).isEmpty())
                         .toList());
-        for (String name : rules.selection().findNames(rules.source(), rules.registry())) {
+        for (String name : rules.names()) {
             var source = rules.source().indices().get(name);
             long documents = source == null
                     ? 0
-                    : stats.getOrDefault(source.uuid(), List.of()).stream().mapToLong(ShardStats::documents).sum();
+                    : stats.getOrDefault(source.uuid(), Map.of())
+                            .values()
+                            .stream()
+                            .mapToLong(ShardStats::documents)
+                            .sum();
             Action action;
             Failure failure = null;
             try {
@@ -66,8 +71,7 @@ public record Plan(List<Entry> indices, List<String> definitions, List<String> p
                 copied.add(name);
             }
         }
-        var templates = new TemplateCopy(clusters).copy(copied,
-                copied.isEmpty() ? List.of() : rules.selection().patterns(), true);
+        var templates = new TemplateCopy(clusters, rules.selection()).copy(copied, true);
         return new Plan(List.copyOf(entries.values()), templates.copied(), templates.problems());
     }
 
@@ -96,8 +100,7 @@ public record Plan(List<Entry> indices, List<String> definitions, List<String> p
             var stored = clusters.store().readPosition(copy.uuid(), shard, null);
             if (stored != null) {
                 var loss = stored.value()
-                        .findLoss(clusters.source().readStats(source).get(shard),
-                                clusters.target().readStats(copy).get(shard));
+                        .findLoss(clusters.source().readStats(source, shard), clusters.target().readStats(copy, shard));
                 var stop = Optional.ofNullable(stored.value().stopped()).or(() -> loss);
                 if (stop.isPresent()) {
                     throw stop.get().exception();

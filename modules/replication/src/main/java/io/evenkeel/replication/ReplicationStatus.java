@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param polledAt when that poll began; null before the first one
  * @param retired the names of the hidden copies that the target keeps
  * @param problems with aliases, templates and pipelines
- * @param warnings about what is only compared: stored scripts, users and roles
+ * @param warnings about stored scripts, users and roles, external versions, and stored state that is ignored
  * @param failure why the last poll has failed; null if it has not
  * @param isSettled whether each index has caught up with the start, or will not without a person
  */
@@ -32,8 +32,9 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
         if (failure != null || indices.stream().anyMatch(index -> index.state() == IndexStatus.State.WAITING)) {
             return Outcome.WAITING;
         }
-        boolean isComplete =
-                indices.stream().allMatch(index -> index.failure() == null && index.progress().rejected() == 0);
+        boolean isComplete = indices.stream()
+                .allMatch(index -> index.failure() == null && index.progress().rejected() == 0
+                        && index.differences().isEmpty());
         return isComplete && problems.isEmpty() && !indices.isEmpty() ? Outcome.CAUGHT_UP : Outcome.INCOMPLETE;
     }
 

@@ -2,19 +2,18 @@ package io.evenkeel.replication;
 
 import static java.util.Objects.requireNonNull;
 
-import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
-import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
 import io.evenkeel.replication.rules.AliasRules;
 import io.evenkeel.replication.rules.Failure;
-import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
@@ -27,15 +26,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps copies of some indices current. One thread polls the state and the statistics of both clusters, and starts work
@@ -43,7 +39,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Replicator implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
     private static final Duration POLL = Duration.ofMillis(400);
     private static final Duration LONGEST_POLL = Duration.ofSeconds(2);
     /** With many indices, the polls take a quarter of the time. */
@@ -53,7 +48,7 @@ public final class Replicator implements AutoCloseable {
     private static final Duration STOP_WITHIN = Duration.ofSeconds(4);
 
     /**
-     * @param refill patterns of the indices to fill again if they are stopped
+     * @param refill patterns of the indices to resync if they are stopped, or if their definition differs
      * @param parallel see {@link Limits}
      * @param isByHand whether it must leave out what the pipeline replicates
      */
@@ -118,11 +113,8 @@ public final class Replicator implements AutoCloseable {
                 lastSuccess = Deadline.after(Duration.ZERO);
             } catch (ClusterException failed) {
                 report(Failure.of(failed), lastSuccess);
-            } catch (RejectedExecutionException _) {
-                return;
             } catch (RuntimeException bug) {
-                LOG.atError().setCause(bug).log("replication failed");
-                report(FailureCode.INTERNAL_ERROR.because("an unexpected error is in the log: " + bug), lastSuccess);
+                report(Job.logBug(bug), lastSuccess);
             }
             next = new Deadline(began
                     + Math.clamp(POLL_SHARE * (System.nanoTime() - began), POLL.toNanos(), LONGEST_POLL.toNanos()));
@@ -156,7 +148,7 @@ public final class Replicator implements AutoCloseable {
         var now = clusters.clock().instant();
         workers.values().forEach(IndexWorker::beforePoll);
         var rules = readRules();
-        var names = settings.selection().findNames(rules.source(), rules.registry());
+        var names = rules.names();
         workers.keySet().retainAll(names);
         names.forEach(name -> workers.computeIfAbsent(name,
                 _ -> new IndexWorker(name, clusters, threads, events, isFirstPoll && mayRefill(name, rules), now)));
@@ -168,43 +160,65 @@ public final class Replicator implements AutoCloseable {
                 .toList();
         var inSource = clusters.source().readStats(followed.stream().map(Step.Follow::source).toList());
         var inTarget = clusters.target().readStats(followed.stream().map(Step.Follow::target).toList());
-        workers.forEach((name, worker) -> worker.observe(requireNonNull(early.get(name)), inSource, now));
+        workers.forEach((name, worker) -> worker.observe(requireNonNull(early.get(name)), inSource, inTarget, now));
         var ready = each((name, worker) -> worker.isReady(worker.status(requireNonNull(early.get(name)))));
-        act(rules, name -> ready.getOrDefault(name, false), inSource, inTarget, now);
+        act(rules, name -> ready.getOrDefault(name, false), now);
         if (isFirstPoll && !settings.refill().isEmpty() && names.stream().noneMatch(name -> mayRefill(name, rules))) {
             events.accept("Nothing to refill: no selected index matches " + String.join(", ", settings.refill()));
         }
         isFirstPoll = false;
     }
 
-    private void act(IndexRules rules, Predicate<String> isReady, Map<String, List<ShardStats>> inSource,
-            Map<String, List<ShardStats>> inTarget, Instant now) throws ClusterException {
+    private void act(IndexRules rules, Predicate<String> isReady, Instant now) throws ClusterException {
         var steps = new TreeMap<String, Step>();
         var statuses = new TreeMap<String, IndexStatus>();
-
         boolean isSettled = true;
         for (var each : workers.entrySet()) {
             var worker = each.getValue();
             var step = rules.next(each.getKey(), isReady);
             var own = worker.status(step);
             isSettled &= worker.isSettled(step, own) && worker.isReady(own) == isReady.test(each.getKey());
-            statuses.put(own.index(), own);
-            steps.put(each.getKey(),
-                    own.state() == IndexStatus.State.STOPPED ? new Step.Stop(requireNonNull(own.failure())) : step);
-            worker.work(step, own, rules, inSource, inTarget);
+            statuses.put(each.getKey(), own);
+            steps.put(each.getKey(), switch (own.state()) {
+                case STOPPED -> new Step.Stop(requireNonNull(own.failure()));
+                case REFUSED -> new Step.Refuse(requireNonNull(own.failure()));
+                case FILLING, FOLLOWING, INCOMPLETE, DELETED, WAITING -> step;
+            });
+            worker.work(step, own, rules);
         }
         var aliases = new AliasRules(rules.source(), rules.target(), steps, isReady);
-        isSettled &= upkeep.run(rules, aliases, isSettled && !hasSettled);
+        isSettled &= upkeep.run(rules, aliases, statuses, isSettled && !hasSettled);
         hasSettled |= isSettled;
-        status = new ReplicationStatus(now, List.copyOf(statuses.values()),
-                rules.registry()
-                        .retired()
-                        .stream()
-                        .filter(settings.selection()::covers)
-                        .map(RetiredCopy::keptAs)
-                        .filter(rules.target().indices()::containsKey)
-                        .toList(),
-                upkeep.problems(), upkeep.warnings(), null, isSettled);
+        // The backing indices of a data stream share one label.
+        var byLabel = new TreeMap<String, IndexStatus>();
+        workers.forEach((name, worker) -> byLabel.put(Selection.label(name), requireNonNull(statuses.get(name))
+                .withDifferences(upkeep.describeOutdated(worker.pipelines(requireNonNull(steps.get(name)))))));
+        status = new ReplicationStatus(now, List.copyOf(byLabel.values()), findRetired(rules), upkeep.problems(),
+                findWarnings(rules), null, isSettled);
+    }
+
+    private List<String> findRetired(IndexRules rules) {
+        return rules.registry()
+                .retired()
+                .stream()
+                .filter(settings.selection()::covers)
+                .map(RetiredCopy::keptAs)
+                .filter(rules.target().indices()::containsKey)
+                .toList();
+    }
+
+    private List<String> findWarnings(IndexRules rules) {
+        var ignored = rules.findIgnored()
+                .stream()
+                .map(name -> "the stored state lists " + name
+                        + ", which is outside the selection, so replication ignores"
+                        + " it. If it is an old copy, delete it in the target, or select it by name."
+                        + " Otherwise check who can write " + Registry.INDEX);
+        return Stream
+                .of(upkeep.warnings().stream(), workers.values().stream().flatMap(each -> each.findWarning().stream()),
+                        ignored)
+                .flatMap(lines -> lines)
+                .toList();
     }
 
     private <T> Map<String, T> each(BiFunction<String, IndexWorker, T> value) {
@@ -215,14 +229,14 @@ public final class Replicator implements AutoCloseable {
 
     private boolean mayRefill(String name, IndexRules rules) {
         var source = rules.source().indices().get(name);
-        return (source == null ? Stream.of(name) : source.names())
-                .anyMatch(each -> settings.refill().stream().anyMatch(pattern -> DirectIndex.matches(pattern, each)));
+        var aliases = source == null ? Set.<String>of() : source.aliases();
+        return settings.refill().stream().map(IndexPattern::parse).anyMatch(pattern -> pattern.selects(name, aliases));
     }
 
     /** Makes what has been copied searchable. */
     public void refreshCopies() throws ClusterException {
         for (var index : status.indices()) {
-            if (index.state() == IndexStatus.State.FOLLOWING) {
+            if (index.follows()) {
                 clusters.target().index(index.index()).refresh();
             }
         }

@@ -1,5 +1,7 @@
 package io.evenkeel.replication;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
@@ -8,6 +10,7 @@ import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.definition.AliasCopy;
 import io.evenkeel.replication.definition.Retirement;
 import io.evenkeel.replication.definition.TemplateCopy;
+import io.evenkeel.replication.definition.TemporaryTemplates;
 import io.evenkeel.replication.rules.AliasRules;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode.Effect;
@@ -16,6 +19,7 @@ import io.evenkeel.replication.rules.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -43,7 +47,10 @@ final class Upkeep {
     private Deadline givesUp = Deadline.after(IndexWorker.PATIENCE);
     private List<String> aliasProblems = List.of();
     private List<String> otherProblems = List.of();
+    private List<String> blockedAliases = List.of();
     private List<String> warnings = List.of();
+    private Set<String> currentPipelines = Set.of();
+    private boolean hasRemovedLeftovers;
 
     Upkeep(Clusters clusters, Consumer<String> events) {
         this.clusters = clusters;
@@ -53,10 +60,13 @@ final class Upkeep {
     /**
      * Returns whether nothing was left to do, or it has failed for too long to wait for it.
      *
+     * @param statuses by the name of the index
      * @param isUrgent whether to do at once what could wait a few seconds
      */
-    boolean run(IndexRules rules, AliasRules aliases, boolean isUrgent) {
-        boolean isDone = moveAliases(rules, aliases);
+    boolean run(IndexRules rules, AliasRules aliases, Map<String, IndexStatus> statuses, boolean isUrgent) {
+        var decisions = aliases.decide();
+        blockedAliases = decisions.stream().flatMap(each -> describeBlocked(each, aliases, statuses).stream()).toList();
+        boolean isDone = moveAliases(rules, decisions);
         isDone &= copyAndExpireIfDue(rules, aliases, isUrgent && isDone);
         if (isDone || problems().isEmpty()) {
             givesUp = Deadline.after(IndexWorker.PATIENCE);
@@ -64,8 +74,21 @@ final class Upkeep {
         return isDone || givesUp.hasPassed();
     }
 
-    private boolean moveAliases(IndexRules rules, AliasRules aliases) {
-        var decisions = aliases.decide();
+    /** An alias that only waits for an initial sync is not blocked. */
+    private static Optional<String> describeBlocked(AliasRules.Decision decision, AliasRules aliases,
+            Map<String, IndexStatus> statuses) {
+        if (!(decision instanceof AliasRules.Wait(String alias, var indices))) {
+            return Optional.empty();
+        }
+        return indices.stream()
+                .map(index -> requireNonNull(statuses.get(index)))
+                .filter(status -> (status.failure() != null || !status.hasFewRejected()) && aliases.differs(alias))
+                .findFirst()
+                .map(status -> "alias " + alias + " cannot follow the source until " + status.index()
+                        + " is copied. Until then, it returns other documents in the target");
+    }
+
+    private boolean moveAliases(IndexRules rules, List<AliasRules.Decision> decisions) {
         var state = List.of(rules.source().stateUuid(), rules.target().stateUuid(), decisions);
         if (!state.equals(aliasesDoneFor) || due.hasPassed()) {
             try {
@@ -101,12 +124,14 @@ final class Upkeep {
             throws ClusterException {
         var followed = steps.keySet().stream().filter(name -> steps.get(name) instanceof Step.Follow).toList();
         otherProblems = List.of();
-        // Without a copy, the URLs may be swapped.
-        if (!followed.isEmpty()) {
-            var result = new TemplateCopy(clusters).copy(followed, rules.selection().patterns(), false);
-            result.copied().forEach(path -> events.accept(path + ": copied"));
-            otherProblems = result.problems();
-        }
+        // Another replication may be creating an index outside this selection. So only a start removes its template.
+        new TemporaryTemplates(clusters.target()).removeLeftovers(
+                name -> steps.containsKey(name) ? !(steps.get(name) instanceof Step.Create) : !hasRemovedLeftovers);
+        hasRemovedLeftovers = true;
+        var result = new TemplateCopy(clusters, rules.selection()).copy(followed, false);
+        result.copied().forEach(path -> events.accept(path + ": copied"));
+        currentPipelines = result.current();
+        otherProblems = result.problems();
         new Retirement(clusters, events).expire(rules, caughtUp::contains);
         warnings = new DefinitionComparison(clusters.source().client(), clusters.target().client()).compare(List.of())
                 .differences()
@@ -117,7 +142,15 @@ final class Upkeep {
     }
 
     List<String> problems() {
-        return Stream.concat(aliasProblems.stream(), otherProblems.stream()).toList();
+        return Stream.of(aliasProblems, blockedAliases, otherProblems).flatMap(List::stream).toList();
+    }
+
+    /** Names those of these pipelines that the last run has not found equal in both clusters. */
+    List<String> describeOutdated(List<String> pipelines) {
+        return pipelines.stream()
+                .filter(path -> !currentPipelines.contains(path))
+                .map(path -> "it uses " + path + ", which is not copied yet")
+                .toList();
     }
 
     List<String> warnings() {

@@ -161,6 +161,7 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
         assertThat(progress.examples().toString()).contains("new", "size").doesNotContain("secret");
 
         assertThat(Shop.differences(shop.documents(PRIMARY, "@"), shop.documents(STANDBY, "@"))).hasSize(3);
+        shop.call(PRIMARY, "PUT", "/@/_mapping", "{'properties': {'size': {'type': 'long'}}}");
         shop.delete("@", IntStream.of(5));
         shop.bulk(PRIMARY, "@", Stream.of("new", "6").map(id -> "{'index': {'_id': '" + id + "'}}\n{'size': 1}"));
         replication.catchUp();

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.replication.testing.LagTrial;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopReplication;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
@@ -29,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -39,7 +41,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Writes at random, and keeps its own ledger. Meanwhile it breaks the process, and then each cluster of three nodes.
- * {@code -Dseed=N} repeats the writes and the order of the faults.
+ * Each run has another seed, and {@code -Dseed=N} repeats the writes and the order of the faults.
  */
 @Tag("long")
 @Tag("replication")
@@ -49,7 +51,7 @@ final class ReplicateRandomFaultIT {
     private static final int IDS = 20_000;
     private static final Duration GREEN_WITHIN = Duration.ofMinutes(5);
 
-    private final long seed = Long.getLong("seed", 1);
+    private final long seed = Long.getLong("seed", System.currentTimeMillis());
     private final LabProcesses processes = LabProcesses.over(Files.createTempDirectory("evenkeel-replicate"));
     private final ElasticsearchDistribution distribution = ElasticsearchDistribution.unpack(processes.folder());
     private final Map<ClusterId, List<ElasticsearchNode>> nodes =
@@ -59,6 +61,8 @@ final class ReplicateRandomFaultIT {
     private final Map<String, JsonNode> ledger = new HashMap<>();
     private final AtomicInteger requests = new AtomicInteger();
     private volatile boolean isDone;
+    /** Waits until the load has run for a while. */
+    private Runnable progress = () -> awaitRequests(60);
     private @Nullable ChildProcess replicator;
 
     ReplicateRandomFaultIT() throws IOException {}
@@ -122,6 +126,40 @@ final class ReplicateRandomFaultIT {
         assertThat(Shop.differences(ledger, shop.documents(PRIMARY, "@"))).isEmpty();
         assertThat(ledger).hasSizeGreaterThan(IDS / 4);
         replication.assertNeverStopped();
+    }
+
+    /** The long run of {@link ReplicateLagFaultIT}. Each shard has a replica. */
+    @Test
+    void eachReportIsTrueAlsoWhileShardsMoveAndReplicasArePromoted() throws Exception {
+        BOTH.forEach(this::awaitGreen);
+        shop.call(PRIMARY, "PUT", "/@",
+                "{'settings': {'number_of_shards': %d, 'refresh_interval': -1}}".formatted(SHARDS));
+        var trial = new LagTrial(shop, seed);
+        var running = new FutureTask<>(() -> {
+            trial.runUntil(() -> isDone);
+            return true;
+        });
+        Thread.ofPlatform().daemon().start(running);
+        progress = () -> awaitCompleteTimes(trial, running);
+
+        var faults = new ArrayList<Runnable>();
+        BOTH.forEach(cluster -> faults.addAll(List.of(() -> moveShard(cluster), () -> killPrimary(cluster))));
+        Collections.shuffle(faults, new Random(seed));
+        for (var fault : faults) {
+            progress.run();
+            fault.run();
+        }
+        progress.run();
+        isDone = true;
+        running.get();
+
+        replication.catchUp();
+        shop.assertEqual("@");
+    }
+
+    private static void awaitCompleteTimes(LagTrial trial, Future<?> running) {
+        int wanted = trial.countCompleteTimes() + 4;
+        await().atMost(GREEN_WITHIN).until(() -> trial.countCompleteTimes() >= wanted || running.isDone());
     }
 
     private void writeAtRandom() {
@@ -216,7 +254,7 @@ final class ReplicateRandomFaultIT {
             return;
         }
         node.kill9();
-        awaitRequests(60);
+        progress.run();
         node.start();
         awaitGreen(cluster);
         assertThat(shop.get(cluster, "/_cluster/state/metadata/@").findPath("primary_terms"))

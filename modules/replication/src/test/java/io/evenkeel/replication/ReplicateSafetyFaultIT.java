@@ -251,10 +251,8 @@ final class ReplicateSafetyFaultIT extends ShopFixture {
                 "{'index_patterns': ['@'], 'mappings': {'_source': {'excludes': ['price']}}}");
         shop.write("@", IntStream.of(1), 1);
 
-        replication.assertFails(FailureCode.DEFINITION_CONFLICT);
+        replication.catchUp();
 
-        shop.call(STANDBY, "DELETE", "/_template/@", "");
-        replication.resync("@", CAUGHT_UP);
         shop.assertEqual("@");
     }
 

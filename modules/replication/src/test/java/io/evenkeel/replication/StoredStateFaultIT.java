@@ -169,11 +169,7 @@ final class StoredStateFaultIT extends ShopFixture {
     }
 
     private void applySavedWrites() throws ClusterException, InterruptedException {
-        try (var primary = replication.connectAsSuperuser(PRIMARY);
-                var standby = replication.connectAsSuperuser(STANDBY)) {
-            var recovery = new Recovery(service, new Cluster(standby), new Cluster(primary), Progress.NONE);
-            recovery.run(Recovery.Mode.APPLY, _ -> {});
-        }
+        replication.recover(Recovery.Mode.APPLY);
     }
 
     private void rename(ClusterId cluster, String index, String field, String name) {

@@ -1,6 +1,7 @@
 package io.evenkeel.cli.replication;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.cli.BatchSizeOption;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.IndexNames;
 import io.evenkeel.cli.LoginOptions;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Spec;
                 " 4:a cluster or an index does not answer, or refuses the login"},
         footer = """
                 evenkeel replicate http://a:9200 http://b:9200 --index 'shop-*'
-                evenkeel replicate http://a:9200 http://b:9200 --index products --dry-run
+                evenkeel replicate http://a:9200 http://b:9200 --index '*,-tmp*' --dry-run
                 evenkeel replicate http://a:9200 http://b:9200 --index products --once""")
 public final class ReplicateCommand implements Callable<Integer> {
 
@@ -58,22 +59,25 @@ public final class ReplicateCommand implements Callable<Integer> {
     private String target = "";
 
     @Option(names = "--index", paramLabel = "NAME", split = ",", required = true,
-            description = "an index, an alias or a pattern; '*' for all")
+            description = "an index, an alias or a pattern; '*' for all. Exclude indices with -, as in 'shop-*,-shop-tmp-*'")
     private List<String> indices = new ArrayList<>();
 
-    @Option(names = "--once", description = "end when the target has each write from before the start")
+    @Option(names = "--once", description = "exit when the target has each write and delete from before the start")
     private boolean once;
 
     @Option(names = "--dry-run", description = "print the plan, and change nothing")
     private boolean dryRun;
 
     @Option(names = "--refill", paramLabel = "NAME", split = ",",
-            description = "fill this index again if it is stopped. The target keeps what it has as a hidden index")
+            description = "resync this index if it is stopped or its definition differs. The target keeps what it has as a hidden index")
     private List<String> refill = new ArrayList<>();
 
     @Option(names = "--parallel", paramLabel = "N", defaultValue = "4",
             description = "how many shards to copy at a time, 1 to " + MAX_PARALLEL + "; default: ${DEFAULT-VALUE}")
     private int parallel;
+
+    @Mixin
+    private BatchSizeOption batchSize = new BatchSizeOption();
 
     @Mixin
     private LoginOptions logins = new LoginOptions();
@@ -91,8 +95,8 @@ public final class ReplicateCommand implements Callable<Integer> {
         var to = logins.standby(from, target, null, true);
         var display = new ReplicationDisplay(spec.commandLine(), output, indices, once);
         try (var signal = new ShutdownSignal(STOP_WITHIN);
-                var sourceClient = new ClusterClient(logins.connect(from), "the source");
-                var targetClient = new ClusterClient(logins.connect(to), "the target");
+                var sourceClient = new ClusterClient(batchSize.applyTo(logins.connect(from)), "the source");
+                var targetClient = new ClusterClient(batchSize.applyTo(logins.connect(to)), "the target");
                 var replicator = new Replicator(new Cluster(sourceClient), new Cluster(targetClient), settings,
                         InstantSource.system(), display::event)) {
             return dryRun ? display.printPlan(replicator.plan()) : run(replicator, display, signal);
@@ -106,8 +110,8 @@ public final class ReplicateCommand implements Callable<Integer> {
     }
 
     private Replicator.Settings settings() {
-        IndexNames.require(spec.commandLine(), "--index", indices);
-        IndexNames.require(spec.commandLine(), "--refill", refill);
+        var selected = IndexNames.parse(spec.commandLine(), "--index", indices);
+        var resynced = IndexNames.parse(spec.commandLine(), "--refill", refill);
         if (parallel < 1 || parallel > MAX_PARALLEL) {
             throw new ParameterException(spec.commandLine(),
                     "--parallel must be 1 to " + MAX_PARALLEL + ", was " + parallel);
@@ -116,7 +120,7 @@ public final class ReplicateCommand implements Callable<Integer> {
                 .stream()
                 .flatMap(read -> read.writes().indices().stream())
                 .map(index -> index.name());
-        return new Replicator.Settings(new Selection(indices, queued.collect(Collectors.toSet())), refill, parallel,
+        return new Replicator.Settings(new Selection(selected, queued.collect(Collectors.toSet())), resynced, parallel,
                 true);
     }
 

@@ -21,12 +21,13 @@ import io.evenkeel.replication.rules.Failure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +80,7 @@ final class ReplicationDisplay {
         if (!filling.isEmpty() && status.failure() == null) {
             showProgress(status, filling);
         } else if (wasFilling && status.failure() == null
-                && status.indices().stream().allMatch(index -> index.failure() == null)) {
+                && status.indices().stream().allMatch(index -> index.state() == State.FOLLOWING)) {
             bar.report("caught up", 1, 1);
         } else if (!isOnce && !output.isJson() && (isTerminal || nextLag.hasPassed())) {
             clearLine();
@@ -102,16 +103,12 @@ final class ReplicationDisplay {
                 all.stream().mapToLong(progress -> Math.min(progress.copiedWrites(), progress.writes())).sum(), writes);
     }
 
-    /** Such as {@code lag 0.4 s, 52,000 documents in 3 indices, 1 stopped}. */
+    /** Such as {@code write lag 0.4 s, delete lag 1.2 s, 52,000 documents in 3 indices, 1 stopped}. */
     private static String summary(ReplicationStatus status, Instant now) {
-        var copied = status.indices()
-                .stream()
-                .filter(index -> index.state() == State.FOLLOWING || index.state() == State.WAITING)
-                .toList();
-        var oldest = copied.stream()
-                .flatMap(index -> Stream.ofNullable(index.progress().completeAsOf()))
-                .min(Comparator.naturalOrder());
-        var text = new StringJoiner(", ").add("lag " + oldest.map(time -> lag(time, now)).orElse("unknown"))
+        var copied =
+                status.indices().stream().filter(index -> index.follows() || index.state() == State.WAITING).toList();
+        var text = new StringJoiner(", ").add("write lag " + worstLag(copied, IndexStatus.Progress::writesAsOf, now))
+                .add("delete lag " + worstLag(copied, IndexStatus.Progress::deletesAsOf, now))
                 .add(Counts.exact(copied.stream().mapToLong(index -> index.progress().documents()).sum(), "document")
                         + " in " + copied.size() + (copied.size() == 1 ? " index" : " indices"));
         long rejected = copied.stream().mapToLong(index -> index.progress().rejected()).sum();
@@ -120,13 +117,22 @@ final class ReplicationDisplay {
         }
         status.indices()
                 .stream()
-                .filter(index -> index.failure() != null)
+                .filter(index -> index.failure() != null || index.state() == State.INCOMPLETE)
                 .collect(Collectors.groupingBy(IndexStatus::state, TreeMap::new, Collectors.counting()))
                 .forEach((state, count) -> text.add(count + " " + word(state)));
         return text.toString();
     }
 
-    private static String lag(Instant completeAsOf, Instant now) {
+    private static String worstLag(List<IndexStatus> indices, Function<IndexStatus.Progress, @Nullable Instant> asOf,
+            Instant now) {
+        var times = indices.stream().flatMap(index -> Stream.ofNullable(asOf.apply(index.progress()))).toList();
+        return times.isEmpty() || times.size() < indices.size() ? "unknown" : lag(Collections.min(times), now);
+    }
+
+    private static String lag(@Nullable Instant completeAsOf, Instant now) {
+        if (completeAsOf == null) {
+            return "-";
+        }
         var lag = Duration.between(completeAsOf, now);
         return lag.toMinutes() > 0
                 ? Durations.text(Duration.ofSeconds(lag.toSeconds()))
@@ -147,9 +153,8 @@ final class ReplicationDisplay {
             if (index.state() == State.STOPPED || index.state() == State.REFUSED) {
                 lines.add(describe(index));
             }
-            index.progress()
-                    .examples()
-                    .forEach(example -> lines.add(index.index() + ": the target rejects " + example));
+            Stream.concat(index.progress().examples().stream(), index.differences().stream())
+                    .forEach(cause -> lines.add(index.index() + " is incomplete: " + cause));
         }
         if (status.indices().isEmpty() && status.failure() == null) {
             lines.add(noMatch());
@@ -177,14 +182,16 @@ final class ReplicationDisplay {
     /** Returns the exit code. */
     synchronized int printResult(ReplicationStatus status, Instant now) throws JsonProcessingException {
         clearLine();
-        var table = new TextTable("INDEX", "STATE", "DOCUMENTS", "REJECTED", "LAG");
+        var table = new TextTable("INDEX", "STATE", "DOCUMENTS", "REJECTED", "WRITE LAG", "DELETE LAG");
         for (var index : status.indices()) {
             var progress = index.progress();
-            var complete = progress.completeAsOf();
+            boolean hasLag = index.failure() == null;
             table.row(index.index(), index.state() == State.FOLLOWING ? "caught up" : word(index.state()),
-                    progress.writes() == 0 && complete == null ? "-" : Counts.exact(progress.documents()),
-                    Counts.exact(progress.rejected()),
-                    complete == null || index.failure() != null ? "-" : lag(complete, now));
+                    progress.writes() == 0 && progress.completeAsOf() == null
+                            ? "-"
+                            : Counts.exact(progress.documents()),
+                    Counts.exact(progress.rejected()), hasLag ? lag(progress.writesAsOf(), now) : "-",
+                    hasLag ? lag(progress.deletesAsOf(), now) : "-");
         }
         var kept = status.retired().stream().map(name -> "The target keeps the old copy " + name);
         print(status, status.indices().isEmpty() ? null : table, Stream.concat(findings(status).stream(), kept));

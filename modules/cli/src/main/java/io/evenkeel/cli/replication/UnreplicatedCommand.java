@@ -98,7 +98,7 @@ public final class UnreplicatedCommand implements Callable<Integer> {
     private int recover(ReplicatedService service, Supplier<ServiceStatus> status)
             throws ClusterException, InterruptedException, IOException {
         var active = status.get().active();
-        var recovery = new Recovery(service.id(), service.cluster(active),
+        var recovery = new Recovery(service.id(), service.selection(), service.cluster(active),
                 service.cluster(service.service().other(active)), options.progress());
         var mode = discards
                 ? Recovery.Mode.DISCARD

@@ -1,6 +1,7 @@
 package io.evenkeel.cli.writer;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.cli.BatchSizeOption;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.IndexNames;
 import io.evenkeel.cli.LoginOptions;
@@ -8,7 +9,7 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.ProgressBar;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.elasticsearch.compare.DirectComparisons;
@@ -60,13 +61,15 @@ public final class CompareCommand implements Callable<Integer> {
             description = "a service, or any two clusters; default: the only service")
     private List<String> subjects = new ArrayList<>();
     @Option(names = "--index", paramLabel = "NAME", split = ",",
-            description = "an index, alias, data stream or pattern; default: all, or those that the service lists")
+            description = "an index, alias, data stream or pattern, or - and one to exclude; default: all, or those that the service lists")
     private List<String> indices = new ArrayList<>();
     @Option(names = "--full", description = "compare every document instead of a sample")
     private boolean isFull;
     @Option(names = "--max-lag", paramLabel = "TIME",
             description = "how long to wait for a write in flight; default: 10s, or the maxLag of a direct index")
     private @Nullable Duration maxLag;
+    @Mixin
+    private BatchSizeOption batchSize = new BatchSizeOption();
     @Mixin
     private RepairOptions repair = new RepairOptions();
     @Mixin
@@ -118,7 +121,8 @@ public final class CompareCommand implements Callable<Integer> {
         require(!hasUrls || !repair.isWanted(),
                 "--repair needs a service with queued indices. With two URLs, this command only reads");
         require(repair.isConsistent(), "--from, --delete and --yes need --repair");
-        IndexNames.require(spec.commandLine(), "--index", indices);
+        require(hasUrls || !batchSize.isGiven(), "--batch-size needs two URLs. For a service, set writer.batchSize");
+        indices = IndexNames.parse(spec.commandLine(), "--index", indices);
     }
 
     private void require(boolean condition, String otherwise) {
@@ -132,7 +136,7 @@ public final class CompareCommand implements Callable<Integer> {
         var standby = logins.standby(primary, subjects.getLast(), null, true);
         var names = indices.isEmpty() ? List.of("*") : indices;
         try (var clusters = ClusterPair.of(new ClusterId(primary.id()), new ClusterId(standby.id()),
-                id -> logins.connect(id.value().equals(primary.id()) ? primary : standby))) {
+                id -> batchSize.applyTo(logins.connect(id.value().equals(primary.id()) ? primary : standby)))) {
             var definitions = clusters.compareDefinitions(names);
             return CompareReport.of(clusters, definitions,
                     compareDirectly(clusters, definitions, names, _ -> DEFAULT_MAX_LAG, progress));
@@ -192,13 +196,20 @@ public final class CompareCommand implements Callable<Integer> {
         require(service.checksData(),
                 service.id() + " lists no indices. Add them to the service, or name the URLs of its clusters");
         var selected = new LinkedHashSet<String>();
-        for (String wanted : indices.isEmpty() ? List.of("*") : indices) {
-            var entries = service.indexNames().stream().filter(entry -> DirectIndex.matches(wanted, entry)).toList();
-            require(!entries.isEmpty()
-                    || service.indexNames().stream().anyMatch(entry -> DirectIndex.matches(entry, wanted)),
-                    service.id() + " has no index '" + wanted + "'. It has: "
-                            + String.join(", ", service.indexNames()));
-            selected.addAll(entries.isEmpty() ? List.of(wanted) : entries);
+        var entries = service.indexNames().stream().map(IndexPattern::parse).toList();
+        for (String expression : indices.isEmpty() ? List.of("*") : indices) {
+            var wanted = IndexPattern.parse(expression);
+            var whole = entries.stream()
+                    .filter(entry -> wanted.selects(entry.inclusion(), List.of()))
+                    .map(entry -> entry.withExclusionsOf(wanted))
+                    .toList();
+            var narrowed = entries.stream()
+                    .filter(entry -> entry.selects(wanted.inclusion(), List.of()))
+                    .map(wanted::withExclusionsOf)
+                    .toList();
+            require(!whole.isEmpty() || !narrowed.isEmpty(), service.id() + " has no index '" + expression
+                    + "'. It has: " + String.join(", ", service.indexNames()));
+            (whole.isEmpty() ? narrowed : whole).forEach(pattern -> selected.add(pattern.expression()));
         }
         return List.copyOf(selected);
     }

@@ -10,9 +10,12 @@ import co.elastic.clients.transport.rest5_client.low_level.Response;
 import co.elastic.clients.transport.rest5_client.low_level.ResponseException;
 import co.elastic.clients.transport.rest5_client.low_level.Rest5Client;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.UnreadableResponseException;
 import io.evenkeel.elasticsearch.login.Login;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +44,8 @@ public final class ClusterClient implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 1_000;
     /** The default, 100 MiB, does not fit into the heap of the writer while it is parsed. */
     private static final int MAX_RESPONSE_BYTES = 32 * 1024 * 1024;
+    /** The same URL may later lead to another version or engine, which has search pipelines. */
+    private static final Duration RECHECK_PIPELINES_AFTER = Duration.ofMinutes(1);
     /** Elastic's client has no option of a request that stops it from trying the next node. */
     private static final ScopedValue<HttpHost> ONLY_HOST = ScopedValue.newInstance();
 
@@ -49,6 +54,7 @@ public final class ClusterClient implements AutoCloseable {
     private SSLContext tls;
     private Rest5Client client;
     private volatile HttpHost lastAnswered;
+    private volatile Deadline lacksSearchPipelinesUntil = Deadline.after(Duration.ZERO);
 
     public ClusterClient(ClusterAccess access) {
         this(access, Answer.UNNAMED);
@@ -132,6 +138,30 @@ public final class ClusterClient implements AutoCloseable {
         return access.login();
     }
 
+    /** See {@link ClusterAccess#batchSize}. */
+    public int batchSize() {
+        return access.batchSize();
+    }
+
+    /**
+     * Searches the documents as they are stored. In OpenSearch, the default search pipeline of an index could otherwise
+     * filter or change them. An engine without search pipelines rejects the parameter, and gets the search again.
+     *
+     * @param path with at least one parameter
+     * @param mayBeLarge allows a response of 32 MiB instead of 8
+     */
+    public Answer search(String path, Map<String, ?> body, boolean mayBeLarge) throws ClusterException {
+        if (lacksSearchPipelinesUntil.hasPassed()) {
+            String bypassing = path + "&search_pipeline=_none";
+            var answer = mayBeLarge ? post(bypassing, body) : postForSmallAnswer(bypassing, body);
+            if (answer.status() != 400 || !answer.error().contains("unrecognized parameter: [search_pipeline]")) {
+                return answer;
+            }
+            lacksSearchPipelinesUntil = Deadline.after(RECHECK_PIPELINES_AFTER);
+        }
+        return mayBeLarge ? post(path, body) : postForSmallAnswer(path, body);
+    }
+
     /** For a request that the caller can split if it fails, or sends in several threads. */
     public Answer postForSmallAnswer(String path, Map<String, ?> body) throws ClusterException {
         return send("POST", path, Sources.writeRequest(body), MAX_RESPONSE_BYTES / 4, access.login());
@@ -152,13 +182,16 @@ public final class ClusterClient implements AutoCloseable {
             byte[] body = response.getEntity() == null ? new byte[0] : EntityUtils.toByteArray(response.getEntity());
             return new Answer(response.getStatusCode(), Sources.parseAnswer(body), name);
         } catch (IOException failed) {
+            if (isTooLarge(failed)) {
+                throw new UnreadableResponseException(
+                        "a response of " + name + " is larger than " + (maxResponseBytes >> 20) + " MiB", failed);
+            }
             throw new ClusterException(ClusterException.Kind.UNAVAILABLE,
                     name + " does not answer: " + failed.getMessage(), failed);
         }
     }
 
-    /** Whether a request has failed because its answer was larger than this client accepts. */
-    public static boolean isTooLarge(ClusterException failed) {
+    private static boolean isTooLarge(IOException failed) {
         return Stream.iterate((Throwable) failed, Objects::nonNull, Throwable::getCause)
                 .anyMatch(ContentTooLongException.class::isInstance);
     }

@@ -22,9 +22,10 @@ public final class Sources {
 
     /** Twice what Elasticsearch accepts, because an answer wraps the document. */
     private static final int MAX_DEPTH = 2_000;
-    /** Elasticsearch also accepts comments, and returns them. */
+    /** Elasticsearch also accepts comments and keys of any length, and returns them. */
     private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).maxNameLength(Integer.MAX_VALUE).build())
             .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
             .disable(JsonFactory.Feature.CHARSET_DETECTION)
             .build());

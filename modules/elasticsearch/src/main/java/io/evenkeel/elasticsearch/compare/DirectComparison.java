@@ -6,13 +6,17 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.elasticsearch.index.Digester;
+import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.DocumentReader;
 import io.evenkeel.elasticsearch.index.IndexClient;
+import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.elasticsearch.index.Storage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -41,6 +45,7 @@ public final class DirectComparison {
     private final Progress progress;
     private final TimedRecheck recheck;
     private final SortedSet<String> examples = new TreeSet<>();
+    private final List<DocumentId> confirmed = new ArrayList<>();
     private long differing;
 
     /** @param maxLag how long a write may take to reach the other cluster */
@@ -67,13 +72,63 @@ public final class DirectComparison {
         var deadline = Deadline.after(maxLag);
         return () -> {
             add(recheck.confirm(sample.suspects(), deadline));
-            long surplus = sample.size() == null ? 0 : recheck.confirmSurplus(sizes, deadline);
-            if (differing == 0 && surplus != 0) {
-                examples.add(IndexResult.describeSurplus(surplus, names.primary(), names.standby()));
-            }
-            differing = Math.max(differing, Math.abs(surplus));
+            addSurplus(sample.size() == null ? 0 : recheck.confirmSurplus(sizes, deadline));
             return result(sizes, sample.size());
         };
+    }
+
+    /**
+     * Samples a copy whose replication reports its own lag, so that nothing needs to wait. The left index is the
+     * source. Call the second step when replication claims to be complete up to a time after this method has returned.
+     *
+     * <p>
+     * A difference is confirmed only if neither cluster has changed the document between the two steps. The counts are
+     * compared only if the source has had no write at all. So no write or delete within the lag can be a difference.
+     *
+     * @param known documents that have differed before, which another sample would probably miss
+     */
+    public Pending sampleReplicated(List<DocumentId> known) throws ClusterException {
+        var writes = readSourceWrites();
+        var sample = pair.sample();
+        var suspects = new HashMap<DocumentId, Difference>();
+        sample.suspects().forEach(suspect -> suspects.put(suspect.id(), suspect));
+        pair.findSuspects(known).forEach(suspect -> suspects.put(suspect.id(), suspect));
+        return () -> {
+            var again = Set.copyOf(pair.findSuspects(List.copyOf(suspects.keySet())));
+            add(suspects.values().stream().filter(first -> again.contains(first.weighing(1))).toList());
+            if (writes.equals(readSourceWrites())) {
+                pair.left().index().refresh();
+                pair.right().index().refresh();
+            }
+            var sizes = pair.count();
+            addSurplus(writes.equals(readSourceWrites()) ? sizes.surplusLeft() : 0);
+            return result(sizes, sample.size());
+        };
+    }
+
+    /** The highest sequence number of each shard. */
+    private List<Long> readSourceWrites() throws ClusterException {
+        return pair.left()
+                .index()
+                .readStats()
+                .values()
+                .stream()
+                .flatMap(index -> index.primaries().values().stream())
+                .map(ShardStats::maxSeqNo)
+                .toList();
+    }
+
+    /** Some of the documents that were found to differ. */
+    public List<DocumentId> confirmed() {
+        return List.copyOf(confirmed);
+    }
+
+    /** @param surplus how many more documents the left index has */
+    private void addSurplus(long surplus) {
+        if (differing == 0 && surplus != 0) {
+            examples.add(IndexResult.describeSurplus(surplus, names.primary(), names.standby()));
+        }
+        differing = Math.max(differing, Math.abs(surplus));
     }
 
     public IndexResult compareAll() throws ClusterException, InterruptedException {
@@ -82,9 +137,10 @@ public final class DirectComparison {
 
     private void add(List<Difference> differences) {
         differing += Difference.count(differences);
-        differences.stream()
-                .limit(IndexResult.EXAMPLES - examples.size())
-                .forEach(found -> examples.add(found.describe(names.primary(), names.standby())));
+        for (var found : differences.stream().limit(IndexResult.EXAMPLES - examples.size()).toList()) {
+            examples.add(found.describe(names.primary(), names.standby()));
+            confirmed.add(found.id());
+        }
     }
 
     private IndexResult result(IndexPair.Sizes sizes, @Nullable Long sampled) {

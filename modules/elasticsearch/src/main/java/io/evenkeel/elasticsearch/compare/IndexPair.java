@@ -65,7 +65,7 @@ public record IndexPair(DocumentReader left, DocumentReader right, Map<String, ?
         return new Sizes(left.count(scope), right.count(scope));
     }
 
-    /** How many documents were too large to compare their content. */
+    /** How many documents were unreadable, so that their content was not compared. */
     public long unread() {
         return Stream.concat(left.unread().stream(), right.unread().stream()).distinct().count();
     }

@@ -1,7 +1,6 @@
 package io.evenkeel.elasticsearch.compare;
 
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.DocumentReader;
 import io.evenkeel.elasticsearch.index.Storage;
@@ -44,7 +43,6 @@ final class Slices {
         this.withContent = withContent;
     }
 
-    /** A shard whose documents are too large for a page is listed again from its start, without content. */
     void read(Visitor visitor) throws ClusterException, InterruptedException {
         try (var threads =
                 Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("compare-", 0).daemon().factory())) {
@@ -85,21 +83,13 @@ final class Slices {
     private boolean read(DocumentReader side, Queue<Storage.Shard> shards)
             throws ClusterException, InterruptedException {
         for (var shard = shards.poll(); shard != null && !stopped; shard = shards.poll()) {
-            try {
-                scroll(side, shard, withContent);
-            } catch (ClusterException failed) {
-                if (!withContent || !ClusterClient.isTooLarge(failed)) {
-                    throw failed;
-                }
-                scroll(side, shard, false);
-            }
+            scroll(side, shard);
         }
         return !stopped;
     }
 
-    private void scroll(DocumentReader side, Storage.Shard shard, boolean hasContent)
-            throws ClusterException, InterruptedException {
-        side.scroll(shard, pair.scope(), hasContent, documents -> {
+    private void scroll(DocumentReader side, Storage.Shard shard) throws ClusterException, InterruptedException {
+        side.scroll(shard, pair.scope(), withContent, (documents, hasContent) -> {
             var page = new Page(side.equals(pair.left()), hasContent, documents);
             boolean isTaken = false;
             while (!isTaken && !stopped) {

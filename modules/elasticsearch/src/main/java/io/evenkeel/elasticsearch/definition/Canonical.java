@@ -11,20 +11,6 @@ import java.util.Set;
 /** Leaves out of a definition what changes no answer, and what each version fills in by itself. No I/O. */
 public final class Canonical {
 
-    /** The settings that change what a search returns or a write stores, with their defaults. */
-    private static final Map<String, String> SETTINGS = Map.ofEntries(Map.entry("max_result_window", "10000"),
-            Map.entry("max_inner_result_window", "100"), Map.entry("max_rescore_window", "10000"),
-            Map.entry("max_docvalue_fields_search", "100"), Map.entry("max_script_fields", "32"),
-            Map.entry("max_terms_count", "65536"), Map.entry("max_regex_length", "1000"),
-            Map.entry("highlight.max_analyzed_offset", "1000000"), Map.entry("query.default_field", "*"),
-            Map.entry("query_string.lenient", "false"), Map.entry("default_pipeline", "_none"),
-            Map.entry("final_pipeline", "_none"), Map.entry("search.default_pipeline", "_none"),
-            Map.entry("mapping.coerce", "true"), Map.entry("mapping.ignore_malformed", "false"),
-            Map.entry("mapping.ignore_above", "2147483647"), Map.entry("mapping.total_fields.limit", "1000"),
-            Map.entry("mapping.depth.limit", "20"), Map.entry("mapping.nested_objects.limit", "10000"),
-            Map.entry("hidden", "false"), Map.entry("knn", "false"), Map.entry("mode", "standard"));
-    /** These count as a whole. */
-    private static final List<String> SECTIONS = List.of("analysis", "similarity", "sort");
     private static final Map<String, String> MAPPING_DEFAULTS =
             Map.of("dynamic", "true", "date_detection", "true", "numeric_detection", "false", "subobjects", "true");
     /** Elasticsearch 8 and 9 write different graphs into the mapping of a vector that names none. */
@@ -34,20 +20,17 @@ public final class Canonical {
 
     private Canonical() {}
 
-    /** @param setting its name below {@code index} */
-    public static boolean changesAnswers(String setting) {
-        return SETTINGS.containsKey(setting);
-    }
-
     /** @param settings those below {@code index} */
     static ObjectNode settings(JsonNode settings) {
         var kept = JsonNodeFactory.instance.objectNode();
-        SECTIONS.stream().filter(settings::has).forEach(section -> kept.set(section, settings.get(section)));
-        SETTINGS.forEach((key, byDefault) -> {
-            var value = settings.has(key) ? settings.path(key) : settings.at("/" + key.replace('.', '/'));
-            var single = value.size() == 1 && value.isArray() ? value.path(0) : value;
-            kept.set(key,
-                    single.isArray() ? single : kept.textNode(single.isValueNode() ? single.asText() : byDefault));
+        IndexSettings.SECTIONS.stream().filter(settings::has).forEach(name -> kept.set(name, settings.get(name)));
+        IndexSettings.DEFAULTS.forEach(kept::put);
+        IndexSettings.flatten(settings).forEach((name, value) -> {
+            var single = value.size() == 1 ? value.path(0) : value;
+            if (!value.isNull()
+                    && (IndexSettings.hasDefault(name) || IndexSettings.kindOf(name) == IndexSettings.Kind.UNKNOWN)) {
+                kept.set(name, single.isArray() ? single : kept.textNode(single.asText()));
+            }
         });
         return kept;
     }
@@ -96,8 +79,14 @@ public final class Canonical {
         kept.putIfAbsent("composed_of", kept.arrayNode());
         kept.set("settings", settings(content.at("/settings/index")));
         kept.set("mappings", mapping(content.path("mappings")));
-        kept.set("aliases", copy(content.path("aliases")));
+        kept.set("aliases", aliases(content.path("aliases")));
         return kept;
+    }
+
+    /** The aliases of a template, without those that have a reserved name. */
+    public static ObjectNode aliases(JsonNode aliases) {
+        return copy(aliases)
+                .remove(aliases.propertyStream().map(Map.Entry::getKey).filter(ReservedNames::contains).toList());
     }
 
     public static ObjectNode pipeline(JsonNode pipeline) {

@@ -3,22 +3,61 @@ package io.evenkeel.elasticsearch.definition;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** The templates, pipelines and stored scripts of a cluster. */
+/**
+ * The templates, pipelines and stored scripts of a cluster.
+ *
+ * <p>
+ * A <em>path</em> names a template or a pipeline by its kind and its name, such as {@code index_template.logs}. The
+ * kinds are {@code index_template}, {@code component_template}, {@code templates} for legacy ones, {@code pipelines}
+ * for ingest pipelines, and {@code search_pipelines}.
+ */
 public record ClusterMetadata(JsonNode metadata) {
 
     /** No other API lists the scripts, and this one needs only {@code monitor}. */
     private static final String PATH = "/_cluster/state/metadata?local=true&filter_path=error,metadata.index_template,"
-            + "metadata.component_template,metadata.templates,metadata.ingest,metadata.stored_scripts";
+            + "metadata.component_template,metadata.templates,metadata.ingest,metadata.search_pipeline,"
+            + "metadata.stored_scripts";
+    private static final String INGEST = "pipelines";
+    private static final String SEARCH = "search_pipelines";
+    /** The settings of an index that name a pipeline, with the kind of that pipeline. */
+    private static final Map<String, String> PIPELINE_SETTINGS =
+            Map.of("default_pipeline", INGEST, "final_pipeline", INGEST, "search.default_pipeline", SEARCH);
 
     public static ClusterMetadata read(ClusterClient cluster) throws ClusterException {
         return new ClusterMetadata(cluster.get(PATH).orThrow().path("metadata"));
+    }
+
+    public static String kindOf(String path) {
+        return path.substring(0, path.indexOf('.'));
+    }
+
+    public static String nameOf(String path) {
+        return path.substring(path.indexOf('.') + 1);
+    }
+
+    public static boolean isPipeline(String path) {
+        return PIPELINE_SETTINGS.containsValue(kindOf(path));
+    }
+
+    /** @param settings those of an index or a template, below {@code index} */
+    public static Stream<String> findPipelines(JsonNode settings) {
+        return IndexSettings.flatten(settings)
+                .entrySet()
+                .stream()
+                .filter(each -> PIPELINE_SETTINGS.containsKey(each.getKey())
+                        && !each.getValue().asText().equals("_none"))
+                .map(each -> PIPELINE_SETTINGS.get(each.getKey()) + "." + each.getValue().asText());
     }
 
     JsonNode scripts() {
@@ -29,47 +68,81 @@ public record ClusterMetadata(JsonNode metadata) {
         return scripts;
     }
 
-    /** The paths of the templates that an index of this name would get, such as {@code index_template.logs}. */
+    /** Returns the template or the pipeline with this path, or a missing node. */
+    public JsonNode find(String path) {
+        if (!isPipeline(path)) {
+            return templates(kindOf(path)).path(nameOf(path));
+        }
+        return metadata.at(kindOf(path).equals(INGEST) ? "/ingest/pipeline" : "/search_pipeline/pipeline")
+                .valueStream()
+                .filter(pipeline -> pipeline.path("id").asText().equals(nameOf(path)))
+                .map(pipeline -> pipeline.path("config"))
+                .findFirst()
+                .orElse(JsonNodeFactory.instance.missingNode());
+    }
+
+    /** The paths of all index templates and legacy templates. */
+    public Stream<String> listTemplates() {
+        return Stream.concat(list("index_template"), list("templates"));
+    }
+
+    /** The index patterns of the template with this path. Components and pipelines have none. */
+    public List<String> patternsOf(String path) {
+        return find(path).path("index_patterns").valueStream().map(JsonNode::asText).toList();
+    }
+
+    /** The paths of the templates that an index of this name would get. It ignores those with a reserved name. */
     public Stream<String> findTemplates(String index) {
         return matching("index_template", index)
-                .max(Comparator.comparingLong(found -> found.getValue().path("priority").asLong()))
-                .map(chosen -> Stream.concat(Stream.of("index_template." + chosen.getKey()),
-                        chosen.getValue()
-                                .path("composed_of")
-                                .valueStream()
-                                .map(part -> "component_template." + part.asText())))
-                .orElseGet(() -> matching("templates", index).map(legacy -> "templates." + legacy.getKey()));
+                .max(Comparator.comparingLong(path -> find(path).path("priority").asLong()))
+                .map(chosen -> Stream.concat(Stream.of(chosen), findComponents(chosen)))
+                .orElseGet(() -> matching("templates", index));
     }
 
-    private Stream<Map.Entry<String, JsonNode>> matching(String kind, String index) {
-        return templates(kind).propertyStream()
-                .filter(template -> template.getValue()
-                        .path("index_patterns")
-                        .valueStream()
-                        .anyMatch(pattern -> DirectIndex.matches(pattern.asText(), index)));
+    /**
+     * Returns these paths, and those of all components and pipelines that they use, directly or not. Each path comes
+     * after the paths that it uses.
+     */
+    public Set<String> withDependencies(Stream<String> paths) {
+        var sorted = new LinkedHashSet<String>();
+        var visited = new HashSet<String>();
+        paths.forEach(path -> addWithDependencies(path, visited, sorted));
+        return sorted;
     }
 
-    /** @param path from {@link #findTemplates} */
-    public JsonNode template(String path) {
-        int dot = path.indexOf('.');
-        return templates(path.substring(0, dot)).path(path.substring(dot + 1));
+    private void addWithDependencies(String path, Set<String> visited, Set<String> sorted) {
+        if (visited.add(path)) {
+            findUsed(path).forEach(used -> addWithDependencies(used, visited, sorted));
+            sorted.add(path);
+        }
+    }
+
+    private Stream<String> findUsed(String path) {
+        var definition = find(path);
+        if (isPipeline(path)) {
+            return definition.findValues("pipeline")
+                    .stream()
+                    .filter(call -> call.has("name"))
+                    .map(call -> INGEST + "." + call.path("name").asText());
+        }
+        var content = definition.has("template") ? definition.path("template") : definition;
+        return Stream.concat(findComponents(path), findPipelines(content.at("/settings/index")));
+    }
+
+    private Stream<String> findComponents(String path) {
+        return find(path).path("composed_of").valueStream().map(part -> "component_template." + part.asText());
+    }
+
+    private Stream<String> matching(String kind, String index) {
+        return list(kind).filter(path -> !ReservedNames.contains(nameOf(path))
+                && patternsOf(path).stream().anyMatch(pattern -> IndexPattern.matches(pattern, index)));
+    }
+
+    private Stream<String> list(String kind) {
+        return templates(kind).propertyStream().map(template -> kind + "." + template.getKey());
     }
 
     private JsonNode templates(String kind) {
         return kind.equals("templates") ? metadata.path(kind) : metadata.path(kind).path(kind);
-    }
-
-    /** The ids of the pipelines that this one calls. */
-    public Stream<String> findCalls(String id) {
-        return pipeline(id).findValues("pipeline").stream().map(call -> call.path("name").asText());
-    }
-
-    public JsonNode pipeline(String id) {
-        return metadata.at("/ingest/pipeline")
-                .valueStream()
-                .filter(pipeline -> pipeline.path("id").asText().equals(id))
-                .map(pipeline -> pipeline.path("config"))
-                .findFirst()
-                .orElse(JsonNodeFactory.instance.missingNode());
     }
 }

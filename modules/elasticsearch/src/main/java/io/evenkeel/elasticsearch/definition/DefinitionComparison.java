@@ -2,12 +2,11 @@ package io.evenkeel.elasticsearch.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.UnreadableResponseException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.index.Rollover;
-import io.evenkeel.elasticsearch.index.Storage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -56,7 +55,21 @@ public final class DefinitionComparison {
         this.standby = standby;
     }
 
-    /** @param names of indices, aliases or data streams, or patterns */
+    /**
+     * Compares two indices that have already been read. No I/O.
+     *
+     * @param settings those below {@code index}; likewise {@code otherSettings}
+     */
+    public static List<DefinitionDifference> compare(JsonNode settings, JsonNode mapping, JsonNode otherSettings,
+            JsonNode otherMapping) {
+        var found = new ArrayList<DefinitionDifference>();
+        var differences = new Differences(null, found);
+        differences.compare("settings", Canonical.settings(settings), Canonical.settings(otherSettings));
+        differences.compareMapping("mappings", Canonical.mapping(mapping), Canonical.mapping(otherMapping), false);
+        return found;
+    }
+
+    /** @param names of indices, aliases or data streams, or patterns with or without exclusions */
     public Result compare(List<String> names) throws ClusterException {
         var matches = new TreeMap<String, IndexMatch>();
         var unmatched = new ArrayList<String>();
@@ -116,7 +129,7 @@ public final class DefinitionComparison {
             String path = prefix + "aliases." + alias;
             if (own.has(alias) && theirs.has(alias)) {
                 differences.compare(path, Canonical.alias(own.path(alias)), Canonical.alias(theirs.path(alias)));
-            } else if (!isHarmless.test(alias) && !alias.startsWith(Mark.ALIAS_PREFIX)) {
+            } else if (!isHarmless.test(alias) && !ReservedNames.contains(alias)) {
                 differences.add(path, own.has(alias) ? PRESENT : MISSING, theirs.has(alias) ? PRESENT : MISSING, true);
             }
         }
@@ -127,7 +140,7 @@ public final class DefinitionComparison {
         try {
             both = List.of(ClusterMetadata.read(primary), ClusterMetadata.read(standby));
         } catch (ClusterException failed) {
-            if (failed.kind() != ClusterException.Kind.REFUSED && !ClusterClient.isTooLarge(failed)) {
+            if (failed.kind() != ClusterException.Kind.REFUSED && !(failed instanceof UnreadableResponseException)) {
                 throw failed;
             }
             notCompared.add("templates, pipelines and scripts, which need the cluster privilege monitor. "
@@ -136,15 +149,14 @@ public final class DefinitionComparison {
         }
         for (var match : matches) {
             var differences = new Differences(match.asked(), found);
-            match.sides()
-                    .flatMap(side -> Storage.pipelines(side.settings()).stream())
-                    .forEach(id -> comparePipeline(differences, id, both));
-            match.sides()
-                    .map(side -> side.settings().path("provided_name").asText().startsWith(".ds-")
-                            ? match.name()
-                            : side.newest())
-                    .flatMap(name -> both.stream().flatMap(cluster -> cluster.findTemplates(name)))
-                    .forEach(path -> compareTemplate(differences, path, both));
+            for (var cluster : both) {
+                var used = match.sides()
+                        .flatMap(side -> Stream.concat(ClusterMetadata.findPipelines(side.settings()),
+                                cluster.findTemplates(side.settings().path("provided_name").asText().startsWith(".ds-")
+                                        ? match.name()
+                                        : side.newest())));
+                cluster.withDependencies(used).forEach(path -> compareDefinition(differences, path, both));
+            }
         }
         var scripts = new Differences(null, found);
         var own = both.getFirst().scripts();
@@ -153,40 +165,21 @@ public final class DefinitionComparison {
                 .forEach(id -> scripts.compareCode("scripts." + id, own.path(id), theirs.path(id)));
     }
 
-    private void compareTemplate(Differences differences, String path, List<ClusterMetadata> both) {
-        var templates = both.stream().map(cluster -> cluster.template(path)).toList();
+    /** Compares a template or a pipeline. */
+    private void compareDefinition(Differences differences, String path, List<ClusterMetadata> both) {
+        var own = both.getFirst().find(path);
+        var theirs = both.getLast().find(path);
         if (!visited.add(path)
-                || templates.stream().allMatch(each -> each.isMissingNode() || Canonical.isBuiltIn(each))) {
+                || Stream.of(own, theirs).allMatch(each -> each.isMissingNode() || Canonical.isBuiltIn(each))) {
             return;
         }
-        if (templates.contains(MISSING)) {
-            differences.add(path, presence(templates.getFirst()), presence(templates.getLast()), false);
-            return;
+        if (own.isMissingNode() || theirs.isMissingNode()) {
+            differences.add(path, presence(own), presence(theirs), false);
+        } else if (ClusterMetadata.isPipeline(path)) {
+            differences.compareCode(path, Canonical.pipeline(own), Canonical.pipeline(theirs));
+        } else {
+            differences.compare(path, Canonical.template(own), Canonical.template(theirs));
         }
-        var canonical = templates.stream().map(Canonical::template).toList();
-        differences.compare(path, canonical.getFirst(), canonical.getLast());
-        canonical.stream()
-                .flatMap(template -> Storage.pipelines(template.path("settings")).stream())
-                .forEach(id -> comparePipeline(differences, id, both));
-    }
-
-    private void comparePipeline(Differences differences, String id, List<ClusterMetadata> both) {
-        String path = "pipelines." + id;
-        var pipelines = both.stream().map(cluster -> cluster.pipeline(id)).toList();
-        if (!visited.add(path)) {
-            return;
-        }
-        if (pipelines.stream().anyMatch(each -> !each.isMissingNode() && !Canonical.isBuiltIn(each))) {
-            if (pipelines.contains(MISSING)) {
-                differences.add(path, presence(pipelines.getFirst()), presence(pipelines.getLast()), false);
-            } else {
-                differences.compareCode(path, Canonical.pipeline(pipelines.getFirst()),
-                        Canonical.pipeline(pipelines.getLast()));
-            }
-        }
-        both.stream()
-                .flatMap(cluster -> cluster.findCalls(id))
-                .forEach(call -> comparePipeline(differences, call, both));
     }
 
     private static JsonNode presence(JsonNode definition) {

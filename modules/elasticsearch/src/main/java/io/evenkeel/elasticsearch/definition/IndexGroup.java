@@ -3,7 +3,7 @@ package io.evenkeel.elasticsearch.definition;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.index.IndexClient;
@@ -29,32 +29,40 @@ import java.util.stream.Stream;
 public record IndexGroup(IndexClient index, String newest, JsonNode settings, ObjectNode aliases) {
 
     /**
-     * The open indices that a name or pattern stands for, by their names. A pattern leaves out the canary, and names
-     * that start with a dot.
+     * The open indices that a name or pattern stands for, by their names. A pattern leaves out reserved names, unless
+     * it begins with a dot itself.
+     *
+     * @param expression see {@link IndexPattern#parse}
      */
-    public static SortedMap<String, IndexGroup> read(ClusterClient cluster, String name) throws ClusterException {
+    public static SortedMap<String, IndexGroup> read(ClusterClient cluster, String expression) throws ClusterException {
+        var pattern = IndexPattern.parse(expression);
+        String name = pattern.inclusion();
         var answer = cluster.get("/" + IndexClient.encode(name)
                 + "?expand_wildcards=open&filter_path=error,*.aliases,*.data_stream,*.settings");
         var groups = new TreeMap<String, IndexGroup>();
         if (answer.isIndexNotFound()) {
             return groups;
         }
-        var members = answer.orThrow().propertyStream().collect(Collectors.groupingBy(IndexGroup::nameOf));
+        var members = answer.orThrow()
+                .propertyStream()
+                .filter(index -> !pattern.excludes(index.getValue().path("data_stream").asText(index.getKey())))
+                .collect(Collectors.groupingBy(index -> nameOf(index, pattern)));
         for (var group : members.entrySet()) {
-            boolean isInternal = group.getKey().equals(Mark.CANARY_INDEX)
-                    || (group.getKey().startsWith(".") && !name.startsWith("."));
-            if (!isInternal || !name.contains("*")) {
-                var found = of(cluster, group.getKey(), group.getValue(), members.size() == 1 ? name : group.getKey());
+            if (!ReservedNames.contains(group.getKey()) || name.startsWith(".") || !name.contains("*")) {
+                boolean isAll = members.size() == 1 && pattern.exclusions().isEmpty();
+                var found = of(cluster, group.getKey(), group.getValue(), isAll ? name : group.getKey());
                 groups.put(found.index().name(), found);
             }
         }
         return groups;
     }
 
-    private static String nameOf(Map.Entry<String, JsonNode> index) {
+    private static String nameOf(Map.Entry<String, JsonNode> index, IndexPattern pattern) {
+        // A search of the alias would also read its excluded indices.
         var rolloverAlias = index.getValue()
                 .path("aliases")
                 .propertyStream()
+                .filter(_ -> pattern.exclusions().isEmpty())
                 .filter(alias -> alias.getValue().has("is_write_index") && Rollover.number(index.getKey()) > 0)
                 .map(Map.Entry::getKey);
         return index.getValue().path("data_stream").asText(rolloverAlias.findFirst().orElse(index.getKey()));

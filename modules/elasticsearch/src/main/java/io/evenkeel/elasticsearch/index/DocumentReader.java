@@ -3,7 +3,7 @@ package io.evenkeel.elasticsearch.index;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BinaryNode;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.UnreadableResponseException;
 import io.evenkeel.elasticsearch.client.Sources;
 import io.evenkeel.elasticsearch.index.Storage.Shard;
 import java.util.Comparator;
@@ -26,7 +26,6 @@ public final class DocumentReader {
     /** The most ids in one request. */
     public static final int PAGE = 1_000;
 
-    private static final int PAGE_BYTES = 2 << 20;
     private static final int MAX_SCROLL_PAGE = 5_000;
     /** A repair may work for minutes between two pages. */
     private static final String KEEP_ALIVE = "30m";
@@ -43,8 +42,12 @@ public final class DocumentReader {
 
     @FunctionalInterface
     public interface PageVisitor {
-        /** Returns whether to continue. */
-        boolean visit(List<Map.Entry<DocumentId, StoredDocument>> page) throws InterruptedException;
+        /**
+         * Returns whether to continue.
+         *
+         * @param hasContent false if only the ids and versions were read
+         */
+        boolean visit(List<Map.Entry<DocumentId, StoredDocument>> page, boolean hasContent) throws InterruptedException;
     }
 
     @FunctionalInterface
@@ -56,13 +59,13 @@ public final class DocumentReader {
     private final Storage storage;
     private final Digester digester;
     private final Set<DocumentId> unread = new HashSet<>();
-    /** Starts small, because nothing says how large the documents are. */
-    private int sourcesAtOnce = 8;
+    private final BatchSizer sizer;
 
     public DocumentReader(IndexClient index, Storage storage, Digester digester) {
         this.index = index;
         this.storage = storage;
         this.digester = digester;
+        sizer = new BatchSizer(Math.min(index.cluster().batchSize(), maxIds()));
     }
 
     public IndexClient index() {
@@ -73,7 +76,7 @@ public final class DocumentReader {
         return storage;
     }
 
-    /** The documents whose content {@link #get} has left out, because it is too large. */
+    /** The documents whose content {@link #get} has left out, because it is too large or is not valid JSON. */
     public Set<DocumentId> unread() {
         return unread;
     }
@@ -95,12 +98,9 @@ public final class DocumentReader {
     }
 
     private Draw draw(String path, Map<String, ?> query, int size) throws ClusterException {
-        var hits = index
-                .complete(
-                        index.cluster()
-                                .post(path, Map.of("query", shuffled(query), "size", Math.min(size, storage.maxHits()),
-                                        "_source", false, "track_total_hits", true)))
-                .path("hits");
+        var request = Map.of("query", shuffled(query), "size", Math.min(size, storage.maxHits()), "_source", false,
+                "track_total_hits", true);
+        var hits = index.complete(index.cluster().search(path, request, true)).path("hits");
         return new Draw(hits.path("hits").valueStream().map(this::idOf).toList(), hits.at("/total/value").asLong());
     }
 
@@ -111,22 +111,24 @@ public final class DocumentReader {
 
     /**
      * Lists the documents of one shard, with one search context. It scrolls, because OpenSearch has another API for a
-     * point in time.
+     * point in time. A scroll cannot change its page size, so it lists only ids, and separate requests read the
+     * content.
      *
-     * @throws ClusterException also if the content of a page is too large
+     * @param withContent even then, a document that is unreadable or was deleted meanwhile is visited without it
      */
     public void scroll(Shard shard, Map<String, ?> query, boolean withContent, PageVisitor visitor)
             throws ClusterException, InterruptedException {
-        int size = Math.min(storage.maxHits(), withContent ? fittingPage(shard) : MAX_SCROLL_PAGE);
+        var own = new BatchSizer(Math.min(index.cluster().batchSize(), storage.maxHits()));
         var page = index.complete(index.cluster()
-                .postForSmallAnswer(index.searchPath(shard) + "&scroll=" + KEEP_ALIVE, Map.of("query", query, "size",
-                        size, "sort", "_doc", "version", true, "_source", sourceOption(withContent))));
+                .search(index.searchPath(shard) + "&scroll=" + KEEP_ALIVE,
+                        Map.of("query", query, "size", Math.min(storage.maxHits(), MAX_SCROLL_PAGE), "sort", "_doc",
+                                "version", true, "_source", false),
+                        false));
         var scrollId = page.path("_scroll_id");
         try {
             long total = page.at("/hits/total/value").asLong();
             long seen = page.at("/hits/hits").size();
-            while (visitor
-                    .visit(page.at("/hits/hits").valueStream().map(hit -> Map.entry(idOf(hit), stored(hit))).toList())
+            while ((withContent ? visitContents(shard, hits(page), own, visitor) : visit(hits(page), false, visitor))
                     && seen < total) {
                 page = index.complete(index.cluster()
                         .postForSmallAnswer("/_search/scroll", Map.of("scroll", KEEP_ALIVE, "scroll_id", scrollId)));
@@ -142,18 +144,23 @@ public final class DocumentReader {
         }
     }
 
-    /** A scroll cannot change its size, so a few random documents decide it. */
-    private int fittingPage(Shard shard) throws ClusterException {
-        var hits = index
-                .complete(
-                        index.cluster()
-                                .postForSmallAnswer(
-                                        index.searchPath(shard),
-                                        Map.of("query", shuffled(ALL), "size", Math.min(20, storage.maxHits()),
-                                                "_source", sourceOption(true))))
-                .at("/hits/hits");
-        double bytes = hits.valueStream().mapToInt(hit -> sourceOf(hit).length).average().orElse(0);
-        return Math.clamp(Math.round(PAGE_BYTES / (bytes + 1)), 1, MAX_SCROLL_PAGE);
+    private boolean visitContents(Shard shard, List<JsonNode> listed, BatchSizer own, PageVisitor visitor)
+            throws ClusterException, InterruptedException {
+        boolean continues = true;
+        for (int from = 0; continues && from < listed.size();) {
+            var part = readFitting(listed.subList(from, listed.size()), own,
+                    hits -> search(index.searchPath(shard), hits.stream().map(this::idOf).toList(), hits.size(), true));
+            var read = part.documents().stream().map(this::idOf).collect(Collectors.toSet());
+            continues = visit(part.documents(), true, visitor)
+                    && visit(part.asked().stream().filter(hit -> !read.contains(idOf(hit))).toList(), false, visitor);
+            from += part.asked().size();
+        }
+        return continues;
+    }
+
+    private boolean visit(List<JsonNode> hits, boolean hasContent, PageVisitor visitor) throws InterruptedException {
+        return hits.isEmpty()
+                || visitor.visit(hits.stream().map(hit -> Map.entry(idOf(hit), stored(hit))).toList(), hasContent);
     }
 
     private Object sourceOption(boolean withContent) {
@@ -165,81 +172,110 @@ public final class DocumentReader {
         var versions = new HashMap<DocumentId, Long>();
         for (int from = 0; from < ids.size(); from += maxIds()) {
             fetch(ids.subList(from, Math.min(ids.size(), from + maxIds())), false)
-                    .forEach((id, document) -> versions.put(id, document.path("_version").asLong()));
+                    .forEach(document -> versions.put(idOf(document), document.path("_version").asLong()));
         }
         return versions;
     }
 
-    /** A document that is too large has no content, and is added to {@link #unread}. */
+    /** A document that is unreadable has no content, and is added to {@link #unread}. */
     public Map<DocumentId, StoredDocument> get(List<DocumentId> ids) throws ClusterException {
         var found = new HashMap<DocumentId, StoredDocument>();
         for (int from = 0; from < ids.size();) {
             var part = fetchFitting(ids.subList(from, ids.size()));
-            part.documents().forEach((id, document) -> found.put(id, stored(document)));
-            from += part.asked();
+            part.documents().forEach(document -> found.put(idOf(document), stored(document)));
+            from += part.asked().size();
         }
         return found;
     }
 
-    /** @throws ClusterException also if a document is too large, or has no source */
+    /** @throws ClusterException also if a document is unreadable, or has no source */
     public void getSources(List<DocumentId> ids, SourceVisitor visitor) throws ClusterException, InterruptedException {
         for (int from = 0; from < ids.size();) {
             var part = fetchFitting(ids.subList(from, ids.size()));
-            for (var document : part.documents().entrySet()) {
-                byte[] source = sourceOf(document.getValue());
+            for (var document : part.documents()) {
+                byte[] source = sourceOf(document);
                 if (source.length == 0) {
-                    throw ClusterException.Kind.REFUSED
-                            .exception("failed to read document " + document.getKey() + ": it is too large");
+                    throw ClusterException.Kind.REFUSED.exception(
+                            "failed to read document " + idOf(document) + ": it is too large, or is not JSON in UTF-8");
                 }
-                visitor.visit(document.getKey(), source);
+                visitor.visit(idOf(document), source);
             }
-            from += part.asked();
+            from += part.asked().size();
         }
     }
 
-    private record Part(int asked, Map<DocumentId, JsonNode> documents) {}
-
-    /** Reads the first ids, as many as fit into an answer. */
-    private Part fetchFitting(List<DocumentId> ids) throws ClusterException {
-        var part = ids.subList(0, Math.min(ids.size(), sourcesAtOnce));
-        try {
-            var documents = fetch(part, true);
-            int largest = documents.values().stream().mapToInt(document -> sourceOf(document).length).max().orElse(0);
-            sourcesAtOnce = Math.clamp(PAGE_BYTES / (largest + 1), 1, Math.min(maxIds(), 4 * sourcesAtOnce));
-            return new Part(part.size(), documents);
-        } catch (ClusterException failed) {
-            if (!ClusterClient.isTooLarge(failed)) {
-                throw failed;
-            }
-            sourcesAtOnce = 1;
-            if (part.size() > 1) {
-                return fetchFitting(ids);
-            }
-            unread.addAll(part);
-            return new Part(1, fetch(part, false));
+    private Part<DocumentId> fetchFitting(List<DocumentId> ids) throws ClusterException {
+        var part = readFitting(ids, sizer, some -> fetch(some, true));
+        if (!part.isUnreadable()) {
+            return part;
         }
+        var withoutContent = fetch(part.asked(), false);
+        unread.addAll(part.asked());
+        return new Part<>(part.asked(), withoutContent, true);
+    }
+
+    /** @param isUnreadable whether the content of the single document in {@code asked} could not be read */
+    private record Part<K>(List<K> asked, List<JsonNode> documents, boolean isUnreadable) {}
+
+    @FunctionalInterface
+    private interface ContentRequest<K> {
+        List<JsonNode> send(List<K> keys) throws ClusterException;
+    }
+
+    /** Reads the content of the first documents, as many as fit into one response. */
+    private static <K> Part<K> readFitting(List<K> keys, BatchSizer sizer, ContentRequest<K> request)
+            throws ClusterException {
+        while (true) {
+            var asked = first(keys, sizer.next(limit -> first(keys, limit), sample -> sizes(request.send(sample))));
+            try {
+                var documents = request.send(asked);
+                sizer.record(sizes(documents));
+                return new Part<>(asked, documents, false);
+            } catch (UnreadableResponseException _) {
+                if (asked.size() == 1) {
+                    return new Part<>(asked, List.of(), true);
+                }
+                sizer.shrink();
+            }
+        }
+    }
+
+    private static <K> List<K> first(List<K> keys, int limit) {
+        return keys.subList(0, Math.min(keys.size(), limit));
+    }
+
+    private static List<Integer> sizes(List<JsonNode> documents) {
+        return documents.stream().map(document -> sourceOf(document).length).toList();
     }
 
     private int maxIds() {
         return index.appends() ? Math.clamp(storage.maxHits() / HITS_PER_ID, 1, PAGE) : PAGE;
     }
 
-    private Map<DocumentId, JsonNode> fetch(List<DocumentId> ids, boolean withSource) throws ClusterException {
-        var documents = index.appends() ? search(ids, withSource) : multiGet(ids, withSource);
+    private List<JsonNode> fetch(List<DocumentId> ids, boolean withSource) throws ClusterException {
+        // Only a search reaches all indices of a rollover.
+        var documents = index.appends()
+                ? search(index.searchPath(), ids, HITS_PER_ID * ids.size(), withSource).stream()
+                : multiGet(ids, withSource);
         // Of two documents with one id, both clusters must choose the same.
-        return documents.collect(Collectors.toMap(this::idOf, document -> document, BinaryOperator
-                .minBy(Comparator.comparingLong(document -> digester.digest(sourceOf(document)).digest()))));
+        return List
+                .copyOf(documents
+                        .collect(Collectors.toMap(this::idOf, document -> document,
+                                BinaryOperator.minBy(Comparator
+                                        .comparingLong(document -> digester.digest(sourceOf(document)).digest()))))
+                        .values());
     }
 
-    /** Only a search reaches all indices of a rollover. */
-    private Stream<JsonNode> search(List<DocumentId> ids, boolean withSource) throws ClusterException {
-        var search = Map.of("size", Math.min(HITS_PER_ID * ids.size(), storage.maxHits()), "_source",
+    private List<JsonNode> search(String path, List<DocumentId> ids, int size, boolean withSource)
+            throws ClusterException {
+        var request = Map.of("size", Math.min(size, storage.maxHits()), "sort", "_doc", "_source",
                 sourceOption(withSource), "version", true, "query",
                 Map.of("ids", Map.of("values", ids.stream().map(DocumentId::id).toList())));
-        var answer = ids.size() == 1
-                ? index.cluster().post(index.searchPath(), search)
-                : index.cluster().postForSmallAnswer(index.searchPath(), search);
-        return index.complete(answer).at("/hits/hits").valueStream();
+        return hits(index.complete(index.cluster().search(path, request, ids.size() == 1)));
+    }
+
+    private static List<JsonNode> hits(JsonNode response) {
+        return response.at("/hits/hits").valueStream().toList();
     }
 
     private Stream<JsonNode> multiGet(List<DocumentId> ids, boolean withSource) throws ClusterException {

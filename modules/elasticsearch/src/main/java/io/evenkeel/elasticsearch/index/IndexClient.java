@@ -38,7 +38,7 @@ public record IndexClient(ClusterClient cluster, String name, boolean appends) {
 
     /** @throws ClusterException also if the result is partial */
     public JsonNode search(Map<String, ?> request) throws ClusterException {
-        return complete(cluster.post(searchPath(), request));
+        return complete(cluster.search(searchPath(), request, true));
     }
 
     String searchPath() {

@@ -2,7 +2,7 @@ package io.evenkeel.elasticsearch.index;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.UnreadableResponseException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +39,11 @@ public final class MultiGet {
         return new MultiGet(index, readsSource, parameters + "&preference=_only_nodes:" + node, ignoredErrors);
     }
 
+    /** Also refreshes the shard copies that it reads. */
+    public MultiGet refreshing() {
+        return new MultiGet(index, readsSource, parameters + "&refresh=true&realtime=false", ignoredErrors);
+    }
+
     /** If the index requires routing, an id without routing counts as not found. By default, it is an error. */
     public MultiGet ignoringMissingRouting() {
         return new MultiGet(index, readsSource, parameters, Set.of("routing_missing_exception"));
@@ -48,8 +53,8 @@ public final class MultiGet {
      * Returns the documents that exist, by the id that was requested. The stored routing of a document can differ from
      * the requested one, if both lead to the same shard.
      *
-     * @throws ClusterException if a shard has not responded, or the response {@linkplain ClusterClient#isTooLarge is
-     *     too large}
+     * @throws ClusterException if a shard has not responded, or the response is {@linkplain UnreadableResponseException
+     *     unreadable}
      */
     public Map<DocumentId, JsonNode> get(List<DocumentId> ids) throws ClusterException {
         if (ids.isEmpty()) {

@@ -2,6 +2,7 @@ package io.evenkeel.elasticsearch.index;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.UnreadableResponseException;
 import io.evenkeel.elasticsearch.client.Answer;
 import java.util.List;
 import java.util.OptionalInt;
@@ -27,11 +28,7 @@ public final class ShardResponses {
      * @throws ClusterException if the request has failed, or its result is partial
      */
     public static JsonNode requireAll(Answer answer, String index) throws ClusterException {
-        var body = answer.orThrow();
-        if (body.isMissingNode()) {
-            throw ClusterException.Kind.UNAVAILABLE
-                    .exception("the response of " + answer.cluster() + " for " + index + " is not valid JSON");
-        }
+        var body = requireReadable(answer, index);
         int shards = body.at("/_shards/total").asInt();
         // OpenSearch does not count a lost shard as failed. The total of a refresh includes unassigned replicas.
         boolean lacksShard = (body.has("hits") || body.has("count")) && body.at("/_shards/successful").asInt() < shards;
@@ -49,7 +46,7 @@ public final class ShardResponses {
      */
     static List<JsonNode> requireAllDocuments(Answer answer, String index, int requested, Set<String> ignoredErrors)
             throws ClusterException {
-        var documents = answer.orThrow().path("docs").valueStream().toList();
+        var documents = requireReadable(answer, index).path("docs").valueStream().toList();
         var error = documents.stream()
                 .filter(document -> !document.has("found"))
                 .map(document -> document.at("/error/type").asText())
@@ -72,6 +69,19 @@ public final class ShardResponses {
         return IntStream.range(0, shards)
                 .filter(shard -> stats == null || !stats.primaries().containsKey(shard))
                 .findFirst();
+    }
+
+    /** Both engines store some documents, such as UTF-16, that break each response which contains them. */
+    private static JsonNode requireReadable(Answer answer, String index) throws ClusterException {
+        if (answer.status() == 500) {
+            throw new UnreadableResponseException(answer.failure().getMessage(), null);
+        }
+        var body = answer.orThrow();
+        if (body.isMissingNode()) {
+            throw new UnreadableResponseException(
+                    "the response of " + answer.cluster() + " for " + index + " is not valid JSON", null);
+        }
+        return body;
     }
 
     private static String describePartial(Answer answer, String index) {

@@ -62,8 +62,10 @@ final class ReplicateCommandFaultIT extends ShopFixture {
             shop.target = proxy.url();
             proxy.fault = (path, _) -> path.contains("/_bulk") ? 413 : 0;
 
-            assertThat(commands.replicate(1, "--once")).contains("the target rejects document 3",
-                    "templates.@ is not copied: the target has its own");
+            assertThat(commands.replicate(1, "--once"))
+                    .contains("@ is incomplete: document 3 is rejected",
+                            "templates.@ is not copied: the target has its own")
+                    .doesNotContain("caught up");
         }
     }
 

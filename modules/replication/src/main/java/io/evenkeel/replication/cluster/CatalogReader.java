@@ -8,7 +8,7 @@ import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.replication.rules.Selection;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -20,6 +20,7 @@ public final class CatalogReader {
     private final Set<String> extra;
     private Set<String> names;
     private Registry last = Registry.EMPTY;
+    private Set<String> selected = Set.of();
 
     /** @param extra names to read although they may not be selected */
     public CatalogReader(Clusters clusters, Selection selection, Set<String> extra) {
@@ -37,11 +38,13 @@ public final class CatalogReader {
                 throw FailureCode.SAME_CLUSTER.exception("both URLs lead to the same cluster, " + source.clusterUuid());
             }
             var registry = clusters.store().readRegistry();
-            var needed = selection.covering(Stream.concat(extra.stream(), findNeeded(source, registry)));
+            var rules = new IndexRules(selection, source, target, registry, selected);
+            var needed = selection.covering(findNeeded(rules));
             boolean isTooOld = lacksNewCopy(target, registry);
             last = registry;
             if (needed.equals(names) && !isTooOld) {
-                return new IndexRules(selection, source, target, registry);
+                selected = rules.names();
+                return rules;
             }
             names = needed;
         }
@@ -58,14 +61,22 @@ public final class CatalogReader {
                         && target.find(link.getKey(), link.getValue().targetUuid()) == null);
     }
 
-    /** The indices that only an alias selects, the other indices of their aliases, and the retired copies. */
-    private Stream<String> findNeeded(Catalog source, Registry registry) {
-        var selected = selection.findNames(source, registry)
+    /** The indices that only an alias or the registry names, the other indices of their aliases, and retired copies. */
+    private Stream<String> findNeeded(IndexRules rules) {
+        var registry = rules.registry();
+        var withAliases = rules.names()
                 .stream()
-                .flatMap(name -> Optional.ofNullable(source.indices().get(name))
-                        .map(IndexMetadata::names)
-                        .orElseGet(() -> Stream.of(name)));
-        return Stream.concat(selected,
-                registry.retired().stream().flatMap(copy -> Stream.of(copy.name(), RetiredCopy.PREFIX + "*")));
+                .flatMap(name -> Stream.ofNullable(rules.source().indices().get(name)))
+                .flatMap(IndexMetadata::names);
+        var linked = registry.links()
+                .entrySet()
+                .stream()
+                .filter(link -> selection.patterns().contains(link.getValue().selectedBy()))
+                .map(Map.Entry::getKey);
+        var stored = Stream.of(extra.stream(), linked, registry.retired().stream().map(RetiredCopy::name))
+                .flatMap(each -> each)
+                .filter(Selection::isIndexName);
+        var retired = Stream.of(RetiredCopy.PREFIX + "*").filter(_ -> !registry.retired().isEmpty());
+        return Stream.of(withAliases, stored, retired).flatMap(each -> each);
     }
 }

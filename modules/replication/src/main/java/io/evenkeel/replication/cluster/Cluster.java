@@ -6,13 +6,14 @@ import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.client.Answer;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.client.Sources;
+import io.evenkeel.elasticsearch.definition.ClusterMetadata;
 import io.evenkeel.elasticsearch.index.IndexClient;
 import io.evenkeel.elasticsearch.index.IndexStats;
-import io.evenkeel.elasticsearch.index.ShardResponses;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.replication.rules.Catalog;
 import io.evenkeel.replication.rules.Definition;
+import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import java.time.Duration;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -41,6 +41,8 @@ public final class Cluster {
                     "settings.index.uuid", "settings.index.creation_date", "settings.index.number_of_shards",
                     "settings.index.hidden")
             .collect(Collectors.joining(",metadata.indices.*.", "metadata.indices.*.", ""));
+    private static final String PIPELINES =
+            "metadata.indices.*.settings.index.*_pipeline,metadata.indices.*.settings.index.search";
     /**
      * A master removes a node that lags for 90 s. A version that stays lower for longer has come from an older disk.
      */
@@ -180,31 +182,70 @@ public final class Cluster {
         return Definition.of(described);
     }
 
-    /**
-     * By the UUID of the index, and the number of the shard. It leaves out indices in which a primary is not active.
-     */
-    public Map<String, List<ShardStats>> readStats(Collection<IndexMetadata> indices) throws ClusterException {
-        var shards = indices.stream().collect(Collectors.toMap(IndexMetadata::uuid, IndexMetadata::shards));
-        var found = new HashMap<String, List<ShardStats>>();
+    /** The active primaries, by the UUID of the index and the number of the shard. */
+    public Map<String, Map<Integer, ShardStats>> readStats(Collection<IndexMetadata> indices) throws ClusterException {
+        var found = new HashMap<String, Map<Integer, ShardStats>>();
         for (String path : paths(indices.stream().map(IndexMetadata::name).toList())) {
-            for (var index : IndexStats.read(client, path, true).values()) {
-                var expected = shards.get(index.uuid());
-                if (expected != null && ShardResponses.findMissingPrimary(index, expected).isEmpty()) {
-                    found.put(index.uuid(), List.copyOf(index.primaries().values()));
-                }
-            }
+            IndexStats.read(client, path, true).values().forEach(index -> found.put(index.uuid(), index.primaries()));
         }
         return found;
     }
 
-    /** By the number of the shard. */
+    /** The active primaries of one index, by the number of the shard. */
+    public Map<Integer, ShardStats> readActive(IndexMetadata index) throws ClusterException {
+        return readStats(List.of(index)).getOrDefault(index.uuid(), Map.of());
+    }
+
+    /** @throws ClusterException unless this shard has an active primary */
+    public ShardStats readStats(IndexMetadata index, int shard) throws ClusterException {
+        return require(readActive(index), shard);
+    }
+
+    /** @throws ClusterException unless every shard has an active primary */
     public List<ShardStats> readStats(IndexMetadata index) throws ClusterException {
-        var stats = readStats(List.of(index)).get(index.uuid());
+        var active = readActive(index);
+        var all = new ArrayList<ShardStats>();
+        for (int shard = 0; shard < index.shards(); shard++) {
+            all.add(require(active, shard));
+        }
+        return all;
+    }
+
+    private ShardStats require(Map<Integer, ShardStats> active, int shard) throws ClusterException {
+        var stats = active.get(shard);
         if (stats == null) {
-            throw FailureCode.TRANSIENT.exception("one of its shards has no active primary in " + client.name()
-                    + ", or the login lacks the privilege monitor");
+            throw describeUnavailable(shard).exception();
         }
         return stats;
+    }
+
+    public Failure describeUnavailable(int shard) {
+        return FailureCode.SHARD_UNAVAILABLE.because("shard " + shard + " has no active primary in " + client.name()
+                + ", or the user lacks the privilege monitor");
+    }
+
+    /**
+     * Refreshes all shards of an index with one request, unless one of them is lost: the request would wait a minute
+     * for that shard. Returns whether it has refreshed them.
+     *
+     * @param active from {@link #readActive}
+     */
+    public boolean refreshIfWhole(IndexMetadata index, Map<Integer, ShardStats> active) throws ClusterException {
+        boolean isWhole = active.size() == index.shards();
+        if (isWhole) {
+            index(index.name()).refresh();
+        }
+        return isWhole;
+    }
+
+    /** @throws ClusterException at once if a shard is lost */
+    public void refresh(String name) throws ClusterException {
+        var index = readCatalog(name).indices().get(name);
+        if (index == null) {
+            throw FailureCode.TRANSIENT.exception(name + " has just been deleted in " + client.name());
+        }
+        var _ = readStats(index);
+        index(name).refresh();
     }
 
     /** The definitions of the aliases, by index and alias. */
@@ -218,13 +259,17 @@ public final class Cluster {
         return found;
     }
 
-    /** The ids of the default pipelines of these indices. */
-    public Set<String> readDefaultPipelines(Collection<String> indices) throws ClusterException {
-        var found = new TreeSet<String>();
+    /**
+     * The {@linkplain ClusterMetadata paths} of the pipelines that each index names in its settings.
+     *
+     * @param indices names or patterns
+     */
+    public Map<String, List<String>> readPipelines(Collection<String> indices) throws ClusterException {
+        var found = new TreeMap<String, List<String>>();
         for (String path : paths(indices)) {
-            found.addAll(client.get(path + "/_settings/index.default_pipeline?ignore_unavailable=true")
-                    .orThrow()
-                    .findValuesAsText("default_pipeline"));
+            readMetadata(path, PIPELINES).at("/metadata/indices")
+                    .forEachEntry((name, index) -> found.put(name,
+                            ClusterMetadata.findPipelines(index.at("/settings/index")).toList()));
         }
         return found;
     }
@@ -245,7 +290,7 @@ public final class Cluster {
 
     /** With the rights of the login, and after a refresh. */
     public long count(String index) throws ClusterException {
-        index(index).refresh();
+        refresh(index);
         return index(index).search(Map.of("size", 0, "track_total_hits", true)).at("/hits/total/value").asLong();
     }
 

@@ -90,8 +90,16 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
         list(ranges, Pager.forIds(), false, visitor);
     }
 
-    /** @param source the value of {@code _source} in the search */
-    public void list(List<SeqNoRange> ranges, Pager pager, Object source, Visitor visitor)
+    /**
+     * Reads the documents of a range with their content.
+     *
+     * @param source the value of {@code _source} in the search
+     */
+    public void read(SeqNoRange range, Object source, Visitor visitor) throws ClusterException, InterruptedException {
+        list(List.of(range), Pager.forDocuments(shard.cluster()), source, visitor);
+    }
+
+    private void list(List<SeqNoRange> ranges, Pager pager, Object source, Visitor visitor)
             throws ClusterException, InterruptedException {
         if (ranges.isEmpty()) {
             return;
@@ -109,7 +117,7 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
             throws ClusterException, InterruptedException {
         var seqNos = lookUp(ids).values().stream().mapToLong(Long::longValue).summaryStatistics();
         if (seqNos.getCount() > 0) {
-            Pager.forDocuments()
+            Pager.forDocuments(shard.cluster())
                     .visit(this, Searchable.query(ids), new SeqNoRange(seqNos.getMin() - 1, seqNos.getMax()), maxHits,
                             source, visitor);
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.DocumentReader;
 import io.evenkeel.elasticsearch.index.MultiGet;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.rules.FailureCode;
@@ -25,7 +26,7 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
     /** As it is now. */
     public static Primary read(Cluster cluster, IndexMetadata index, int number) throws ClusterException {
         var current = cluster.reread(index);
-        return new Primary(cluster, current, number, cluster.readStats(current).get(number));
+        return new Primary(cluster, current, number, cluster.readStats(current, number));
     }
 
     public long term() {
@@ -40,7 +41,7 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
      * @throws ClusterException if the primary has changed, so that the reads must be repeated
      */
     public Primary awaitDurable() throws ClusterException, InterruptedException {
-        var first = cluster.readStats(index).get(number);
+        var first = cluster.readStats(index, number);
         var last = first;
         var deadline = Deadline.after(DURABLE_WITHIN);
         for (int polls = 1; last.checkpoint() < first.maxSeqNo(); polls++) {
@@ -49,7 +50,7 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
                         "the replicas of shard " + number + " do not catch up in " + cluster.client().name());
             }
             Thread.sleep(POLL.multipliedBy(polls));
-            last = cluster.readStats(index).get(number);
+            last = cluster.readStats(index, number);
         }
         var now = new Primary(cluster, cluster.reread(index), number, first);
         if (now.term() != term() || !last.node().equals(stats.node()) || !last.history().equals(stats.history())) {
@@ -65,11 +66,25 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
      * @param knownTerm under which it has had the numbers up to {@code seqNo}
      */
     public boolean hasReused(long seqNo, long knownTerm) throws ClusterException {
-        cluster.index(index.name()).refresh();
+        refresh();
         return term() < knownTerm
                 || find(Searchable.query(SeqNoRange.upTo(seqNo)), 1, Map.of("sort", Searchable.bySeqNo("desc")), false)
                         .stream()
                         .anyMatch(hit -> hit.primaryTerm() > knownTerm);
+    }
+
+    /** Makes each write of this primary searchable, even if another shard of its index is lost. */
+    public void refresh() throws ClusterException {
+        if (cluster.refreshIfWhole(index, cluster.readActive(index))) {
+            return;
+        }
+        // No API refreshes a single shard, but a get can refresh the shard of its document.
+        var any = find(DocumentReader.ALL, 1, Map.of(), false).stream().map(Hit::documentId).toList();
+        if (any.isEmpty()) {
+            cluster.index(index.name()).refresh();
+        } else {
+            var _ = MultiGet.withoutSource(cluster.index(index.name())).onNode(stats.node()).refreshing().get(any);
+        }
     }
 
     public ClusterException replaced() {
@@ -82,9 +97,7 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
     }
 
     JsonNode search(String path, Map<String, ?> request, boolean mayBeLarge) throws ClusterException {
-        var client = cluster.client();
-        return cluster.index(index.name())
-                .complete(mayBeLarge ? client.post(path, request) : client.postForSmallAnswer(path, request));
+        return cluster.index(index.name()).complete(cluster.client().search(path, request, mayBeLarge));
     }
 
     String preference() {

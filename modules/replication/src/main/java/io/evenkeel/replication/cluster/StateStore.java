@@ -100,7 +100,8 @@ public final class StateStore {
 
     /** Records that the writers of this service copy these indices. */
     public void addOwner(ServiceId service, Selection selection) throws ClusterException {
-        update(OWNERS, Owners.class, Owners.NONE, null, owners -> owners.with(service.value(), selection.patterns()));
+        update(OWNERS, Owners.class, Owners.NONE, null,
+                owners -> owners.with(service.value(), selection.expressions()));
     }
 
     static void createIndex(ClusterClient cluster, String name, String mapping) throws ClusterException {
@@ -131,7 +132,7 @@ public final class StateStore {
 
     /** Of two processes, the last one wins. */
     public void writeReport(ServiceId service, Selection selection, Report report) throws ClusterException {
-        String path = PATH + "/_doc/" + reportId(service, selection);
+        String path = pathOf(reportId(service, selection));
         if (cluster.get(path + "?_source=false").status() == 404) {
             create();
         }
@@ -140,7 +141,7 @@ public final class StateStore {
 
     /** A report says nothing about an entry that was added later. */
     private static String reportId(ServiceId service, Selection selection) {
-        return "report-" + service + "-" + HexFormat.of().toHexDigits(Set.copyOf(selection.patterns()).hashCode());
+        return "report-" + service + "-" + HexFormat.of().toHexDigits(Set.copyOf(selection.expressions()).hashCode());
     }
 
     /** Unless it exists. A write would create it with the wrong settings. */
@@ -150,12 +151,12 @@ public final class StateStore {
 
     public void deletePositions(IndexMetadata copy) throws ClusterException {
         for (int shard = 0; shard < copy.shards(); shard++) {
-            var _ = cluster.send("DELETE", PATH + "/_doc/" + copy.uuid() + "-" + shard, "");
+            var _ = cluster.send("DELETE", pathOf(copy.uuid() + "-" + shard), "");
         }
     }
 
     private <T> @Nullable Stored<T> read(String id, Class<T> type, @Nullable Stored<T> known) throws ClusterException {
-        var answer = cluster.get(PATH + "/_doc/" + id + "?_source=" + (known == null));
+        var answer = cluster.get(pathOf(id) + "?_source=" + (known == null));
         if (answer.status() == 404 && (answer.body().has("found") || answer.isIndexNotFound())) {
             return null;
         }
@@ -172,9 +173,14 @@ public final class StateStore {
         String condition = expected == null
                 ? "op_type=create"
                 : "if_seq_no=" + expected.version().seqNo() + "&if_primary_term=" + expected.version().primaryTerm();
-        var answer = cluster.send("PUT", PATH + "/_doc/" + id + "?pipeline=_none&timeout=10s&" + condition,
-                StoredJson.write(value));
+        var answer =
+                cluster.send("PUT", pathOf(id) + "?pipeline=_none&timeout=10s&" + condition, StoredJson.write(value));
         return answer.status() == 409 ? null : new Stored<>(value, version(answer.orThrow()));
+    }
+
+    /** An id may come from a stored link, so it is encoded. */
+    private static String pathOf(String id) {
+        return PATH + "/_doc" + Cluster.path(id);
     }
 
     private static Write.Unchanged version(JsonNode document) {

@@ -5,12 +5,14 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
 import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.bulk.WriteOutcome;
+import io.evenkeel.elasticsearch.client.Answer;
 import io.evenkeel.elasticsearch.index.ShardResponses;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.SeqNoRange;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
+import java.util.List;
 import java.util.Map;
 
 /** The hidden index in which a cluster keeps its unreplicated writes. They do not expire. */
@@ -26,7 +28,8 @@ public record UnreplicatedStore(Cluster cluster) {
 
     @FunctionalInterface
     public interface Visitor {
-        void visit(String key, UnreplicatedWrite write) throws ClusterException, InterruptedException;
+        /** @param stored the document that has the write, for {@link #remove} */
+        void visit(Hit stored, UnreplicatedWrite write) throws ClusterException, InterruptedException;
     }
 
     /** @param writes by a key that is the same if a rewind is repeated */
@@ -51,8 +54,8 @@ public record UnreplicatedStore(Cluster cluster) {
 
     public long count(ServiceId service) throws ClusterException {
         var answer = cluster.client()
-                .post(PATH + "/_search?" + Searchable.OPTIONS,
-                        Map.of("query", query(service), "size", 0, "track_total_hits", true));
+                .search(PATH + "/_search?" + Searchable.OPTIONS,
+                        Map.of("query", query(service), "size", 0, "track_total_hits", true), false);
         return answer.isIndexNotFound()
                 ? 0
                 : ShardResponses.requireAll(answer, Registry.UNREPLICATED).at("/hits/total/value").asLong();
@@ -66,10 +69,10 @@ public record UnreplicatedStore(Cluster cluster) {
         }
         var shard = Primary.read(cluster, index, 0);
         refresh();
-        Pager.forDocuments()
+        Pager.forDocuments(cluster)
                 .visit(shard, query(service), SeqNoRange.upTo(shard.stats().maxSeqNo()), PAGE, true, page -> {
                     for (var hit : page) {
-                        visitor.visit(hit.id(), parse(hit));
+                        visitor.visit(hit, parse(hit));
                     }
                 });
     }
@@ -79,11 +82,20 @@ public record UnreplicatedStore(Cluster cluster) {
                 hit.id() + " of " + Registry.UNREPLICATED + " in " + cluster.client().name());
     }
 
-    /** {@link #count} shows it after the next refresh. */
-    public void remove(String key) throws ClusterException {
-        var answer = cluster.client().send("DELETE", PATH + "/_doc/" + key, "");
-        if (answer.status() != 404) {
-            answer.orThrow();
+    /**
+     * Removes a saved write, unless another process has removed or replaced it. {@link #count} shows that after the
+     * next refresh. The id is sent in the body, because in a URL a forged one could lead to another index.
+     */
+    public void remove(Hit stored) throws ClusterException {
+        var delete = new Write(stored.id(), null, null, new Write.Unchanged(stored.seqNo(), stored.primaryTerm()));
+        var item = cluster.client()
+                .send("POST", PATH + "/_bulk?timeout=10s",
+                        new BulkRequest(List.of(delete), Registry.UNREPLICATED, false).body())
+                .orThrow()
+                .at("/items/0/delete");
+        int status = item.path("status").asInt();
+        if (status != 404 && status != 409) {
+            new Answer(status, item, cluster.client().name()).orThrow();
         }
     }
 

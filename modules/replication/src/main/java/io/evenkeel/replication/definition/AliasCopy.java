@@ -87,8 +87,11 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
                 // It has moved again since the catalog was read.
                 return true;
             }
-            if (!wanted.equals(inTarget.getOrDefault(index, actions.nullNode()).path(point.alias()))) {
-                clusters.target().index(index).refresh();
+            var actual = inTarget.getOrDefault(index, actions.nullNode()).path(point.alias());
+            if (actual.isMissingNode()) {
+                clusters.target().refresh(index);
+            }
+            if (!wanted.equals(actual)) {
                 actions.addObject().set("add", wanted.deepCopy().put("index", index).put("alias", point.alias()));
             }
         }

@@ -1,6 +1,7 @@
 package io.evenkeel.replication.definition;
 
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.Answer;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.StateStore;
@@ -83,13 +84,6 @@ public record Creation(Clusters clusters, Consumer<String> events) {
             throw FailureCode.UNSUPPORTED_INDEX.exception(
                     "the two versions put the same id into different shards. Use the same version on both sides, and reindex it. Or restore snapshots");
         }
-        // A template of the target may have added aliases.
-        for (String alias : copy.aliases()) {
-            clusters.target()
-                    .client()
-                    .send("DELETE", Cluster.path(name) + "/_alias" + Cluster.path(alias), "")
-                    .orThrow();
-        }
         clusters.store().update(registry -> registry.replaceLink(name, link, link.withCopy(copy)));
         events.accept(name + ": created in the target");
     }
@@ -126,10 +120,8 @@ public record Creation(Clusters clusters, Consumer<String> events) {
         var settings = definition.copiedSettings()
                 .put("index.number_of_routing_shards", source.routingShards())
                 .put("index.translog.durability", "request");
-        var answer = clusters.target()
-                .client()
-                .send("PUT", Cluster.path(source.name()) + "?timeout=20s", "{\"settings\": %s, \"mappings\": %s}"
-                        .formatted(settings, definition.mapping().isObject() ? definition.mapping() : "{}"));
+        var answer = createWithoutTemplates(source.name(), "{\"settings\": %s, \"mappings\": %s}".formatted(settings,
+                definition.mapping().isObject() ? definition.mapping() : "{}"));
         if (!answer.errorType().equals("resource_already_exists_exception")) {
             // The name may still be an alias, which is about to move.
             if (answer.status() == 400 && !answer.errorType().equals("invalid_index_name_exception")) {
@@ -148,11 +140,27 @@ public record Creation(Clusters clusters, Consumer<String> events) {
         return copy;
     }
 
+    private Answer createWithoutTemplates(String name, String body) throws ClusterException {
+        var templates = new TemporaryTemplates(clusters.target());
+        templates.add(name);
+        try {
+            return clusters.target().client().send("PUT", Cluster.path(name) + "?timeout=20s", body);
+        } finally {
+            templates.remove(name);
+        }
+    }
+
     /** Otherwise the search for deletes would look for a document in the wrong shard. */
     private boolean hasSameRouting(IndexMetadata source) throws ClusterException {
-        for (int routing = 0; source.shards() > 1 && routing < ROUTINGS_CHECKED; routing++) {
-            if (!findShards(clusters.source(), source, routing)
-                    .equals(findShards(clusters.target(), source, routing))) {
+        int active = clusters.source().readActive(source).size();
+        if (active == 0) {
+            throw clusters.source().describeUnavailable(0).exception();
+        }
+        // The source names no shard for a routing that leads to a lost one, so it takes more attempts.
+        int routings = source.shards() == 1 ? 0 : ROUTINGS_CHECKED * source.shards() / active;
+        for (int routing = 0; routing < routings; routing++) {
+            if (!findShards(clusters.target(), source, routing)
+                    .containsAll(findShards(clusters.source(), source, routing))) {
                 return false;
             }
         }

@@ -3,7 +3,10 @@ package io.evenkeel.replication.definition;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.definition.ClusterMetadata;
+import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.elasticsearch.index.Digester;
 import io.evenkeel.elasticsearch.index.Storage;
 import io.evenkeel.replication.cluster.Cluster;
@@ -11,12 +14,17 @@ import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the settings and the mapping of one copy current. Thread-safe. */
 public final class IndexDefinition {
 
-    private record Followed(long sourceVersion, long targetVersion, Format format) {}
+    private static final ClusterId SOURCE = new ClusterId("source");
+    private static final ClusterId TARGET = new ClusterId("target");
+
+    private record Followed(long sourceVersion, long targetVersion, Format format, List<String> differences,
+            List<String> pipelines) {}
 
     private final Clusters clusters;
     private volatile @Nullable Followed followed;
@@ -30,6 +38,24 @@ public final class IndexDefinition {
         return last != null && source.version() <= last.sourceVersion() && copy.version() <= last.targetVersion();
     }
 
+    /** Whether writes to the copy become searchable without a request. True before the first {@link #follow}. */
+    public boolean refreshesItself() {
+        var last = followed;
+        return last == null || last.format().refreshesItself();
+    }
+
+    /** What still differed after the last {@link #follow}, such as a field or a setting that only one index has. */
+    public List<String> differences() {
+        var last = followed;
+        return last == null ? List.of() : last.differences();
+    }
+
+    /** The {@linkplain ClusterMetadata paths} of the pipelines that the index named at the last {@link #follow}. */
+    public List<String> pipelines() {
+        var last = followed;
+        return last == null ? List.of() : last.pipelines();
+    }
+
     /** Call it between reading documents and writing them, so that the target never guesses the type of a field. */
     public synchronized Format follow(IndexMetadata source, IndexMetadata copy) throws ClusterException {
         if (!isCurrent(source, copy)) {
@@ -40,19 +66,30 @@ public final class IndexDefinition {
                 change(copy, "settings", settings);
                 actual = clusters.target().readDefinition(copy);
             }
-            var inherited = actual.findRefusal();
-            if (inherited.isPresent()) {
+            var refusal = actual.findRefusal();
+            if (refusal.isPresent()) {
                 throw FailureCode.DEFINITION_CONFLICT
-                        .exception("a template or a person in the target has changed the copy: "
-                                + inherited.get().cause() + ". Undo that");
+                        .exception("the copy was changed in the target: " + refusal.get().cause() + ". Undo that");
             }
             var mapping = wanted.mappingFor(actual);
             if (mapping.isPresent()) {
                 change(copy, "mapping", mapping.get());
+                actual = clusters.target().readDefinition(copy);
             }
-            followed = new Followed(source.version(), copy.version(), format(wanted, source, copy));
+            followed = new Followed(source.version(), copy.version(), format(wanted, source, copy),
+                    describeDifferences(wanted, actual), ClusterMetadata.findPipelines(wanted.tree()).toList());
         }
         return requireNonNull(followed).format();
+    }
+
+    private static List<String> describeDifferences(Definition wanted, Definition actual) {
+        var unknown = wanted.findUnknownSettings(actual).stream().map("settings."::concat).toList();
+        return DefinitionComparison.compare(wanted.tree(), wanted.mapping(), actual.tree(), actual.mapping())
+                .stream()
+                .map(difference -> difference.describe(SOURCE, TARGET) + (unknown.contains(difference.path())
+                        ? ". Replication does not know this setting, so it does not copy it. Set it in the target"
+                        : ". Make the same change in both clusters, or resync the index with --refill"))
+                .toList();
     }
 
     /** Changes nothing. The source is null if it has deleted the index. */

@@ -155,7 +155,8 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
                     .stream()
                     .filter(isCaughtUp)
                     .findFirst();
-            if (successor.isPresent() && Expiry.isDue(copy, clusters.clock().instant(), target.readDiskUsed())
+            if (successor.isPresent() && rules.selection().covers(copy)
+                    && Expiry.isDue(copy, clusters.clock().instant(), target.readDiskUsed())
                     && Expiry.isComplete(target.count(successor.get()), target.count(copy.keptAs()))) {
                 target.client().send("DELETE", Cluster.path(copy.keptAs()), "").orThrow();
                 events.accept(copy.keptAs() + ": expired and deleted, because " + successor.get() + " has replaced it");

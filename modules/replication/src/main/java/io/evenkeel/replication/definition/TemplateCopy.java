@@ -8,6 +8,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.Sources;
 import io.evenkeel.elasticsearch.definition.Canonical;
 import io.evenkeel.elasticsearch.definition.ClusterMetadata;
+import io.evenkeel.elasticsearch.definition.ReservedNames;
 import io.evenkeel.elasticsearch.index.Digester;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
@@ -15,145 +16,204 @@ import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FailureCode.Effect;
+import io.evenkeel.replication.rules.RetiredCopy;
+import io.evenkeel.replication.rules.Selection;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Copies the templates and the ingest pipelines of some indices. It replaces only what it has written itself. For one
- * use.
+ * Copies the templates and pipelines of the selected indices. Not reusable: create an instance for each run.
+ *
+ * <p>
+ * Templates and pipelines are shared by a whole cluster, so it takes care that no other index of the target is
+ * affected. It copies a template only if all its patterns are inside the selection. It replaces only what it has
+ * written itself, and nothing that indices or templates outside the selection use.
  */
 public final class TemplateCopy {
 
-    private static final String PIPELINE = "pipelines.";
-    /** By the first part of a path of {@link ClusterMetadata}. */
-    private static final Map<String, String> APIS = Map.of("pipelines", "/_ingest/pipeline", "component_template",
-            "/_component_template", "index_template", "/_index_template", "templates", "/_template");
+    /** By the kind of a path of {@link ClusterMetadata}. */
+    private static final Map<String, String> APIS =
+            Map.of("pipelines", "/_ingest/pipeline", "search_pipelines", "/_search/pipeline", "component_template",
+                    "/_component_template", "index_template", "/_index_template", "templates", "/_template");
     /** The engine sets them, and refuses them in a request. */
     private static final List<String> DATES =
             List.of("created_date", "created_date_millis", "modified_date", "modified_date_millis");
 
     /**
      * @param copied the paths, such as {@code index_template.shop}
-     * @param problems why some could not be copied
+     * @param current the paths that the target now has as the source has them, with all that they use
+     * @param problems why some could not be copied, and what to do
      */
-    public record Result(List<String> copied, List<String> problems) {}
+    public record Result(List<String> copied, Set<String> current, List<String> problems) {}
 
     private final Clusters clusters;
+    private final Selection selection;
     private final ClusterMetadata source;
     private final ClusterMetadata target;
-    /** Each after those that it needs. */
-    private final Set<String> paths = new LinkedHashSet<>();
-    private final Set<String> visited = new HashSet<>();
+    private final Result result = new Result(new ArrayList<>(), new HashSet<>(), new ArrayList<>());
 
-    public TemplateCopy(Clusters clusters) throws ClusterException {
+    public TemplateCopy(Clusters clusters, Selection selection) throws ClusterException {
         this.clusters = clusters;
+        this.selection = selection;
         source = ClusterMetadata.read(clusters.source().client());
         target = ClusterMetadata.read(clusters.target().client());
     }
 
-    /** @param patterns for the templates of future indices */
-    public Result copy(Collection<String> indices, Collection<String> patterns, boolean isDryRun)
-            throws ClusterException {
-        clusters.source().readDefaultPipelines(indices).forEach(this::addPipeline);
-        Stream.concat(indices.stream(), patterns.stream()).forEach(this::addTemplates);
-        var result = new Result(new ArrayList<>(), new ArrayList<>());
+    /** @param indices those that have a copy. Without any, the URLs may be swapped, so it copies nothing */
+    public Result copy(Collection<String> indices, boolean isDryRun) throws ClusterException {
+        if (indices.isEmpty()) {
+            return result;
+        }
+        // The patterns find the templates of future indices.
+        var templates = Stream.concat(indices.stream(), selection.patterns().stream())
+                .flatMap(this::findTemplates)
+                .distinct()
+                .toList();
+        var pipelines = clusters.source().readPipelines(indices).values().stream().flatMap(List::stream);
+        var paths = source
+                .withDependencies(Stream.concat(pipelines, templates.stream().filter(path -> isInside(source, path))));
+        var failed = new HashSet<String>();
         for (String path : paths) {
             try {
-                if (copy(path, isDryRun)) {
-                    result.copied().add(path);
+                copy(path, indices, isDryRun);
+            } catch (ClusterException refused) {
+                if (Failure.of(refused).effect() == Effect.RETRY) {
+                    throw refused;
                 }
-            } catch (ClusterException failed) {
-                if (Failure.of(failed).effect() == Effect.RETRY) {
-                    throw failed;
-                }
-                result.problems().add(path + " is not copied: " + failed.getMessage());
+                failed.add(path);
+                result.problems().add(path + " is not copied: " + refused.getMessage());
+            }
+            if (Collections.disjoint(source.withDependencies(Stream.of(path)), failed)) {
+                result.current().add(path);
             }
         }
+        templates.stream().filter(path -> !paths.contains(path)).forEach(path -> reportOutside(path, paths));
         return result;
     }
 
-    private void addTemplates(String index) {
+    /** Templates for logs would bring their lifecycle and their data stream, which replication leaves out. */
+    private Stream<String> findTemplates(String index) {
         var found = source.findTemplates(index).toList();
-        // Templates for logs would bring their lifecycle and their data stream, which replication leaves out.
-        if (found.stream()
-                .noneMatch(path -> source.template(path).has("data_stream")
-                        || content(source.template(path)).findRefusal().isPresent())) {
-            for (String path : found.reversed()) {
-                Optional.ofNullable(content(source.template(path)).settings().get("default_pipeline"))
-                        .ifPresent(id -> addPipeline(id.asText()));
-                paths.add(path);
+        boolean isRefused = found.stream()
+                .map(source::find)
+                .anyMatch(template -> template.has("data_stream") || content(template).findRefusal().isPresent());
+        return found.stream().filter(path -> !isRefused && !source.patternsOf(path).isEmpty());
+    }
+
+    private boolean isInside(ClusterMetadata cluster, String path) {
+        return cluster.patternsOf(path).stream().allMatch(selection::includes);
+    }
+
+    /** @param handled the paths that are copied or reported anyway */
+    private void reportOutside(String template, Set<String> handled) {
+        var differing = source.withDependencies(Stream.of(template))
+                .stream()
+                .filter(path -> !handled.contains(path) && differs(path))
+                .toList();
+        var outside = source.patternsOf(template).stream().filter(pattern -> !selection.includes(pattern)).toList();
+        if (!differing.isEmpty()) {
+            result.problems()
+                    .add(template + " is not copied, because it also applies to indices outside the selection: "
+                            + String.join(", ", outside) + ". Create " + String.join(", ", differing)
+                            + " in the target as in the source, or select those indices too");
+        }
+    }
+
+    private boolean differs(String path) {
+        var wanted = find(source, path);
+        var actual = find(target, path);
+        return !wanted.isMissingNode() && !Canonical.isBuiltIn(wanted)
+                && !ReservedNames.contains(ClusterMetadata.nameOf(path))
+                && (actual.isMissingNode() || digest(path, actual) != digest(path, wanted));
+    }
+
+    private void copy(String path, Collection<String> indices, boolean isDryRun) throws ClusterException {
+        var wanted = find(source, path);
+        var actual = find(target, path);
+        if (differs(path)) {
+            var digests = Stream.of(actual, wanted)
+                    .filter(definition -> !definition.isMissingNode())
+                    .map(definition -> digest(path, definition))
+                    .toList();
+            if (!actual.isMissingNode()) {
+                requireOwn(path, digests.getFirst());
+            }
+            requireNoOtherUser(path, indices);
+            if (!isDryRun) {
+                clusters.store().update(registry -> registry.withDefinition(path, digests));
+                put(path, wanted);
+            }
+            result.copied().add(path);
+        }
+        var unknown = content(wanted).findUnknownSettings(content(actual));
+        if (!unknown.isEmpty()) {
+            result.problems()
+                    .add(path + " has settings that replication does not know, and so does not copy: "
+                            + String.join(", ", unknown) + ". Add them to the template in the target");
+        }
+    }
+
+    private void requireOwn(String path, long digest) throws ClusterException {
+        var written = clusters.store().readRegistry().definitions().getOrDefault(path, List.of());
+        if (!written.contains(digest) || !isInside(target, path)) {
+            throw FailureCode.BLOCKED.exception(
+                    "the target has its own, which differs. Change it there, or delete it there to get the copy");
+        }
+    }
+
+    /** A missing pipeline may be created, because two replications can need the same one. */
+    private void requireNoOtherUser(String path, Collection<String> indices) throws ClusterException {
+        boolean isPipeline = ClusterMetadata.isPipeline(path);
+        if (isPipeline && target.find(path).isMissingNode()) {
+            return;
+        }
+        var others = new TreeMap<String, List<String>>();
+        target.listTemplates().filter(each -> !isInside(target, each)).forEach(each -> others.put(each, List.of(each)));
+        if (isPipeline) {
+            clusters.target().readPipelines(List.of("*")).forEach((index, used) -> {
+                if (!indices.contains(index) && !selection.includes(index) && !index.startsWith(RetiredCopy.PREFIX)) {
+                    others.put(index, used);
+                }
+            });
+        }
+        for (var other : others.entrySet()) {
+            if (target.withDependencies(other.getValue().stream()).contains(path)) {
+                throw FailureCode.BLOCKED.exception("in the target, " + other.getKey()
+                        + " uses it too, and is outside the selection. Make the same change in the target");
             }
         }
     }
 
-    private void addPipeline(String id) {
-        if (visited.add(id)) {
-            source.findCalls(id).forEach(this::addPipeline);
-            paths.add(PIPELINE + id);
-        }
-    }
-
-    /** Returns false if there is nothing to do. */
-    private boolean copy(String path, boolean isDryRun) throws ClusterException {
-        var wanted = find(source, path);
-        var actual = find(target, path);
-        if (wanted.isMissingNode() || Canonical.isBuiltIn(wanted)) {
-            return false;
-        }
-        long digest = digest(path, wanted);
-        var digests = actual.isMissingNode() ? List.of(digest) : List.of(digest(path, actual), digest);
-        if (digests.size() == 2 && digests.getFirst() == digest) {
-            return false;
-        }
-        if (digests.size() == 2 && !clusters.store()
-                .readRegistry()
-                .definitions()
-                .getOrDefault(path, List.of())
-                .contains(digests.getFirst())) {
-            throw FailureCode.BLOCKED.exception(
-                    "the target has its own, which differs. Change it there, or delete it there to get the copy");
-        }
-        if (!isDryRun) {
-            clusters.store().update(registry -> registry.withDefinition(path, digests));
-            int dot = path.indexOf('.');
-            clusters.target()
-                    .client()
-                    .send("PUT", APIS.get(path.substring(0, dot)) + Cluster.path(path.substring(dot + 1)),
-                            request(path, wanted).toString())
-                    .orThrow();
-        }
-        return true;
-    }
-
-    private static JsonNode find(ClusterMetadata cluster, String path) {
-        return Sources.asTree(path.startsWith(PIPELINE)
-                ? cluster.pipeline(path.substring(PIPELINE.length()))
-                : cluster.template(path));
-    }
-
-    private static long digest(String path, JsonNode definition) {
-        var canonical = path.startsWith(PIPELINE)
-                ? Canonical.pipeline(definition)
-                : Canonical.template(definition).set("copied", content(definition).copiedSettings());
-        return Digester.PLAIN.digest(canonical.toString().getBytes(UTF_8)).digest();
-    }
-
-    private static ObjectNode request(String path, JsonNode definition) {
+    private void put(String path, JsonNode definition) throws ClusterException {
         var request = ((ObjectNode) definition.deepCopy()).remove(DATES);
-        if (!path.startsWith(PIPELINE) && (path.startsWith("templates.") || request.has("template"))) {
+        if (ClusterMetadata.kindOf(path).equals("templates") || request.has("template")) {
             var body = request.has("template") ? request.withObjectProperty("template") : request;
             var content = content(definition);
             body.set("settings", content.copiedSettings());
             body.set("mappings", content.mapping().isObject() ? content.mapping() : body.objectNode());
+            body.set("aliases", Canonical.aliases(body.path("aliases")));
         }
-        return request;
+        String url = APIS.get(ClusterMetadata.kindOf(path)) + Cluster.path(ClusterMetadata.nameOf(path));
+        clusters.target().client().send("PUT", url, request.toString()).orThrow();
+    }
+
+    private static JsonNode find(ClusterMetadata cluster, String path) {
+        return Sources.asTree(cluster.find(path));
+    }
+
+    /** Covers only what {@link #put} writes. */
+    private static long digest(String path, JsonNode definition) {
+        var canonical = ClusterMetadata.isPipeline(path)
+                ? Canonical.pipeline(definition)
+                : Canonical.template(definition).set("settings", content(definition).copiedSettings());
+        return Digester.PLAIN.digest(canonical.toString().getBytes(UTF_8)).digest();
     }
 
     private static Definition content(JsonNode template) {

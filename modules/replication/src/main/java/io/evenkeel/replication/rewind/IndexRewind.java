@@ -78,7 +78,7 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
             var leader = back == null ? inSource : inTarget;
             var follower = back == null ? inTarget : inSource;
             if (leader != null && (!known.source().isKeptBy(leader.stats())
-                    || leader.hasReused(known.source().copiedUpTo(), known.source().term()))) {
+                    || leader.hasReused(known.source().highestCopied(), known.source().term()))) {
                 return describeLoss(leader);
             }
             if (follower != null && !known.target().isKeptBy(follower.stats())) {

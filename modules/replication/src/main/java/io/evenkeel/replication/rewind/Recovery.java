@@ -13,6 +13,7 @@ import io.evenkeel.replication.cluster.Searchable;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
 import java.util.HashMap;
 import java.util.List;
@@ -39,19 +40,21 @@ public final class Recovery {
 
     /**
      * @param state after the call
-     * @param error why the active cluster has rejected it; otherwise null
+     * @param error why the active cluster has rejected it, or why it is ignored; otherwise null
      */
     public record Judged(UnreplicatedWrite write, UnreplicatedWrite.State state, @Nullable String error) {}
 
     private final ServiceId service;
+    private final Selection selection;
     private final Cluster active;
     private final Cluster inactive;
     private final Progress progress;
     /** By the UUID of the index. */
     private final Map<String, Storage> storages = new HashMap<>();
 
-    public Recovery(ServiceId service, Cluster active, Cluster inactive, Progress progress) {
+    public Recovery(ServiceId service, Selection selection, Cluster active, Cluster inactive, Progress progress) {
         this.service = service;
+        this.selection = selection;
         this.active = active;
         this.inactive = inactive;
         this.progress = progress;
@@ -63,11 +66,11 @@ public final class Recovery {
         var done = new AtomicLong();
         for (var saver : List.of(inactive, active)) {
             var store = new UnreplicatedStore(saver);
-            store.forEach(service, (key, write) -> {
+            store.forEach(service, (stored, write) -> {
                 var judged = recover(write, saver.equals(active) ? inactive : active, mode);
                 listener.accept(judged);
                 if (mode == Mode.DISCARD || (mode != Mode.LIST && judged.state() == UnreplicatedWrite.State.APPLIED)) {
-                    store.remove(key);
+                    store.remove(stored);
                 }
                 progress.report("unreplicated writes", Math.min(done.incrementAndGet(), total), total);
             });
@@ -77,6 +80,9 @@ public final class Recovery {
 
     /** @param other the cluster that has not saved it */
     private Judged recover(UnreplicatedWrite write, Cluster other, Mode mode) throws ClusterException {
+        if (!Selection.isIndexName(write.index())) {
+            return ignore(write);
+        }
         var catalog = active.readCatalog(Set.of(write.index()));
         var known = (other.equals(active) ? catalog : other.readCatalog(Set.of(write.index()))).find(write.index(),
                 write.otherIndex());
@@ -85,12 +91,21 @@ public final class Recovery {
                 || !index.aliases().containsAll(write.aliases())) {
             return new Judged(write, UnreplicatedWrite.State.CONFLICT, null);
         }
+        if (selection.findPattern(index).isEmpty() || selection.findRefusal(index).isPresent()) {
+            return ignore(write);
+        }
         var inActive = get(active, index, write);
         var state = write.judge(other.equals(active) ? inActive : get(other, known, write), inActive,
                 readStorage(active, index).digesterWith(readStorage(other, known)));
         boolean applies = (state == UnreplicatedWrite.State.PENDING && (mode == Mode.APPLY || mode == Mode.CREATE))
                 || (state == UnreplicatedWrite.State.MISSING && mode == Mode.CREATE);
         return applies ? apply(write, index, inActive, state) : new Judged(write, state, null);
+    }
+
+    /** Whoever can write the hidden index could otherwise change any document with the privileges of this command. */
+    private Judged ignore(UnreplicatedWrite write) {
+        return new Judged(write, UnreplicatedWrite.State.CONFLICT,
+                "ignored, because " + service + " does not replicate this index");
     }
 
     private Judged apply(UnreplicatedWrite write, IndexMetadata index, @Nullable Hit replaced,

@@ -12,6 +12,7 @@ import io.evenkeel.replication.cluster.Limits;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.Creation;
+import io.evenkeel.replication.definition.TemporaryTemplates;
 import io.evenkeel.replication.rules.Expiry;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
@@ -78,14 +79,14 @@ public final class Rewind {
                 .filter(IndexMetadata::isOpen)
                 .toList();
         var stats = clusters.target().readStats(indices);
-        if (stats.size() < indices.size()) {
+        if (indices.stream().anyMatch(index -> stats.getOrDefault(index.uuid(), Map.of()).size() < index.shards())) {
             throw FailureCode.TRANSIENT
                     .exception("a shard has no active primary in " + clusters.target().client().name());
         }
         return stats.entrySet()
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey,
-                        index -> index.getValue().stream().mapToLong(shard -> shard.maxSeqNo() + 1).sum()));
+                        index -> index.getValue().values().stream().mapToLong(shard -> shard.maxSeqNo() + 1).sum()));
     }
 
     /**
@@ -201,6 +202,8 @@ public final class Rewind {
                 .writeReport(service, rules.forward().selection(), Report.waiting(clusters.clock().instant(),
                         ReplicationReading.State.REWINDING, "the unreplicated writes are being saved"));
         new UnreplicatedStore(clusters.target()).save(hidden);
+        // A writer may have died while it created a copy in the cluster that is active now.
+        new TemporaryTemplates(clusters.source()).removeLeftovers(rules.forward().selection()::includes);
         // The next attempt after a crash continues only if an index still has a link. So refill those indices last.
         refills.sort(Comparator.comparing(name -> rules.findBack(name) != null));
         for (String name : refills) {

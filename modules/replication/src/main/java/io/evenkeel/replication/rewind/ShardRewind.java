@@ -1,13 +1,13 @@
 package io.evenkeel.replication.rewind;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.replication.cluster.Clusters;
-import io.evenkeel.replication.cluster.Pager;
 import io.evenkeel.replication.cluster.PointInTime;
 import io.evenkeel.replication.cluster.Primary;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
@@ -18,7 +18,6 @@ import io.evenkeel.replication.rules.Listing;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.SeqNoRange;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -77,8 +76,7 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
         };
         try (var inTarget = open(target); var inSource = source == null ? null : open(source)) {
             Listing.Visitor writes = page -> keepingIds.visit(findWrites(page, inSource));
-            inTarget.list(List.of(SeqNoRange.above(fork.position().target().ownUpTo())), Pager.forDocuments(),
-                    format.inTarget(), writes);
+            inTarget.read(SeqNoRange.above(fork.position().target().ownUpTo()), format.inTarget(), writes);
             for (var part : fork.differing()
                     .stream()
                     .map(DocumentId::id)
@@ -105,7 +103,7 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
     }
 
     private PointInTime open(Primary shard) throws ClusterException {
-        shard.cluster().index(shard.index().name()).refresh();
+        shard.refresh();
         return new PointInTime(shard, format.maxHits(), clusters.limits());
     }
 
@@ -118,24 +116,34 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
 
     private Map<String, UnreplicatedWrite> findWrites(List<Hit> page, @Nullable PointInTime inSource)
             throws ClusterException, InterruptedException {
-        var others = new HashMap<String, Hit>();
-        if (inSource != null) {
-            inSource.read(page.stream().map(Hit::id).toList(), format.inSource(),
-                    hits -> hits.forEach(hit -> others.put(hit.id(), hit)));
-        }
+        var unpaired = new LinkedHashMap<String, Hit>();
+        page.forEach(hit -> unpaired.put(hit.id(), hit));
         var writes = new LinkedHashMap<String, UnreplicatedWrite>();
-        for (var hit : page) {
-            byte[] document = hit.source();
-            if (document == null || document.length > UnreplicatedStore.LARGEST_DOCUMENT) {
-                throw FailureCode.REWIND_IMPOSSIBLE.exception("document " + hit.id() + " of " + target.index().name()
-                        + " is too large to save. Save a copy, then delete it in " + clusters.target().client().name());
-            }
-            var other = others.get(hit.id());
-            if (other == null || !other.matches(hit.routing(), document, format.digester())) {
-                writes.put(key(hit), describe(hit, document, other));
-            }
+        // The other versions may be far larger than this page, so only one page of them is in memory at a time.
+        if (inSource != null) {
+            inSource.read(List.copyOf(unpaired.keySet()), format.inSource(), others -> {
+                for (var other : others) {
+                    addIfUnreplicated(requireNonNull(unpaired.remove(other.id())), other, writes);
+                }
+            });
+        }
+        for (var hit : unpaired.values()) {
+            addIfUnreplicated(hit, null, writes);
         }
         return writes;
+    }
+
+    private void addIfUnreplicated(Hit hit, @Nullable Hit other, Map<String, UnreplicatedWrite> writes)
+            throws ClusterException {
+        byte[] document = hit.source();
+        if (document == null || document.length > UnreplicatedStore.LARGEST_DOCUMENT) {
+            throw FailureCode.REWIND_IMPOSSIBLE.exception("document " + hit.id() + " of " + target.index().name()
+                    + " is too large to save, or is not JSON in UTF-8. Save a copy, then delete it in "
+                    + clusters.target().client().name());
+        }
+        if (other == null || !other.matches(hit.routing(), document, format.digester())) {
+            writes.put(key(hit), describe(hit, document, other));
+        }
     }
 
     private Map<String, UnreplicatedWrite> findDeletes(List<Hit> page, PointInTime inTarget) throws ClusterException {

@@ -2,7 +2,7 @@ package io.evenkeel.replication.rules;
 
 import static java.util.Objects.requireNonNull;
 
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.elasticsearch.definition.ReservedNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps
         for (String alias : aliases) {
             var wanted = inSource.getOrDefault(alias, Set.of());
             var present = inTarget.getOrDefault(alias, Set.of());
-            if (!alias.startsWith(Mark.ALIAS_PREFIX)
+            if (!ReservedNames.contains(alias)
                     && Stream.concat(wanted.stream(), present.stream()).anyMatch(steps::containsKey)) {
                 decisions.add(decide(alias, wanted, present));
             }
@@ -49,8 +49,18 @@ public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps
         return decisions;
     }
 
+    /** Whether the alias stands for other selected indices in the target than in the source. */
+    public boolean differs(String alias) {
+        return !select(source.aliases().getOrDefault(alias, Set.of()), steps::containsKey)
+                .equals(select(target.aliases().getOrDefault(alias, Set.of()), steps::containsKey));
+    }
+
     private Decision decide(String alias, Set<String> inSource, Set<String> inTarget) {
         var wanted = select(inSource, steps::containsKey);
+        // A closed index cannot catch up, and returns no documents in the source either. The others do not wait for it.
+        if (wanted.stream().anyMatch(this::isOpen)) {
+            wanted.removeIf(index -> !isOpen(index) && !inTarget.contains(index));
+        }
         var foreign = select(inTarget, index -> !steps.containsKey(index) && !inSource.contains(index));
         if (!foreign.isEmpty() && !inTarget.containsAll(wanted)) {
             return new Conflict(alias, foreign.getFirst());
@@ -59,10 +69,19 @@ public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps
             return steps.containsKey(alias) ? new Wait(alias, Set.of(alias)) : new Conflict(alias, alias);
         }
         var removed = select(inTarget, index -> steps.containsKey(index) && !wanted.contains(index));
-        var awaited = select(wanted, index -> !(steps.get(index) instanceof Step.Follow)
-                || !(inTarget.contains(index) || isReady.test(index)));
+        var awaited = select(wanted, index -> !mayHaveAlias(index, inTarget.contains(index)));
         awaited.addAll(select(removed, index -> !mayLoseAliases(requireNonNull(steps.get(index)))));
         return awaited.isEmpty() ? new Point(alias, wanted, removed) : new Wait(alias, awaited);
+    }
+
+    private boolean isOpen(String index) {
+        return requireNonNull(source.indices().get(index)).isOpen();
+    }
+
+    /** The copy of a closed index keeps an alias that it has, so that the alias can move its write index. */
+    private boolean mayHaveAlias(String index, boolean hasIt) {
+        var step = steps.get(index);
+        return step instanceof Step.Follow ? hasIt || isReady.test(index) : step instanceof Step.Wait && hasIt;
     }
 
     private static boolean mayLoseAliases(Step step) {

@@ -4,27 +4,22 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.elasticsearch.client.Sources;
-import io.evenkeel.elasticsearch.definition.Canonical;
+import io.evenkeel.elasticsearch.definition.IndexSettings;
 import io.evenkeel.elasticsearch.index.Storage;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
  * The settings and the mapping of an index or a template.
  *
- * @param settings by their names below {@code index}, such as {@code sort.field}
+ * @param tree the settings below {@code index}, as the cluster has returned them
  */
-public record Definition(SortedMap<String, JsonNode> settings, JsonNode mapping) {
+public record Definition(JsonNode tree, JsonNode mapping) {
 
-    /** Not blocks, allocation, replicas or tuning: they belong to a cluster. Nor what the engine sets by itself. */
-    private static final Pattern COPIED =
-            Pattern.compile("number_of_shards|routing_partition_size|hidden|mode|codec|refresh_interval"
-                    + "|(search\\.)?default_pipeline|final_pipeline|knn(\\.algo_param\\..+)?|max_[a-z_]+"
-                    + "|(analysis|analyze|similarity|sort|mapping|highlight|query|query_string|percolator)\\..+");
     private static final Pattern LIFECYCLE = Pattern.compile(
             "lifecycle\\.name|(plugins|opendistro)\\.index_state_management\\.(policy_id|rollover_alias|auto_manage)");
     private static final String USE_THE_QUEUE = "Write it through the queue, or restore snapshots";
@@ -35,25 +30,20 @@ public record Definition(SortedMap<String, JsonNode> settings, JsonNode mapping)
     /** @param described has {@code settings} and {@code mappings}, as in the cluster state */
     public static Definition of(JsonNode described) {
         var tree = Sources.asTree(described);
-        var settings = new TreeMap<String, JsonNode>();
-        flatten("", tree.path("settings"), settings);
         var mappings = tree.path("mappings");
-        return new Definition(settings, mappings.has("_doc") ? mappings.path("_doc") : mappings);
+        return new Definition(tree.at("/settings/index"), mappings.has("_doc") ? mappings.path("_doc") : mappings);
     }
 
-    private static void flatten(String name, JsonNode value, Map<String, JsonNode> found) {
-        if (value.isObject()) {
-            value.forEachEntry((key, child) -> flatten(name + "." + key, child, found));
-        } else if (name.startsWith(".index.")) {
-            found.put(name.substring(".index.".length()), value);
-        }
+    /** By their names below {@code index}, such as {@code sort.field}. */
+    public SortedMap<String, JsonNode> settings() {
+        return IndexSettings.flatten(tree);
     }
 
     /** Empty if its documents can be copied exactly. */
     public Optional<Refusal> findRefusal() {
         var source = mapping.path("_source");
         Refusal refusal = null;
-        if (settings.entrySet()
+        if (settings().entrySet()
                 .stream()
                 .anyMatch(setting -> LIFECYCLE.matcher(setting.getKey()).matches()
                         && !setting.getValue().asText().matches("|false"))) {
@@ -77,13 +67,13 @@ public record Definition(SortedMap<String, JsonNode> settings, JsonNode mapping)
     }
 
     private boolean is(String setting, String pattern) {
-        var value = settings.get(setting);
+        var value = settings().get(setting);
         return value != null && value.asText().toLowerCase(Locale.ROOT).matches(pattern);
     }
 
     /** Of one search. */
     public int maxHits() {
-        return Optional.ofNullable(settings.get("max_result_window"))
+        return Optional.ofNullable(settings().get("max_result_window"))
                 .map(JsonNode::asInt)
                 .orElse(Storage.DEFAULT_MAX_HITS);
     }
@@ -96,22 +86,34 @@ public record Definition(SortedMap<String, JsonNode> settings, JsonNode mapping)
     /** By their full names. */
     public ObjectNode copiedSettings() {
         var copied = JsonNodeFactory.instance.objectNode();
-        settings.forEach((name, value) -> {
-            if (COPIED.matcher(name).matches()) {
+        settings().forEach((name, value) -> {
+            if (IndexSettings.isCopied(name)) {
                 copied.set("index." + name, value);
             }
         });
         return copied;
     }
 
+    /** The settings that {@link IndexSettings} does not know, and that have another value in the other definition. */
+    public List<String> findUnknownSettings(Definition other) {
+        var theirs = other.settings();
+        return settings().entrySet()
+                .stream()
+                .filter(each -> IndexSettings.kindOf(each.getKey()) == IndexSettings.Kind.UNKNOWN
+                        && !each.getValue().equals(theirs.get(each.getKey())))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /** The settings that a copy must change to follow this index. Null resets one. */
     public ObjectNode changesFor(Definition copy) {
         var changes = copiedSettings();
+        var settings = settings();
         copy.settings().forEach((name, value) -> {
             if (value.equals(settings.get(name))) {
                 changes.remove("index." + name);
             } else if (!settings.containsKey(name)
-                    && (Canonical.changesAnswers(name) || name.equals("refresh_interval"))) {
+                    && (IndexSettings.hasDefault(name) || name.equals("refresh_interval"))) {
                 changes.putNull("index." + name);
             }
         });

@@ -10,8 +10,10 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
  */
 public enum FailureCode {
 
-    /** A cluster or a shard is unavailable, or has changed during the attempt. */
+    /** A cluster is unavailable, or something has changed during the attempt. */
     TRANSIENT(Effect.RETRY),
+    /** A shard has no active primary in one of the clusters. The other shards of its index are still copied. */
+    SHARD_UNAVAILABLE(Effect.RETRY),
     /** The target has not accepted a batch, for example because it is busy. */
     BATCH_DEFERRED(Effect.RETRY),
     /** Another process has changed the stored state of the index. */

@@ -8,11 +8,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * A document in a shard.
  *
- * @param source null if it was not asked for, or is too large to read
+ * @param source null if it was not asked for, or is unreadable
  */
 @SuppressWarnings("ArrayRecordComponent") // Hits are never compared.
 public record Hit(String id, @Nullable String routing, long seqNo, long primaryTerm, long version,
         byte @Nullable [] source) {
+
+    /**
+     * Whether an application has chosen its version. An internal one counts the writes, and each of these takes a
+     * number.
+     */
+    public boolean hasExternalVersion() {
+        return version < 1 || version > seqNo + 1;
+    }
 
     public DocumentId documentId() {
         return new DocumentId(id, routing);

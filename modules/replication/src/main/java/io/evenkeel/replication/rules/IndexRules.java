@@ -2,25 +2,74 @@ package io.evenkeel.replication.rules;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the next step for each index. In doubt, the target keeps what it has.
  *
  * @param registry read after the catalog of the target. So it has the link of each copy in that catalog
+ * @param earlier the {@link #names} of the previous poll of this process
  */
-public record IndexRules(Selection selection, Catalog source, Catalog target, Registry registry) {
+public record IndexRules(Selection selection, Catalog source, Catalog target, Registry registry, Set<String> earlier) {
 
     private static final Step.Stop RESTORED = new Step.Stop(FailureCode.SOURCE_LOST_WRITES
             .because("the source was restored from a snapshot, so the target may have newer documents"));
     private static final Step.Stop OTHER_CLUSTER = new Step.Stop(FailureCode.SOURCE_REPLACED
             .because("the source is another cluster than the one that has filled the target"));
 
+    /** For the first poll of a process. */
+    public IndexRules(Selection selection, Catalog source, Catalog target, Registry registry) {
+        this(selection, source, target, registry, Set.of());
+    }
+
+    /** The names that replication may work on: the selected indices of the source, and the copies of earlier ones. */
+    public SortedSet<String> names() {
+        var names = selection.findNames(source);
+        registry.links().forEach((name, link) -> {
+            if (isSelected(name, link)) {
+                names.add(name);
+            }
+        });
+        return names;
+    }
+
     /**
-     * @param name one of {@link Selection#findNames}
+     * Whether a stored link is inside the selection. Whoever can write the registry can make a link name any index, so
+     * the name itself must be selected too: by a pattern, by an alias in either cluster, or at the previous poll.
+     */
+    boolean isSelected(String name, Link link) {
+        return selection.claims(name, link)
+                && (selection.includes(name) || earlier.contains(name) || hasSelected(name));
+    }
+
+    /** Whether either cluster has a selected index of this name. */
+    boolean hasSelected(String name) {
+        return Stream.of(source, target)
+                .flatMap(catalog -> Stream.ofNullable(catalog.indices().get(name)))
+                .anyMatch(index -> selection.findPattern(index).isPresent());
+    }
+
+    /** The stored links that claim an index outside the selection. Those whose index is gone are left out. */
+    public List<String> findIgnored() {
+        return registry.links()
+                .entrySet()
+                .stream()
+                .filter(link -> selection.claims(link.getKey(), link.getValue())
+                        && !isSelected(link.getKey(), link.getValue()))
+                .map(Map.Entry::getKey)
+                .filter(name -> target.indices().containsKey(name) || !Selection.isIndexName(name))
+                .toList();
+    }
+
+    /**
+     * @param name one of {@link #names}
      * @param isReady whether the copy of an index may get its aliases
      */
     public Step next(String name, Predicate<String> isReady) {

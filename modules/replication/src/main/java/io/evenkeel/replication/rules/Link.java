@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ties an index of the source to its copy, which has the same name.
  *
- * @param selectedBy the pattern that has found it. An index that was found by its alias still follows after a swap
+ * @param selectedBy the pattern that has found it. An index that was found by its alias still follows after a swap,
+ *     until the process exits
  * @param sourceVersion of a cluster state that has the index. An older one proves no deletion
  * @param targetUuid null until the copy is created; likewise {@code targetCreatedAt}
  * @param soleAliases those that have stood for this copy alone. An index that takes one over is its successor

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How far one shard is copied. The target stores it, and each change is a conditional write.
  *
- * @param rejected the documents that the target has refused, by id
+ * @param rejected the documents that the target has refused or that are unreadable, by id
  * @param outdated the documents that a rewind has saved, and that must still be replaced by those of the source
  * @param rewoundAt up to this sequence number of the source, the last rewind replaces documents; null without one
  * @param stopped why a person must decide; null while it may be copied
@@ -48,18 +48,40 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
     }
 
     /**
+     * How far the source is copied, in its sequence numbers.
+     *
+     * <p>
+     * An update moves a document to a higher number, and its old version disappears. So a document that keeps changing
+     * can always be above {@code copiedUpTo}, and only {@code writtenUpTo} and {@code deletedUpTo} prove anything about
+     * the target.
+     *
      * @param term the primary term under which the history was last checked
-     * @param copiedUpTo the target has each document whose sequence number in the source is at most this
-     * @param deletedUpTo the same for deletes. While it is lower, a search for deletes is due
+     * @param copiedUpTo the target has each document whose current number is at most this. Reading continues above it
+     * @param highestCopied the highest number that the target may have. It is above {@code copiedUpTo} after a read
+     *     beyond the global checkpoint
+     * @param writtenUpTo the target has each write up to this number, or a newer version of its document, unless the
+     *     document is rejected or the source has deleted it since
+     * @param deletedUpTo the same for deletes. While it is below {@code copiedUpTo}, a search for deletes is due
      */
-    public record Source(String history, long term, long copiedUpTo, long deletedUpTo) {
+    public record Source(String history, long term, long copiedUpTo, long highestCopied, long writtenUpTo,
+            long deletedUpTo) {
 
         public Source {
             requireNonNull(history);
         }
 
+        /** The target has exactly the writes and deletes up to this number. */
+        public static Source at(String history, long term, long seqNo) {
+            return new Source(history, term, seqNo, seqNo, seqNo, seqNo);
+        }
+
         public boolean isKeptBy(ShardStats shard) {
-            return shard.history().equals(history) && shard.maxSeqNo() >= copiedUpTo;
+            return shard.history().equals(history) && shard.maxSeqNo() >= highestCopied;
+        }
+
+        /** The target has both the writes and the deletes up to this number. */
+        public long completeUpTo() {
+            return Math.min(writtenUpTo, deletedUpTo);
         }
     }
 
@@ -83,8 +105,8 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
     public record Rejected(@Nullable String routing, @Nullable String reason) {}
 
     public static Position start(ShardStats source, long term, ShardStats target) {
-        return new Position(new Source(source.history(), term, -1, -1),
-                new Target(target.history(), -1, 0, Claims.NONE), Map.of(), List.of(), null, null);
+        return new Position(Source.at(source.history(), term, -1), new Target(target.history(), -1, 0, Claims.NONE),
+                Map.of(), List.of(), null, null);
     }
 
     /** Why the shards no longer have what this position counts on. Read their statistics after the position. */
@@ -103,10 +125,36 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
                 && inTarget.maxSeqNo() == target.ownUpTo();
     }
 
-    /** @param used how many numbers of the new range have a document in the source. Each other one may be a delete */
-    public Position copied(long upTo, long used, long term) {
-        boolean hasNoDeletes = !mayLackDeletes() && upTo - source.copiedUpTo() == used;
-        return with(new Source(source.history(), term, upTo, hasNoDeletes ? upTo : source.deletedUpTo()));
+    /**
+     * After a page was copied.
+     *
+     * @param upTo the page has all documents between the old position and this number
+     * @param seqNos of the documents in the page, which may be above {@code upTo}
+     */
+    public Position copied(long upTo, List<Long> seqNos) {
+        long next = Math.max(upTo, source.copiedUpTo());
+        // Each number without a document may be a delete.
+        long used = seqNos.stream().filter(new SeqNoRange(source.copiedUpTo(), next)::contains).distinct().count();
+        boolean hasNoDeletes = !mayLackDeletes() && next - source.copiedUpTo() == used;
+        long highest = seqNos.stream().reduce(Math.max(next, source.highestCopied()), Math::max);
+        return with(new Source(source.history(), source.term(), next, highest, source.writtenUpTo(),
+                hasNoDeletes ? next : source.deletedUpTo()));
+    }
+
+    /** After the last page: one without an upper bound, which has had all remaining documents of the shard. */
+    public Position reachedEnd() {
+        return withWrittenUpTo(source.copiedUpTo());
+    }
+
+    private Position withWrittenUpTo(long seqNo) {
+        return with(new Source(source.history(), source.term(), source.copiedUpTo(), source.highestCopied(), seqNo,
+                source.deletedUpTo()));
+    }
+
+    /** After the history of a new primary was checked. */
+    public Position withTerm(long term) {
+        return with(new Source(source.history(), term, source.copiedUpTo(), source.highestCopied(),
+                source.writtenUpTo(), source.deletedUpTo()));
     }
 
     /** Empty if both shards have the same documents. Read their statistics after the position. */
@@ -115,22 +163,27 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
             return Optional.of(stopped.message());
         }
         if (!rejected.isEmpty()) {
-            return Optional.of("the target rejects " + Counts.exact(rejected.size(), "document"));
+            return Optional.of("replication has rejected " + Counts.exact(rejected.size(), "document"));
         }
-        return explains(inSource, term, inTarget) && outdated.isEmpty() && source.deletedUpTo() == inSource.maxSeqNo()
+        return explains(inSource, term, inTarget) && outdated.isEmpty() && source.completeUpTo() == inSource.maxSeqNo()
                 ? Optional.empty()
                 : Optional.of("writes or deletes are not copied yet");
     }
 
     public boolean needsRead(ShardStats inSource) {
-        return source.copiedUpTo() < inSource.checkpoint() || !outdated.isEmpty();
+        return source.writtenUpTo() < inSource.checkpoint() || !outdated.isEmpty();
     }
 
     public boolean mayLackDeletes() {
         return source.deletedUpTo() < source.copiedUpTo();
     }
 
-    /** @param began the position at the start of the search. An audit since then makes another search necessary */
+    /**
+     * Call it only when {@code writtenUpTo} has passed all writes from before the end of the search. The search skips a
+     * document that was deleted and created again, so the target keeps its old version until the new one is copied.
+     *
+     * @param began the position at the start of the search. An audit since then makes another search necessary
+     */
     public Position searchedForDeletes(Position began) {
         return source.deletedUpTo() == began.source().deletedUpTo()
                 ? withDeletedUpTo(began.source().copiedUpTo())
@@ -143,7 +196,8 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
     }
 
     private Position withDeletedUpTo(long seqNo) {
-        return with(new Source(source.history(), source.term(), source.copiedUpTo(), seqNo));
+        return with(new Source(source.history(), source.term(), source.copiedUpTo(), source.highestCopied(),
+                source.writtenUpTo(), seqNo));
     }
 
     /**
@@ -197,13 +251,13 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
      * @param term of the primary of the new source
      */
     public Position turned(long term) {
-        return new Position(new Source(target.history(), term, target.ownUpTo(), target.ownUpTo()),
+        return new Position(Source.at(target.history(), term, target.ownUpTo()),
                 new Target(source.history(), source.copiedUpTo(), 0, Claims.NONE), Map.of(), List.of(), null, REVERSED);
     }
 
     /**
-     * Makes all writes of the target our own, because the unreplicated ones are saved. A search for deletes then checks
-     * the result.
+     * Makes all writes of the target our own, because the unreplicated ones are saved. A read up to the end of the
+     * source and a search for deletes then check the result.
      *
      * @param end the highest sequence number of the target
      * @param documents that it has
@@ -211,16 +265,18 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
      */
     public Position rewound(long end, long documents, Collection<DocumentId> saved) {
         var all = Stream.concat(outdated.stream(), saved.stream()).distinct().toList();
-        var from = isTooMany(all.size()) ? new Source(source.history(), source.term(), -1, -1) : source;
+        var from = isTooMany(all.size())
+                ? new Source(source.history(), source.term(), -1, source.highestCopied(), -1, -1)
+                : source;
         return new Position(from, new Target(target.history(), end, documents, target.claims()), rejected,
                 isTooMany(all.size()) ? List.of() : all,
-                Math.max(source.copiedUpTo(), Objects.requireNonNullElse(rewoundAt, -1L)), null)
+                Math.max(source.copiedUpTo(), Objects.requireNonNullElse(rewoundAt, -1L)), null).withWrittenUpTo(-1)
                 .needingSearchForDeletes();
     }
 
     /** Whether the target may still have writes that a rewind has saved. */
     public boolean awaitsUndo() {
-        return rewoundAt != null && source.deletedUpTo() < rewoundAt;
+        return rewoundAt != null && source.completeUpTo() < rewoundAt;
     }
 
     /** Whether a rewind may forget further ids. */

@@ -2,6 +2,7 @@ package io.evenkeel.replication.rules;
 
 import static java.util.Objects.requireNonNull;
 
+import io.evenkeel.elasticsearch.definition.ReservedNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 public record Registry(Map<String, Link> links, List<RetiredCopy> retired, Map<String, List<Long>> definitions) {
 
     /** The hidden index that has the registry and the positions. */
-    public static final String INDEX = "evenkeel-replication";
+    public static final String INDEX = ReservedNames.REPLICATION_STATE;
     /** The hidden index in which a rewind saves the writes that it undoes. */
-    public static final String UNREPLICATED = "evenkeel-unreplicated";
+    public static final String UNREPLICATED = ReservedNames.UNREPLICATED_WRITES;
     public static final Registry EMPTY = new Registry(Map.of(), List.of(), Map.of());
 
     public Registry {

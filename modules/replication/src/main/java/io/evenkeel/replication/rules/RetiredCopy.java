@@ -2,6 +2,7 @@ package io.evenkeel.replication.rules;
 
 import static java.util.Objects.requireNonNull;
 
+import io.evenkeel.elasticsearch.definition.ReservedNames;
 import java.time.Instant;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RetiredCopy(String name, String uuid, Instant at, @Nullable Link deleted, boolean mayExpire) {
 
-    public static final String PREFIX = "evenkeel-retired-";
+    public static final String PREFIX = ReservedNames.RETIRED_PREFIX;
 
     /** The name of an index has at most 255 bytes, and a character up to 4. */
     private static final int LONGEST_NAME = 55;
@@ -30,9 +31,14 @@ public record RetiredCopy(String name, String uuid, Instant at, @Nullable Link d
         return new RetiredCopy(name, uuid, at, deleted, true);
     }
 
-    /** The name of the clone. */
+    /**
+     * The name of the clone. If the clone can expire, its name has a hash of the pattern that has selected it. So a
+     * forged entry of one selection cannot name the clone of another.
+     */
     public String keptAs() {
         int[] start = name.codePoints().limit(LONGEST_NAME).toArray();
-        return PREFIX + new String(start, 0, start.length) + "-" + HexFormat.of().toHexDigits(uuid.hashCode());
+        String selection = deleted == null ? "" : HexFormat.of().toHexDigits(deleted.selectedBy().hashCode());
+        return PREFIX + new String(start, 0, start.length) + "-" + selection
+                + HexFormat.of().toHexDigits(uuid.hashCode());
     }
 }

@@ -33,8 +33,8 @@ public record RewindRules(IndexRules forward, Registry back) {
     /** By name. Those that need nothing are left out. */
     public SortedMap<String, RewindStep> decide() {
         var selection = forward.selection();
-        var names = new TreeSet<>(selection.findNames(forward.source(), forward.registry()));
-        names.addAll(selection.findNames(forward.target(), Registry.EMPTY));
+        var names = new TreeSet<>(forward.names());
+        names.addAll(selection.findNames(forward.target()));
         back.links().keySet().stream().filter(name -> findBack(name) != null).forEach(names::add);
         boolean isTurning = isTurning();
         var steps = new TreeMap<String, RewindStep>();
@@ -51,10 +51,7 @@ public record RewindRules(IndexRules forward, Registry back) {
     }
 
     private boolean isSelected(String name, Link link) {
-        return forward.selection().patterns().contains(link.selectedBy())
-                || Stream.of(forward.source(), forward.target())
-                        .flatMap(catalog -> Stream.ofNullable(catalog.indices().get(name)))
-                        .anyMatch(index -> forward.selection().findPattern(index).isPresent());
+        return forward.isSelected(name, link) || forward.hasSelected(name);
     }
 
     private Optional<RewindStep> decide(String name, boolean isTurning) {

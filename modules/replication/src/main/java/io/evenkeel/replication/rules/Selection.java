@@ -1,68 +1,89 @@
 package io.evenkeel.replication.rules;
 
-import io.evenkeel.core.decision.event.Mark;
-import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.IndexPattern;
+import io.evenkeel.elasticsearch.definition.ReservedNames;
 import io.evenkeel.elasticsearch.index.Rollover;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Which indices to replicate.
  *
- * @param patterns names of indices or aliases, which may have a {@code *}
+ * @param expressions names or patterns of indices or aliases, each with its exclusions. See {@link IndexPattern}
  * @param queued the names of the indices that a queue fills, or their aliases
  */
-public record Selection(List<String> patterns, Set<String> queued) {
+public record Selection(List<String> expressions, Set<String> queued) {
 
     private static final String BACKING_INDEX = ".ds-";
+    private static final Pattern INDEX_NAME = Pattern.compile("(?![-_+]|\\.+$)[^/\\\\*?\"<>|#,\\s]{1,255}");
+
+    /** The names and patterns without their exclusions. */
+    public List<String> patterns() {
+        return parsed().map(IndexPattern::inclusion).toList();
+    }
+
+    private Stream<IndexPattern> parsed() {
+        return expressions.stream().map(IndexPattern::parse);
+    }
 
     /** The pattern that selects it. As in a search, a {@code *} leaves out hidden indices, but not data streams. */
     public Optional<String> findPattern(IndexMetadata index) {
         if (index.name().startsWith(BACKING_INDEX)) {
             String stream = label(index.name());
-            return patterns.stream()
-                    .filter(pattern -> !stream.startsWith(".") && DirectIndex.matches(pattern, stream))
+            return parsed().filter(pattern -> !ReservedNames.contains(stream) && pattern.selects(stream, Set.of()))
+                    .map(IndexPattern::inclusion)
                     .findFirst();
         }
-        boolean needsExactName = index.isHidden() || isInternal(index.name());
-        return patterns.stream()
+        boolean needsExactName = index.isHidden() || ReservedNames.contains(index.name());
+        return parsed().filter(pattern -> pattern.selects(index.name(), index.aliases()))
+                .map(IndexPattern::inclusion)
                 .filter(pattern -> !(needsExactName && pattern.contains("*")))
-                .filter(pattern -> index.names().anyMatch(name -> DirectIndex.matches(pattern, name)))
                 .findFirst();
     }
 
-    /** The selected indices of the source, and those that were selected before. */
-    public SortedSet<String> findNames(Catalog source, Registry registry) {
-        var names = new TreeSet<String>();
-        source.indices()
+    /** The names of the selected indices of a cluster. */
+    public SortedSet<String> findNames(Catalog cluster) {
+        return cluster.indices()
                 .values()
                 .stream()
                 .filter(index -> findPattern(index).isPresent())
-                .forEach(index -> names.add(index.name()));
-        registry.links().forEach((name, link) -> {
-            if (patterns.contains(link.selectedBy())) {
-                names.add(name);
-            }
-        });
-        return names;
+                .map(IndexMetadata::name)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Whether a stored link says that it belongs to this selection. Stored state alone proves nothing. */
+    boolean claims(String name, Link link) {
+        return parsed().anyMatch(pattern -> pattern.inclusion().equals(link.selectedBy()) && !pattern.excludes(name));
+    }
+
+    /**
+     * Whether the patterns match this name, or everything that this pattern of a template does. It ignores exclusions.
+     */
+    public boolean includes(String nameOrPattern) {
+        return !ReservedNames.contains(nameOrPattern) && parsed().anyMatch(pattern -> pattern.includes(nameOrPattern));
+    }
+
+    /** Its stored pattern can be trusted here, because that is a part of the name of its clone. */
     public boolean covers(RetiredCopy copy) {
-        return patterns.stream()
-                .anyMatch(pattern -> DirectIndex.matches(pattern, copy.name())
-                        || (copy.deleted() != null && copy.deleted().selectedBy().equals(pattern)));
+        return includes(copy.name()) || (copy.deleted() != null && patterns().contains(copy.deleted().selectedBy()));
     }
 
     /** What to ask a cluster for, so that its catalog has these names. */
     public SortedSet<String> covering(Stream<String> names) {
-        var asked = new TreeSet<>(patterns);
-        names.filter(name -> patterns.stream().noneMatch(pattern -> DirectIndex.matches(pattern, name)))
-                .forEach(asked::add);
+        var asked = new TreeSet<>(patterns());
+        names.filter(name -> !includes(name)).forEach(asked::add);
         return asked;
+    }
+
+    /** Whether a text from stored state can be the name of one index, so that it may become a part of a URL. */
+    public static boolean isIndexName(String text) {
+        return INDEX_NAME.matcher(text).matches();
     }
 
     /** The name that a user knows: that of the data stream for a backing index. */
@@ -75,16 +96,11 @@ public record Selection(List<String> patterns, Set<String> queued) {
         if (index.name().startsWith(BACKING_INDEX)) {
             return Optional.of("it is a data stream. Write logs through the queue, with mode: append");
         }
-        if (isInternal(index.name())) {
+        if (ReservedNames.contains(index.name())) {
             return Optional.of("it belongs to the cluster itself, or to Evenkeel. Each cluster has its own");
         }
         return index.names().anyMatch(queued::contains)
                 ? Optional.of("the queue fills it. Fill its copy with evenkeel restore")
                 : Optional.empty();
-    }
-
-    private static boolean isInternal(String name) {
-        return name.startsWith(".") || name.startsWith(RetiredCopy.PREFIX) || name.equals(Mark.CANARY_INDEX)
-                || name.equals(Registry.INDEX) || name.equals(Registry.UNREPLICATED);
     }
 }

@@ -18,7 +18,7 @@ record CatchUp(Clusters clusters, Selection selection) {
     /** The first thing that is missing. */
     Optional<String> findMissing() throws ClusterException {
         var rules = new CatalogReader(clusters, selection, Set.of()).read();
-        for (String name : selection.findNames(rules.source(), rules.registry())) {
+        for (String name : rules.names()) {
             var missing = switch (rules.next(name, _ -> true)) {
                 case Step.Follow(var source, var copy) -> findMissing(source, copy);
                 case Step.Refuse(var failure) -> Optional.of(failure.message());

@@ -85,9 +85,9 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, C
     public void discardUnreplicated(String index) throws ClusterException, InterruptedException {
         for (var cluster : clusters.values()) {
             var store = new UnreplicatedStore(cluster);
-            store.forEach(id(), (key, write) -> {
+            store.forEach(id(), (stored, write) -> {
                 if (write.index().equals(index)) {
-                    store.remove(key);
+                    store.remove(stored);
                 }
             });
             store.refresh();

@@ -56,7 +56,9 @@ final class Reporter {
         hasCaughtUp |= complete != null;
         var worst = status.indices()
                 .stream()
-                .max(Comparator.comparing(Reporter::state).thenComparing(index -> index.failure() != null));
+                .max(Comparator.comparing(Reporter::state)
+                        .thenComparing(index -> index.failure() != null)
+                        .thenComparing(index -> describe(index).isPresent()));
         var problem = worst.flatMap(Reporter::describe)
                 .or(() -> Optional.ofNullable(status.failure()).map(Failure::message))
                 .or(() -> status.problems().stream().findFirst());
@@ -68,7 +70,7 @@ final class Reporter {
     private Optional<Instant> findComplete(IndexStatus index) {
         var before = unknown.contains(index.index()) ? null : known.getOrDefault(index.index(), lastPoll);
         return switch (state(index)) {
-            case COPYING -> Stream.of(index.progress().completeAsOf(), before)
+            case COPYING -> Stream.of(index.progress().completeAsOf(), index.isResync() ? null : before)
                     .filter(Objects::nonNull)
                     .max(Comparator.naturalOrder());
             case SOURCE_LOST, WRITTEN -> Optional.ofNullable(before);
@@ -81,7 +83,7 @@ final class Reporter {
             case STOPPED ->
                 STOPS.getOrDefault(requireNonNull(index.failure()).code(), ReplicationReading.State.STOPPED);
             case REFUSED -> ReplicationReading.State.STOPPED;
-            case FILLING, FOLLOWING, DELETED, WAITING ->
+            case FILLING, FOLLOWING, INCOMPLETE, DELETED, WAITING ->
                 index.hasFewRejected() ? ReplicationReading.State.COPYING : ReplicationReading.State.STOPPED;
         };
     }
@@ -89,7 +91,8 @@ final class Reporter {
     private static Optional<String> describe(IndexStatus index) {
         return Optional.ofNullable(index.failure())
                 .map(Failure::message)
-                .or(() -> index.progress().examples().stream().findFirst().map("the target rejects "::concat))
+                .or(() -> index.progress().examples().stream().findFirst())
+                .or(() -> index.differences().stream().findFirst())
                 .map(reason -> index.index() + ": " + reason);
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * Turns documents and deletes into conditional writes. No I/O.
  *
- * @param documents as the source has them. One without content is too large to read
+ * @param documents as the source has them. One without content is unreadable
  */
 record Batch(Position position, List<Hit> documents, List<DocumentId> deletes) {
 
@@ -29,7 +29,8 @@ record Batch(Position position, List<Hit> documents, List<DocumentId> deletes) {
         var claimed = Stream.concat(position.target().claims().stream().map(Claim::id),
                 position.findDiffering().stream().map(DocumentId::id)).collect(Collectors.toSet());
         return Stream.concat(documents.stream()
-                .filter(hit -> expectsRepeats || hit.version() != 1 || claimed.contains(hit.id()))
+                .filter(hit -> expectsRepeats || hit.version() != 1 || claimed.contains(hit.id())
+                        || hit.seqNo() <= position.source().highestCopied())
                 .map(Hit::documentId), deletes.stream()).toList();
     }
 
@@ -71,7 +72,7 @@ record Batch(Position position, List<Hit> documents, List<DocumentId> deletes) {
         documents.stream()
                 .filter(hit -> hit.source() == null)
                 .forEach(hit -> rejected.put(hit.id(), new Position.Rejected(hit.routing(),
-                        "it is larger than 32 MiB, which replication cannot read")));
+                        "replication cannot read it from the source, because it is larger than 32 MiB or is not JSON in UTF-8")));
         for (int i = 0; i < writes.size(); i++) {
             if (outcomes.get(i) instanceof WriteOutcome.Refused(String reason)) {
                 rejected.put(writes.get(i).id(), new Position.Rejected(writes.get(i).routing(), reason));

@@ -2,8 +2,8 @@ package io.evenkeel.replication.shard;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.index.DocumentId;
-import io.evenkeel.elasticsearch.index.DocumentReader;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.Limits;
 import io.evenkeel.replication.cluster.Pager;
 import io.evenkeel.replication.cluster.PointInTime;
 import io.evenkeel.replication.cluster.Primary;
@@ -18,26 +18,60 @@ import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.SeqNoRange;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 
-/** Follows one shard. One thread may copy while another one searches for deletes. */
+/**
+ * Follows one shard. One thread may copy while another one searches for deletes.
+ *
+ * <p>
+ * A <em>pass</em> reads the global checkpoint, refreshes the source, and copies the documents above the position in the
+ * order of their sequence numbers. It does not stop at the checkpoint, because a document that is updated before each
+ * refresh is always above it. It ends with a page that has no upper bound and is not full. Each document that existed
+ * at the checkpoint has then been read, as it was or in a newer version, unless it was deleted meanwhile.
+ *
+ * <p>
+ * The position still stops at the checkpoint. Above it, a write with a lower number may not be searchable yet, so the
+ * next pass reads those numbers again.
+ */
 public final class ShardCopy {
 
     private static final int IDS_AT_ONCE = 1_000;
+    /**
+     * A pass that is so many numbers above its checkpoint ends without a proof. The next one has a newer checkpoint.
+     */
+    private static final int MAX_ABOVE_CHECKPOINT = 50_000;
+
+    /** @param sourceEnd the highest sequence number of the source when the search had ended */
+    private record FinishedSearch(Position began, long sourceEnd) {}
 
     private final Clusters clusters;
     private final IndexDefinition definition;
     private final int number;
     private final ShardWriter writer;
-    private final Pager pager = Pager.forDocuments();
+    private final Pager pager;
+    /** The numbers above the position whose documents this process has copied. It only avoids repeated writes. */
+    private final NavigableSet<Long> copiedAhead = new TreeSet<>();
+    /** The last search for deletes, until it {@linkplain Position#searchedForDeletes counts}. */
+    private volatile @Nullable FinishedSearch search;
+    private volatile boolean hasExternalVersions;
 
     public ShardCopy(Clusters clusters, IndexDefinition definition, IndexMetadata copy, int number) {
         this.clusters = clusters;
         this.definition = definition;
         this.number = number;
         writer = new ShardWriter(clusters, copy.uuid(), number);
+        pager = Pager.forDocuments(clusters.source());
+    }
+
+    /** Whether this process has copied a document with an external version. */
+    public boolean hasExternalVersions() {
+        return hasExternalVersions;
     }
 
     /** Empty before the first {@link #verify}. */
@@ -50,12 +84,34 @@ public final class ShardCopy {
         return writer.mayBeOutdated();
     }
 
+    /** Reads the position, and throws if it is stopped. Returns false if there is none. It needs no active shard. */
+    public boolean load() throws ClusterException {
+        try {
+            if (writer.load()) {
+                writer.requireNotStopped();
+                return true;
+            }
+        } catch (ClusterException failed) {
+            forgetProgress();
+            throw failed;
+        }
+        forgetProgress();
+        return false;
+    }
+
+    /** Another process or a rewind may have changed the target. */
+    private void forgetProgress() {
+        copiedAhead.clear();
+        search = null;
+    }
+
     /** Reads the position, and checks that both shards have kept their histories. It only writes the position. */
     public void verify(Primary source, Primary target) throws ClusterException {
         synchronized (writer) {
-            writer.load(Position.start(source.stats(), source.term(), target.stats()));
+            if (!load()) {
+                writer.store(Position.start(source.stats(), source.term(), target.stats()));
+            }
             var position = writer.position();
-            writer.requireNotStopped();
             if (position.findLoss(source.stats(), target.stats()).isPresent()
                     || source.term() != position.source().term()) {
                 requireHistories(Primary.read(clusters.source(), source.index(), number),
@@ -70,10 +126,10 @@ public final class ShardCopy {
         if (loss.isPresent()) {
             throw writer.stop(loss.get());
         }
-        if (source.hasReused(known.copiedUpTo(), known.term())) {
+        if (source.hasReused(known.highestCopied(), known.term())) {
             throw writer.stop(Position.SOURCE_LOSS);
         }
-        writer.update(position -> position.copied(known.copiedUpTo(), 0, source.term()));
+        writer.update(position -> position.withTerm(source.term()));
     }
 
     /** Stops if another program has written to the target. */
@@ -83,24 +139,50 @@ public final class ShardCopy {
         }
     }
 
-    /** Copies the documents up to the global checkpoint. Refresh the source between reading that and this call. */
-    public void copy(Primary source, Primary target) throws ClusterException, InterruptedException {
+    /**
+     * Runs one pass. Refresh the source between reading its statistics and this call.
+     *
+     * @param proceed throws if the index must not be written any more
+     */
+    public void copy(Primary source, Primary target, Limits.Work proceed)
+            throws ClusterException, InterruptedException {
         if (source.term() != writer.position().source().term()) {
             throw source.replaced();
         }
-        while (writer.position().source().copiedUpTo() < source.stats().checkpoint()) {
+        long checkpoint = source.stats().checkpoint();
+        var after = new AtomicLong(writer.position().source().copiedUpTo());
+        while (writer.position().source().writtenUpTo() < checkpoint
+                && after.get() < checkpoint + MAX_ABOVE_CHECKPOINT) {
             clusters.limits().runBatch(() -> {
-                var format = definition.follow(source.index(), target.index());
-                var range = new SeqNoRange(writer.position().source().copiedUpTo(), source.stats().checkpoint());
-                var page = pager.next(source, DocumentReader.ALL, range, format.maxHits(), format.inSource());
-                if (page.hits().stream().anyMatch(hit -> hit.primaryTerm() > source.term())) {
-                    throw source.replaced();
-                }
-                long used = page.hits().stream().mapToLong(Hit::seqNo).distinct().count();
-                write(source, target, page.hits(),
-                        position -> position.copied(page.end(), used, position.source().term()));
+                proceed.run();
+                after.set(copyPage(source, target, new SeqNoRange(after.get(), checkpoint)));
             });
         }
+        countFinishedSearch();
+    }
+
+    /** Returns the sequence number up to which the page has all documents. */
+    private long copyPage(Primary source, Primary target, SeqNoRange expected)
+            throws ClusterException, InterruptedException {
+        var format = definition.follow(source.index(), target.index());
+        var page = pager.next(source, expected, format.maxHits(), format.inSource());
+        if (page.hits().stream().anyMatch(hit -> hit.primaryTerm() > source.term())) {
+            throw source.replaced();
+        }
+        hasExternalVersions |= page.hits().stream().anyMatch(Hit::hasExternalVersion);
+        // Everything after the first new document is written again, so that the target keeps the order of the source.
+        var documents = page.hits().stream().dropWhile(hit -> copiedAhead.contains(hit.seqNo())).toList();
+        write(source, target, documents, position -> {
+            var copied = position.copied(Math.min(page.end(), expected.upTo()),
+                    page.hits().stream().map(Hit::seqNo).toList());
+            return page.isLast() ? copied.reachedEnd() : copied;
+        });
+        if (!documents.isEmpty()) {
+            copiedAhead.tailSet(documents.getFirst().seqNo()).clear();
+            documents.forEach(hit -> copiedAhead.add(hit.seqNo()));
+        }
+        copiedAhead.headSet(writer.position().source().copiedUpTo(), true).clear();
+        return page.end();
     }
 
     private void write(Primary source, Primary target, List<Hit> documents, UnaryOperator<Position> advance)
@@ -130,19 +212,26 @@ public final class ShardCopy {
         }
     }
 
-    /** As the source has them now. It leaves those above the position to {@link #copy}. */
+    /** Copies the current version of these documents again. Those above the position are left to {@link #copy}. */
     private void sendAgain(Primary source, Primary target, List<DocumentId> ids)
             throws ClusterException, InterruptedException {
         for (var part : ids.stream().gather(Gatherers.windowFixed(IDS_AT_ONCE)).toList()) {
             clusters.limits().runBatch(() -> {
                 deleteIfGone(source, target, part);
                 var format = definition.follow(source.index(), target.index());
-                Pager.forDocuments()
+                Pager.forDocuments(clusters.source())
                         .visit(source, Searchable.query(part.stream().map(DocumentId::id).toList()),
                                 SeqNoRange.upTo(writer.position().source().copiedUpTo()), format.maxHits(),
                                 format.inSource(), page -> write(source, target, page, UnaryOperator.identity()));
             });
         }
+    }
+
+    /** Whether a search for deletes is due. It is not while the result of the last one waits for a pass. */
+    public boolean needsSearchForDeletes() {
+        return search == null
+                && position().filter(position -> position.mayLackDeletes() && position.outdated().isEmpty())
+                        .isPresent();
     }
 
     /** @param began read before the last refresh of the target */
@@ -165,13 +254,28 @@ public final class ShardCopy {
                 }
             }).run(began);
             deleteIfGone(source, target, List.copyOf(gone));
-            var _ = source.awaitDurable();
+            long sourceEnd = source.awaitDurable().stats().maxSeqNo();
             if (!isExplained) {
                 throw FailureCode.TARGET_LOST_WRITES
                         .exception("shard " + number + " of the target lacks documents that were copied");
             }
+            search = new FinishedSearch(began, sourceEnd);
         }
-        writer.update(position -> position.searchedForDeletes(began));
+        countFinishedSearch();
+    }
+
+    /** Advances the position once the writes have caught up with the end of the last search. */
+    private void countFinishedSearch() throws ClusterException {
+        synchronized (writer) {
+            var finished = search;
+            if (finished != null && writer.position().source().writtenUpTo() >= finished.sourceEnd()) {
+                try {
+                    writer.update(position -> position.searchedForDeletes(finished.began()));
+                } finally {
+                    search = null;
+                }
+            }
+        }
     }
 
     /** The lock keeps a document that is created again from being copied between the get and the delete. */

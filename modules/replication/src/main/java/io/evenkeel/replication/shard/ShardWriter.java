@@ -10,7 +10,6 @@ import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.bulk.WriteOutcome;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.replication.cluster.Clusters;
-import io.evenkeel.replication.cluster.Pager;
 import io.evenkeel.replication.cluster.PointInTime;
 import io.evenkeel.replication.cluster.Primary;
 import io.evenkeel.replication.cluster.StateStore;
@@ -42,7 +41,9 @@ final class ShardWriter {
     private final String copyUuid;
     private final int number;
     private volatile StateStore.@Nullable Stored<Position> stored;
-    private volatile boolean mayBeOutdated;
+    private volatile boolean mayBeOutdated = true;
+    /** The position that the last write may have stored, although no response has confirmed it. */
+    private @Nullable Position unconfirmed;
     /** After a request that the target has applied in part, it has documents that look new. */
     private boolean expectsRepeats;
 
@@ -57,7 +58,7 @@ final class ShardWriter {
         return Optional.ofNullable(stored).map(StateStore.Stored::value);
     }
 
-    /** Whether a write of the position has failed, so that only {@link #load} can say what is stored. */
+    /** Whether only {@link #load} can say what is stored: at the start, and after a failed write of the position. */
     boolean mayBeOutdated() {
         return mayBeOutdated;
     }
@@ -67,22 +68,22 @@ final class ShardWriter {
     }
 
     /**
+     * Reads the stored position. Returns false if there is none.
+     *
      * @throws ClusterException also if another process has moved the position since the last call, so that only one
      *     works
      */
-    synchronized void load(Position start) throws ClusterException {
+    synchronized boolean load() throws ClusterException {
         var known = stored;
         var found = clusters.store().readPosition(copyUuid, number, known);
-        if (found == null) {
-            stored = null;
-            store(start);
-            return;
-        }
+        var own = unconfirmed;
         stored = found;
+        unconfirmed = null;
         mayBeOutdated = false;
-        if (known != null && !known.version().equals(found.version())) {
+        if (known != null && found != null && !known.version().equals(found.version()) && !found.value().equals(own)) {
             throw takenOver();
         }
+        return found != null;
     }
 
     private static ClusterException takenOver() {
@@ -100,9 +101,11 @@ final class ShardWriter {
         store(change.apply(position()));
     }
 
-    private void store(Position next) throws ClusterException {
+    synchronized void store(Position next) throws ClusterException {
         mayBeOutdated = true;
+        unconfirmed = next;
         var written = clusters.store().writePosition(copyUuid, number, next, stored);
+        unconfirmed = null;
         if (written == null) {
             throw takenOver();
         }
@@ -117,7 +120,7 @@ final class ShardWriter {
     }
 
     /**
-     * @param documents as the source has them. One without content is too large, and counts as rejected
+     * @param documents as the source has them. One without content is unreadable, and counts as rejected
      * @param deletes the documents that the source has not
      * @param advance changes the position once each write is applied or rejected
      */
@@ -142,9 +145,9 @@ final class ShardWriter {
         var next = sent.position().withRejected(batch.ids(), rejected);
         if (next.rejected().size() > Position.MAX_REJECTED) {
             store(sent.position());
-            throw FailureCode.TOO_MANY_REJECTED.exception("the target rejects more than "
-                    + Counts.exact(Position.MAX_REJECTED) + " documents of one shard: "
-                    + rejected.values().iterator().next().reason() + ". Remove that cause, and replication continues");
+            throw FailureCode.TOO_MANY_REJECTED.exception("more than " + Counts.exact(Position.MAX_REJECTED)
+                    + " documents of one shard are rejected: " + rejected.values().iterator().next().reason()
+                    + ". Remove that cause, and replication continues");
         }
         store(advance.apply(next));
     }
@@ -185,9 +188,9 @@ final class ShardWriter {
         var target = Primary.read(clusters.target(), copy, number).awaitDurable();
         long end = target.stats().maxSeqNo();
         var audit = new Audit(before);
-        clusters.target().index(copy.name()).refresh();
+        target.refresh();
         try (var view = new PointInTime(target, format.maxHits(), clusters.limits())) {
-            view.list(List.of(SeqNoRange.above(before.ownUpTo())), Pager.forDocuments(), format.inTarget(), page -> {
+            view.read(SeqNoRange.above(before.ownUpTo()), format.inTarget(), page -> {
                 for (var hit : page) {
                     if (hit.source() == null
                             || !audit.accept(hit.id(), format.digester().digest(hit.source()).digest())) {

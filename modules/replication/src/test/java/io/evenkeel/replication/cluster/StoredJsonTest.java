@@ -29,7 +29,7 @@ final class StoredJsonTest {
     /** A document of each type. {@code MORE} ends each record, and stands for the fields of a newer version. */
     private static final Map<String, String> DOCUMENTS = Map.of("position",
             """
-                    {"source": {"history": "a", "term": 1, "copiedUpTo": 9, "deletedUpTo": 8 MORE},
+                    {"source": {"history": "a", "term": 1, "copiedUpTo": 9, "highestCopied": 9, "writtenUpTo": 9, "deletedUpTo": 8 MORE},
                      "target": {"history": "b", "ownUpTo": 9, "documents": 10, "claims": {"batches": [
                        {"at": "2027-01-01T00:00:00Z", "claims": [{"id": "1", "replaces": 3, "digest": 42 MORE}] MORE}] MORE} MORE},
                      "rejected": {"2": {"routing": null, "reason": "too large" MORE}},

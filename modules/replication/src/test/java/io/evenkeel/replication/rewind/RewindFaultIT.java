@@ -4,26 +4,16 @@ import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.Progress;
-import io.evenkeel.elasticsearch.client.ClusterAccess;
-import io.evenkeel.elasticsearch.client.ClusterClient;
-import io.evenkeel.elasticsearch.login.Login;
-import io.evenkeel.replication.cluster.Cluster;
-import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.FailureCode;
-import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.testing.FaultyProxy;
+import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopFixture;
-import io.evenkeel.testkit.elasticsearch.NodeLogin;
-import java.time.InstantSource;
-import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import org.junit.jupiter.api.AutoClose;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,79 +27,119 @@ final class RewindFaultIT extends ShopFixture {
     private static final String WRITTEN_TO_PRIMARY = "1=2 2=2 3=2 4= 5= 6= a=2 b=2 c=2";
     private static final String WRITTEN_TO_STANDBY = "2=3 3= 5=3 6= 7=3 8= b=3 c=2 d=3";
 
-    private final ServiceId service = new ServiceId(shop.name);
-
-    @AutoClose
-    private final ClusterClient primary = replication.connectAsSuperuser(PRIMARY);
-    @AutoClose
-    private final ClusterClient standby = replication.connectAsSuperuser(STANDBY);
-
     @BeforeEach
-    void failOverWithUnreplicatedWrites() {
+    void replicate() {
         assumeTrue(shop.apiKey(PRIMARY).isEmpty(), "the API keys allow only one direction");
         replication.createAndCatchUp(DOCUMENTS);
+    }
+
+    private void failOverWithUnreplicatedWrites() {
         shop.change(PRIMARY, WRITTEN_TO_PRIMARY);
         shop.change(STANDBY, WRITTEN_TO_STANDBY);
     }
 
     @Test
     void eachUndoneWriteIsSavedAndOnlyThoseWithoutAConflictAreAppliedAgain() throws Exception {
-        rewind(primary);
+        failOverWithUnreplicatedWrites();
+
+        replication.rewind();
+        shop.reverse();
         replication.assertFails(FailureCode.SOURCE_IS_COPY);
         assertThat(shop.changes(PRIMARY, DOCUMENTS)).as("a rewind only saves").isEqualTo(WRITTEN_TO_PRIMARY);
+        shop.reverse();
 
         assertUndoneAndSaved();
 
-        recover(Recovery.Mode.CREATE);
+        replication.recover(Recovery.Mode.CREATE);
         replication.catchUp();
-        assertThat(recover(Recovery.Mode.LIST)).isEqualTo("2:CONFLICT b:CONFLICT");
+        assertThat(replication.recover(Recovery.Mode.LIST)).isEqualTo("2:CONFLICT b:CONFLICT");
         assertThat(shop.changes(STANDBY, DOCUMENTS)).isEqualTo("1=2 2=3 3=2 4= 5=3 6= 7=3 8= a=2 b=3 c=2 d=3");
         shop.assertEqual("@");
     }
 
     @Test
     void aRewindThatCannotSaveTheWritesUndoesNothingAndCanBeRepeated() throws Exception {
-        try (var proxy = new FaultyProxy(shop.url(PRIMARY));
-                var failing = new ClusterClient(new ClusterAccess(List.of(proxy.url()), Login.NONE, NodeLogin::tls))) {
+        failOverWithUnreplicatedWrites();
+        try (var proxy = new FaultyProxy(shop.source)) {
+            shop.source = proxy.url();
             proxy.fault = (path, _) -> path.startsWith("/evenkeel-unreplicated/_bulk") ? 503 : 0;
-            assertThatThrownBy(() -> rewind(failing)).isInstanceOf(ClusterException.class);
+            assertThatThrownBy(replication::rewind).isInstanceOf(ClusterException.class);
         }
+        shop.source = shop.url(PRIMARY);
         replication.assertFails(FailureCode.REVERSED);
-        reverse();
+        shop.reverse();
         replication.assertFails(FailureCode.SOURCE_IS_COPY);
         assertThat(shop.changes(PRIMARY, DOCUMENTS)).isEqualTo(WRITTEN_TO_PRIMARY);
+        shop.reverse();
 
-        rewind(primary);
+        replication.rewind();
 
         assertUndoneAndSaved();
     }
 
-    private void rewind(ClusterClient oldPrimary) throws ClusterException, InterruptedException {
-        var clusters = new Clusters(new Cluster(standby), new Cluster(oldPrimary), 1, InstantSource.system());
-        var rewind = new Rewind(clusters, service, new Selection(List.of(shop.name + "*"), Set.of()), _ -> {});
-        assertThat(rewind.plan(List.of(), Progress.NONE).findDoubt()).isEmpty();
-        rewind.run(() -> {});
-    }
-
-    private void reverse() {
-        shop.source = shop.url(STANDBY);
-        shop.target = shop.url(PRIMARY);
-    }
-
     private void assertUndoneAndSaved() throws ClusterException, InterruptedException {
-        reverse();
         replication.catchUp();
         assertThat(shop.changes(PRIMARY, DOCUMENTS)).isEqualTo(WRITTEN_TO_STANDBY);
         assertThat(shop.changes(STANDBY, DOCUMENTS)).isEqualTo(WRITTEN_TO_STANDBY);
-        assertThat(recover(Recovery.Mode.LIST))
+        assertThat(replication.recover(Recovery.Mode.LIST))
                 .isEqualTo("1:PENDING 2:CONFLICT 3:MISSING 4:PENDING a:MISSING b:CONFLICT");
     }
 
-    /** Returns the saved writes, such as {@code 1:PENDING a:MISSING}. */
-    private String recover(Recovery.Mode mode) throws ClusterException, InterruptedException {
-        var writes = new TreeSet<String>();
-        new Recovery(service, new Cluster(standby), new Cluster(primary), Progress.NONE).run(mode,
-                judged -> writes.add(judged.write().id() + ":" + judged.state()));
-        return String.join(" ", writes);
+    @Test
+    void writesAboveTheCheckpointAreCopiedOnlyWhenTheyAreDurableAndAreNotUndone() throws Exception {
+        shop.call(PRIMARY, "PUT", "/@/_settings", "{'translog.durability': 'async'}");
+        shop.change(PRIMARY, "1=2 2=2 a=2 b=2");
+        syncTranslog();
+        copyAboveTheCheckpoint("1=3 2=3 a=3 b=3");
+        shop.call(PRIMARY, "PUT", "/@/_settings", "{'translog.durability': 'request'}");
+        shop.change(PRIMARY, "1=4 b=");
+
+        replication.rewind();
+        replication.catchUp();
+
+        assertThat(shop.changes(PRIMARY, DOCUMENTS)).isEqualTo("1=3 2=3 a=3 b=3");
+        assertThat(replication.recover(Recovery.Mode.LIST)).isEqualTo("1:PENDING b:PENDING");
+    }
+
+    /**
+     * Makes the changes right before the first refresh. No second refresh succeeds, so the position stays below them.
+     */
+    private void copyAboveTheCheckpoint(String changes) throws IOException {
+        try (var proxy = new FaultyProxy(shop.source)) {
+            var refreshes = new AtomicInteger();
+            var polls = new AtomicInteger();
+            shop.source = proxy.url();
+            proxy.fault = (path, _) -> {
+                if (path.contains("/_refresh") && refreshes.getAndIncrement() == 0) {
+                    shop.change(PRIMARY, changes);
+                }
+                polls.addAndGet(refreshes.get() > 0 && path.contains("/_stats") ? 1 : 0);
+                return refreshes.get() > 1 && path.contains("/_refresh") ? 503 : 0;
+            };
+            var process = replication.start();
+            await().atMost(Shop.LIMIT).until(() -> polls.get() > 20);
+            assertThat(shop.changes(STANDBY, DOCUMENTS)).as("nothing is durable yet").isEmpty();
+
+            syncTranslog();
+
+            await().atMost(Shop.LIMIT).until(() -> shop.changes(STANDBY, DOCUMENTS), changes::equals);
+            await().atMost(Shop.LIMIT).until(() -> refreshes.get() > 2);
+            process.kill9();
+        }
+        shop.source = shop.url(PRIMARY);
+    }
+
+    /** Lets the global checkpoint reach all writes so far, but no later one. */
+    private void syncTranslog() {
+        shop.call(PRIMARY, "PUT", "/@/_settings", "{'translog.sync_interval': '100ms'}");
+        await().atMost(Shop.LIMIT).until(() -> {
+            // An idle shard would advance its checkpoint only every 30 s.
+            shop.call(PRIMARY, "POST", "/@/_refresh", "");
+            return shop.get(PRIMARY, "/@/_stats/docs?level=shards")
+                    .findValues("seq_no")
+                    .stream()
+                    .allMatch(shard -> shard.path("max_seq_no").equals(shard.path("global_checkpoint")));
+        });
+        shop.call(PRIMARY, "PUT", "/@/_settings", "{'translog.sync_interval': '1h'}");
     }
 }

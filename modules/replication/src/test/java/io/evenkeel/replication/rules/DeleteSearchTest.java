@@ -90,7 +90,7 @@ final class DeleteSearchTest {
                 .filter(id -> !rejected.containsKey(id))
                 .forEach(target::write);
         copiedUpTo = source.maxSeqNo;
-        return new Position(new Position.Source("a", 1, copiedUpTo, -1),
+        return new Position(new Position.Source("a", 1, copiedUpTo, copiedUpTo, copiedUpTo, -1),
                 new Position.Target("b", target.maxSeqNo, 0, Claims.NONE), rejected, List.of(), null, null);
     }
 

@@ -126,4 +126,19 @@ final class IndexRulesTest {
 
         assertThat(Definition.of(described).findRefusal()).get().asString().contains(reason);
     }
+
+    @Test
+    void aStoredLinkCountsOnlyIfSomethingElseSelectsItsIndex() {
+        var byAlias = new Selection(List.of("shop"), Set.of());
+        var registry =
+                Registry.EMPTY.replaceLink("shop-1", null, Link.to("shop", cluster("source"), ORIGINAL).withCopy(COPY));
+        var withoutAlias = cluster("target", index("shop-1", "copy", 1));
+
+        assertThat(new IndexRules(byAlias, cluster("source"), cluster("target", COPY), registry).names()).hasSize(1);
+        assertThat(new IndexRules(byAlias, cluster("source"), withoutAlias, registry, Set.of("shop-1")).names())
+                .hasSize(1);
+        var afterRestart = new IndexRules(byAlias, cluster("source"), withoutAlias, registry);
+        assertThat(afterRestart.names()).isEmpty();
+        assertThat(afterRestart.findIgnored()).containsExactly("shop-1");
+    }
 }

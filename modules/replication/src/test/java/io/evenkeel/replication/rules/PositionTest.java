@@ -16,7 +16,7 @@ final class PositionTest {
     private static final Claim DELETE = new Claim("gone", 4L, null);
 
     /** Ten documents are copied. */
-    private final Position position = new Position(new Position.Source("a", 1, 9, 9),
+    private final Position position = new Position(Position.Source.at("a", 1, 9),
             new Position.Target("b", 9, 10, Claims.NONE), Map.of(), List.of(), null, null);
     private final Position claimed = position.claiming(List.of(CREATE, UPDATE, DELETE), NOW);
 
@@ -37,13 +37,13 @@ final class PositionTest {
 
     @Test
     void onlyASequenceNumberWithoutADocumentCallsForASearch() {
-        assertThat(position.copied(19, 10, 1).mayLackDeletes()).isFalse();
-        assertThat(position.copied(19, 9, 1).copied(29, 10, 1).mayLackDeletes()).isTrue();
+        assertThat(position.copied(11, List.of(10L, 11L)).mayLackDeletes()).isFalse();
+        assertThat(position.copied(11, List.of(11L, 12L)).copied(12, List.of(12L)).mayLackDeletes()).isTrue();
     }
 
     @Test
     void aSearchThatBeganBeforeAnAuditMustRunAgain() {
-        var began = position.copied(19, 9, 1);
+        var began = position.copied(11, List.of(11L));
 
         assertThat(began.searchedForDeletes(began).mayLackDeletes()).isFalse();
         assertThat(began.needingSearchForDeletes().searchedForDeletes(began).mayLackDeletes()).isTrue();
@@ -95,5 +95,30 @@ final class PositionTest {
         assertThat(freshness.completeAsOf(4)).isEmpty();
         assertThat(freshness.completeAsOf(8)).contains(NOW.plusSeconds(1));
         assertThat(freshness.completeAsOf(9)).contains(NOW.plusSeconds(2));
+    }
+
+    @Test
+    void onlyTheLastPageCompletesTheWritesAndThePositionStaysAtTheCheckpoint() {
+        var page = position.copied(11, List.of(10L, 13L));
+
+        assertThat(page.source()).isEqualTo(new Position.Source("a", 1, 11, 13, 9, 9));
+        assertThat(page.needsRead(stats("a", 11))).isTrue();
+        assertThat(page.reachedEnd().source().writtenUpTo()).isEqualTo(11);
+    }
+
+    @Test
+    void aSourceThatHasLostAWriteAboveThePositionHasLostData() {
+        assertThat(position.copied(11, List.of(10L, 13L)).findLoss(stats("a", 12), stats("b", 9)))
+                .contains(Position.SOURCE_LOSS);
+    }
+
+    @Test
+    void aPlannedSwitchNeedsBothTheWritesAndTheDeletes() {
+        var withoutLastPage = position.copied(11, List.of(10L, 11L));
+        var withoutDeletes = position.copied(11, List.of(11L)).reachedEnd();
+
+        assertThat(withoutLastPage.findMissing(stats("a", 11), 1, stats("b", 9))).isPresent();
+        assertThat(withoutDeletes.findMissing(stats("a", 11), 1, stats("b", 9))).isPresent();
+        assertThat(withoutLastPage.reachedEnd().findMissing(stats("a", 11), 1, stats("b", 9))).isEmpty();
     }
 }

@@ -97,15 +97,16 @@ final class RewindRulesTest {
 
     @Test
     void aRewindOfVeryManyWritesCopiesTheWholeShardAgain() {
-        var forward = new Position(new Position.Source("old", 1, 50, 40),
+        var forward = new Position(new Position.Source("old", 1, 50, 52, 50, 40),
                 new Position.Target("active", 70, 9, Claims.NONE), Map.of(), List.of(), null, null);
         var many = IntStream.rangeClosed(0, 10_000).mapToObj(id -> DocumentId.of("d" + id)).toList();
 
         var few = forward.turned(3).rewound(60, 8, many.subList(0, 2));
-        assertThat(few).isEqualTo(new Position(new Position.Source("active", 3, 70, 69),
+        assertThat(few).isEqualTo(new Position(new Position.Source("active", 3, 70, 70, -1, 69),
                 new Position.Target("old", 60, 8, Claims.NONE), Map.of(), many.subList(0, 2), 70L, null));
         assertThat(few.awaitsUndo()).isTrue();
-        assertThat(few.searchedForDeletes(few).awaitsUndo()).isFalse();
+        assertThat(few.searchedForDeletes(few).awaitsUndo()).as("the writes must be complete too").isTrue();
+        assertThat(few.reachedEnd().searchedForDeletes(few).awaitsUndo()).isFalse();
         assertThat(forward.turned(3).rewound(60, 8, many).source().copiedUpTo()).isEqualTo(-1);
     }
 

@@ -27,7 +27,10 @@ final class ReporterTest {
     }
 
     private static IndexStatus index(String name, State state, @Nullable Instant complete, @Nullable Failure failure) {
-        return new IndexStatus(name, state, new IndexStatus.Progress(100, 0, 0, complete, 0, List.of()), failure);
+        return new IndexStatus(
+                name, state, new IndexStatus.Progress(100, 0, 0,
+                        List.of(new IndexStatus.ShardLag(0, complete, complete)), 0, List.of()),
+                failure, List.of(), false);
     }
 
     private static Report report(Reporter reporter, int second, IndexStatus... indices) {
@@ -95,5 +98,25 @@ final class ReporterTest {
 
         assertThat(reading.lag()).isEqualTo(Duration.ofMinutes(1));
         assertThat(reading.problem()).contains("no 'evenkeel writer' has reported");
+    }
+
+    @Test
+    void aCopyThatIsResyncedLosesItsKnownTime() {
+        var reporter = new Reporter(null);
+        report(reporter, 2, index("a", State.FOLLOWING, at(1), null));
+        var empty = index("a", State.FILLING, null, null).progress();
+
+        assertThat(
+                report(reporter, 3, new IndexStatus("a", State.FILLING, empty, null, List.of(), true)).completeAsOf())
+                .isNull();
+    }
+
+    @Test
+    void aDifferenceOfOneIndexIsTheProblemOfTheService() {
+        var complete = index("a", State.FOLLOWING, at(1), null);
+        var differing =
+                new IndexStatus("b", State.FOLLOWING, complete.progress(), null, List.of("a field differs"), false);
+
+        assertThat(report(new Reporter(null), 2, complete, differing).problem()).isEqualTo("b: a field differs");
     }
 }

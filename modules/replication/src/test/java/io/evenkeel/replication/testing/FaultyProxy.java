@@ -1,19 +1,25 @@
 package io.evenkeel.replication.testing;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Stands before a cluster, for faults at an exact moment. It logs in as the lab's superuser. */
 public final class FaultyProxy implements AutoCloseable {
@@ -21,7 +27,7 @@ public final class FaultyProxy implements AutoCloseable {
     @FunctionalInterface
     public interface Fault {
 
-        /** Runs before the request is forwarded. Returns the status to answer instead, or 0. */
+        /** Runs before the request is forwarded. Returns the status to respond with instead, {@link #DROP}, or 0. */
         int apply(String path, Runnable forward) throws InterruptedException;
     }
 
@@ -33,34 +39,62 @@ public final class FaultyProxy implements AutoCloseable {
     }
 
     public static final Fault NONE = (_, _) -> 0;
+    /** Closes the connection without a response. */
+    public static final int DROP = -1;
 
     public volatile URI cluster;
     public volatile Fault fault = NONE;
     /** Replaces the answer to each request whose path starts with the key. */
     public final Map<String, Answer> answers = new ConcurrentHashMap<>();
 
+    /** Changes the body of each response of the cluster. The text has one character per byte. */
+    public volatile UnaryOperator<String> rewrite = UnaryOperator.identity();
+    /** The size of the largest response of the cluster, in bytes. */
+    public final AtomicInteger largestResponse = new AtomicInteger();
+
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final HttpClient http = NodeLogin.http().build();
 
     public FaultyProxy(URI first) throws IOException {
         cluster = first;
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/", exchange -> {
             try (exchange) {
-                String path = exchange.getRequestURI().toString();
-                String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-                Supplier<HttpResponse<String>> forward =
-                        () -> Indices.send(cluster, exchange.getRequestMethod(), path, body);
-                int status = fault.apply(path, forward::get);
-                var answer = status == 0
-                        ? findAnswer(path).orElseGet(() -> Answer.of(forward.get()))
-                        : new Answer(status, "{}");
-                exchange.sendResponseHeaders(answer.status(), 0);
-                exchange.getResponseBody().write(answer.body().getBytes(UTF_8));
+                handle(exchange);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });
         server.start();
+    }
+
+    private void handle(HttpExchange exchange) throws IOException, InterruptedException {
+        String path = exchange.getRequestURI().toString();
+        byte[] body = exchange.getRequestBody().readAllBytes();
+        Supplier<HttpResponse<byte[]>> forward = () -> send(exchange.getRequestMethod(), path, body);
+        int status = fault.apply(path, forward::get);
+        if (status == DROP) {
+            return;
+        }
+        var replaced = status == 0 ? findAnswer(path) : Optional.of(new Answer(status, "{}"));
+        if (replaced.isPresent()) {
+            exchange.sendResponseHeaders(replaced.get().status(), 0);
+            exchange.getResponseBody().write(replaced.get().body().getBytes(UTF_8));
+        } else {
+            var response = forward.get();
+            largestResponse.accumulateAndGet(response.body().length, Math::max);
+            exchange.sendResponseHeaders(response.statusCode(), 0);
+            exchange.getResponseBody()
+                    .write(rewrite.apply(new String(response.body(), ISO_8859_1)).getBytes(ISO_8859_1));
+        }
+    }
+
+    private HttpResponse<byte[]> send(String method, String path, byte[] body) {
+        var request = HttpRequest.newBuilder(cluster.resolve(path))
+                .header("Authorization", NodeLogin.HEADER)
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+        return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray()).join();
     }
 
     private Optional<Answer> findAnswer(String path) {

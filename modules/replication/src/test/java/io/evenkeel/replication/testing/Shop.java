@@ -12,6 +12,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
 import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.testkit.process.LabException;
@@ -19,6 +20,8 @@ import io.evenkeel.testkit.process.LabProcesses;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,6 +65,7 @@ public final class Shop implements AutoCloseable {
     private final LabProcesses processes;
     private final Map<ClusterId, String> apiKeys = new HashMap<>();
     private final List<ChildProcess> started = new ArrayList<>();
+    private boolean isReversed;
 
     public Shop(TwoClusters clusters) {
         this(clusters.url(PRIMARY), clusters.url(STANDBY), clusters.processes());
@@ -93,6 +97,13 @@ public final class Shop implements AutoCloseable {
         return cluster.equals(PRIMARY) ? primary : standby;
     }
 
+    /** Replicates in the other direction from now on, without any proxy. */
+    public void reverse() {
+        isReversed = !isReversed;
+        source = isReversed ? standby : primary;
+        target = isReversed ? primary : standby;
+    }
+
     public String expand(String text) {
         return text.replace('\'', '"').replace("@", name);
     }
@@ -100,6 +111,36 @@ public final class Shop implements AutoCloseable {
     /** Throws unless the request succeeds. */
     public JsonNode call(ClusterId cluster, String method, String path, String body) {
         return Json.tree(Indices.call(url(cluster), method, expand(path), expand(body)));
+    }
+
+    /**
+     * Stores these exact bytes as a document of the index {@code @} in the primary. Returns whether it accepts them.
+     */
+    public boolean put(String id, byte[] document) {
+        var request = HttpRequest.newBuilder(primary.resolve("/" + name + "/_doc/" + id))
+                .header("Authorization", NodeLogin.HEADER)
+                .header("Content-Type", "application/json")
+                .PUT(HttpRequest.BodyPublishers.ofByteArray(document));
+        try (var http = NodeLogin.http().build()) {
+            return http.sendAsync(request.build(), HttpResponse.BodyHandlers.discarding()).join().statusCode() < 300;
+        }
+    }
+
+    /** Counts the documents after a refresh. */
+    public int count(ClusterId cluster, String index) {
+        call(cluster, "POST", "/" + index + "/_refresh", "");
+        return get(cluster, "/" + index + "/_count").path("count").asInt();
+    }
+
+    /** Makes a shard of the index {@code @} unassigned, as if its only node had died. */
+    public void loseShard(ClusterId cluster, int shard) throws IOException {
+        var stats = get(cluster, "/@/_stats/docs?level=shards").path("indices").path(name);
+        var state = Path.of(stats.findPath("state_path").asText(), "indices", stats.path("uuid").asText(),
+                String.valueOf(shard), "_state");
+        Files.move(state, state.resolveSibling("lost"));
+        call(cluster, "POST", "/_cluster/reroute",
+                "{'commands': [{'cancel': {'index': '@', 'shard': %d, 'node': '%s', 'allow_primary': true}}]}"
+                        .formatted(shard, cluster));
     }
 
     public JsonNode get(ClusterId cluster, String path) {

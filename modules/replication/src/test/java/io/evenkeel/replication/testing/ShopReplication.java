@@ -2,15 +2,18 @@ package io.evenkeel.replication.testing;
 
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.compare.DirectComparison;
 import io.evenkeel.elasticsearch.compare.DirectComparisons;
+import io.evenkeel.elasticsearch.compare.IndexResult;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.replication.IndexStatus;
@@ -18,8 +21,12 @@ import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.ReplicationStatus.Outcome;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.rewind.Recovery;
+import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.testkit.elasticsearch.NodeLogin;
 import io.evenkeel.testkit.process.ChildProcess;
 import java.io.IOException;
@@ -28,6 +35,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -158,16 +166,53 @@ public final class ShopReplication {
 
     /** Checks that the comparison behind {@code evenkeel compare --full} finds no difference. */
     public void assertComparesEqual() {
+        assertThat(compareDefinitions().differences()).isEmpty();
+        assertThat(compareDocuments()).isNotEmpty().allMatch(result -> result.foundEqual() && result.isConclusive());
+    }
+
+    public DefinitionComparison.Result compareDefinitions() {
         try (var source = connectToSource(); var target = connectToTarget()) {
-            var definitions = new DefinitionComparison(source, target).compare(patterns);
-            assertThat(definitions.differences()).isEmpty();
-            var documents = new DirectComparisons(new DirectComparison.Names(PRIMARY, STANDBY), _ -> Duration.ZERO,
-                    Progress.NONE);
-            assertThat(documents.compare(definitions.indices(), true)).isNotEmpty()
-                    .allMatch(row -> row.result() != null && row.result().foundEqual() && row.result().isConclusive());
+            return new DefinitionComparison(source, target).compare(patterns);
+        } catch (ClusterException failed) {
+            throw new AssertionError(failed);
+        }
+    }
+
+    /** Compares every document, and returns the result of each index. */
+    public List<IndexResult> compareDocuments() {
+        try (var source = connectToSource(); var target = connectToTarget()) {
+            var rows = new DirectComparisons(new DirectComparison.Names(PRIMARY, STANDBY), _ -> Duration.ZERO,
+                    Progress.NONE).compare(new DefinitionComparison(source, target).compare(patterns).indices(), true);
+            return rows.stream().map(row -> requireNonNull(row.result(), row.error())).toList();
         } catch (ClusterException | InterruptedException failed) {
             throw new AssertionError(failed);
         }
+    }
+
+    /** Rewinds the source of the shop after a failover to its target, and reverses the direction of the shop. */
+    public void rewind() throws ClusterException, InterruptedException {
+        try (var active = ReplicatorMain.connect(shop.target, NodeLogin.HEADER, "standby");
+                var old = ReplicatorMain.connect(shop.source, NodeLogin.HEADER, "primary")) {
+            var clusters = new Clusters(new Cluster(active), new Cluster(old), 1, InstantSource.system());
+            var rewind = new Rewind(clusters, new ServiceId(shop.name), selection(), _ -> {});
+            assertThat(rewind.plan(List.of(), Progress.NONE).findDoubt()).isEmpty();
+            rewind.run(() -> {});
+        }
+        shop.reverse();
+    }
+
+    /** Returns the writes that a rewind of the primary has saved, such as {@code 1:PENDING a:MISSING}. */
+    public String recover(Recovery.Mode mode) throws ClusterException, InterruptedException {
+        var writes = new TreeSet<String>();
+        try (var standby = connectAsSuperuser(STANDBY); var primary = connectAsSuperuser(PRIMARY)) {
+            new Recovery(new ServiceId(shop.name), selection(), new Cluster(standby), new Cluster(primary),
+                    Progress.NONE).run(mode, judged -> writes.add(judged.write().id() + ":" + judged.state()));
+        }
+        return String.join(" ", writes);
+    }
+
+    private Selection selection() {
+        return ReplicatorMain.settings(patterns, List.of()).selection();
     }
 
     private ClusterClient connectToSource() {

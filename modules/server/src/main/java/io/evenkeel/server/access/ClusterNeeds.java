@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.replication.rules.Registry;
@@ -84,7 +85,7 @@ public record ClusterNeeds(EvenkeelConfig config, EvenkeelConfig.Cluster cluster
     /** Whether the roles let replication use the index under this name. The rights on its alias are not enough. */
     public boolean allowsReplicationOf(String index) {
         return names(ClusterRole.Scope.REPLICATED, ClusterRole.MANAGE)
-                .anyMatch(pattern -> DirectIndex.matches(pattern, index));
+                .anyMatch(pattern -> IndexPattern.matches(pattern, index));
     }
 
     /** Those that the services list. Replication creates the copy in the standby. */
@@ -110,8 +111,9 @@ public record ClusterNeeds(EvenkeelConfig config, EvenkeelConfig.Cluster cluster
                     .stream()
                     .filter(copy -> role != ClusterRole.WRITER || copy.hasOwnGroup())
                     .flatMap(copy -> withMembers(copy.index().name()));
-            case DIRECT -> direct.flatMap(index -> withMembers(index.name()));
-            case REPLICATED -> direct.filter(DirectIndex::isReplicated).flatMap(index -> withMembers(index.name()));
+            case DIRECT -> direct.flatMap(index -> withMembers(index.pattern().inclusion()));
+            case REPLICATED ->
+                direct.filter(DirectIndex::isReplicated).flatMap(index -> withMembers(index.pattern().inclusion()));
             case POSITIONS -> Stream.of(Registry.INDEX, Registry.UNREPLICATED).filter(_ -> isReplicated());
             case RETIRED -> Stream.of(RetiredCopy.PREFIX + "*").filter(_ -> isReplicated());
             case DRILL -> Stream.of(DrillRun.INDEX + "*");

@@ -14,7 +14,7 @@ final class OpenSearchActions {
             "indices:admin/template/* indices:admin/index_template/* cluster:admin/component_template/*";
     private static final String SNAPSHOTS =
             "cluster:admin/snapshot/get cluster:admin/snapshot/status* cluster:admin/repository/get";
-    private static final String PIPELINES = "cluster:admin/ingest/pipeline/*";
+    private static final String PIPELINES = "cluster:admin/ingest/pipeline/* cluster:admin/search/pipeline/*";
 
     /** By cluster privilege. Of {@code manage}, it has only what Evenkeel uses. */
     private static final Map<String, String> ON_CLUSTER = Map.of("monitor", MONITOR, "monitor_snapshot", SNAPSHOTS,

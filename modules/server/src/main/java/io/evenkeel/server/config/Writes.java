@@ -19,8 +19,10 @@ import java.util.stream.Stream;
  * The queued indices of all services, and the section {@code writer}.
  *
  * @param targets how to write to each cluster of the file
+ * @param batchSize the most documents that replication, a rewind or a comparison reads in one request
  */
-public record Writes(List<QueuedIndex> indices, Map<ClusterId, Target> targets, EvenkeelConfig.Metrics metrics) {
+public record Writes(List<QueuedIndex> indices, Map<ClusterId, Target> targets, int batchSize,
+        EvenkeelConfig.Metrics metrics) {
 
     /**
      * @param login of the writer, which should not be allowed to create an index

@@ -1,6 +1,7 @@
 package io.evenkeel.server.config;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.server.config.EvenkeelConfig.Cluster;
 import io.evenkeel.writer.QueuedIndex;
 import java.util.HashMap;
@@ -18,7 +19,9 @@ final class WritesReader {
         var targets = new HashMap<ClusterId, Writes.Target>();
         clusters.forEach(cluster -> targets.put(cluster.id(),
                 target(section.section("clusters").section(cluster.id().value()), cluster)));
-        return new Writes(indices, Map.copyOf(targets), ConfigReader.metrics(section.section("metrics"), METRICS_PORT));
+        int batchSize = section.integer("batchSize", ClusterAccess.DEFAULT_BATCH_SIZE, 1, ClusterAccess.MAX_BATCH_SIZE);
+        return new Writes(indices, Map.copyOf(targets), batchSize,
+                ConfigReader.metrics(section.section("metrics"), METRICS_PORT));
     }
 
     private static Writes.Target target(Section section, Cluster cluster) {

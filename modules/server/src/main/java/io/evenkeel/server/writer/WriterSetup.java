@@ -30,7 +30,7 @@ public final class WriterSetup {
     private WriterSetup() {}
 
     public static WriterSettings forWriter(EvenkeelConfig config) {
-        return settings(config, Set.of(), id -> access(target(config, id), Writes.Target::login));
+        return settings(config, Set.of(), id -> access(config, id, Writes.Target::login));
     }
 
     /** With the logins of the agents, so that a machine that only runs {@code run} needs no right to write. */
@@ -41,12 +41,12 @@ public final class WriterSetup {
     /** With the login of the agents. */
     public static ClusterAccess readAccess(EvenkeelConfig config, ClusterId id) {
         var cluster = config.clusters().stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
-        return access(cluster.urls(), cluster.credentials(cluster.login()));
+        return access(config, cluster.urls(), cluster.credentials(cluster.login()));
     }
 
     /** With the login that restores and repairs. */
     public static ClusterAccess manageAccess(EvenkeelConfig config, ClusterId id) {
-        return access(target(config, id), Writes.Target::manageLogin);
+        return access(config, id, Writes.Target::manageLogin);
     }
 
     public static WriterSettings forRestore(EvenkeelConfig config, ClusterId cluster) {
@@ -88,13 +88,14 @@ public final class WriterSetup {
         return requireNonNull(config.writes().targets().get(id));
     }
 
-    private static ClusterAccess access(Writes.Target target, Function<Writes.Target, Login> login) {
-        return access(target.urls(), new Credentials(login.apply(target), target.caCertificate().orElse(null),
+    private static ClusterAccess access(EvenkeelConfig config, ClusterId id, Function<Writes.Target, Login> login) {
+        var target = target(config, id);
+        return access(config, target.urls(), new Credentials(login.apply(target), target.caCertificate().orElse(null),
                 target.clientCertificate().orElse(null)));
     }
 
-    private static ClusterAccess access(List<URI> urls, Credentials credentials) {
-        return new ClusterAccess(urls, credentials.login(), TlsTrust.context(credentials));
+    private static ClusterAccess access(EvenkeelConfig config, List<URI> urls, Credentials credentials) {
+        return new ClusterAccess(urls, credentials.login(), TlsTrust.context(credentials), config.writes().batchSize());
     }
 
     /** Leaves out clusters that are not used, because their certificates may not be on this machine. */

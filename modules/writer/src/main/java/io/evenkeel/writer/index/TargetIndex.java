@@ -152,8 +152,8 @@ public record TargetIndex(IndexClient index) {
     /** 0 for an empty index. OpenSearch cannot sort by version, so there it is the highest of 1,000 random ones. */
     public long findHighestVersion() throws ClusterException {
         var sorted = index.cluster()
-                .post(index.path() + "/_search",
-                        Map.of("size", 1, "_source", false, "version", true, "sort", Map.of("_version", "desc")));
+                .search(index.path() + "/_search?size=1",
+                        Map.of("_source", false, "version", true, "sort", Map.of("_version", "desc")), true);
         var found = sorted.isSuccess()
                 ? index.complete(sorted)
                 : index.search(Map.of("size", DocumentReader.PAGE, "_source", false, "version", true, "query",

@@ -1,14 +1,15 @@
 package io.evenkeel.core.decision.policy;
 
-import com.google.re2j.Pattern;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of {@code indices} that applications write directly, in the active cluster. Evenkeel replicates it to the
  * other cluster, or another program does. Agents compare it in both cases.
  *
- * @param name of an index, alias or data stream, or a pattern with {@code *}
+ * @param name of an index, alias or data stream, or a pattern with {@code *}. A replicated entry may have exclusions:
+ *     see {@link IndexPattern}
  * @param timeField a date field that holds the time at which a document was written; null if Evenkeel replicates it
  * @param maxLag how far a cluster may be behind and still take the traffic
  */
@@ -23,13 +24,12 @@ public record DirectIndex(String name, @Nullable String timeField, Duration maxL
         return timeField == null;
     }
 
-    /** Whether it names this index, or is a pattern that matches it. */
-    public boolean covers(String index) {
-        return matches(name, index);
+    public IndexPattern pattern() {
+        return IndexPattern.parse(name);
     }
 
-    /** @param pattern a name, in which {@code *} stands for any text */
-    public static boolean matches(String pattern, String index) {
-        return Pattern.matches(Pattern.quote(pattern).replace("\\*", ".*"), index);
+    /** Whether it names this index, or is a pattern that matches it and does not exclude it. */
+    public boolean covers(String index) {
+        return pattern().selects(index, List.of());
     }
 }

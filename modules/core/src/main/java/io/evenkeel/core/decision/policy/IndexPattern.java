@@ -1,0 +1,72 @@
+package io.evenkeel.core.decision.policy;
+
+import com.google.re2j.Pattern;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Selects indices by name, such as {@code shop-*,-shop-tmp-*}. In each part, {@code *} stands for any text.
+ *
+ * @param inclusion the name or pattern of the selected indices, or of their aliases
+ * @param exclusions names or patterns of indices, without the leading {@code -}. They are not matched against aliases
+ */
+public record IndexPattern(String inclusion, List<String> exclusions) {
+
+    /** @param expression one name or pattern, followed by any number of exclusions that each begin with {@code ,-} */
+    public static IndexPattern parse(String expression) {
+        var parts = List.of(expression.split(",-", -1));
+        return new IndexPattern(parts.getFirst(), parts.subList(1, parts.size()));
+    }
+
+    /**
+     * Turns a list from a command line into one expression per pattern. As in Elasticsearch, an exclusion applies to
+     * all patterns before it.
+     */
+    public static List<String> toExpressions(List<String> parts) {
+        var expressions = new ArrayList<String>();
+        for (String part : parts) {
+            if (part.startsWith("-")) {
+                expressions.replaceAll(expression -> expression + "," + part);
+            } else {
+                expressions.add(part);
+            }
+        }
+        return List.copyOf(expressions);
+    }
+
+    /**
+     * Whether a pattern without exclusions matches a name. If {@code name} is itself a pattern, this tells whether
+     * {@code pattern} matches everything that {@code name} matches.
+     */
+    public static boolean matches(String pattern, String name) {
+        return Pattern.matches(Pattern.quote(pattern).replace("\\*", ".*"), name);
+    }
+
+    /** Whether the inclusion matches this name. It ignores the exclusions. */
+    public boolean includes(String name) {
+        return matches(inclusion, name);
+    }
+
+    public boolean excludes(String index) {
+        return exclusions.stream().anyMatch(exclusion -> matches(exclusion, index));
+    }
+
+    /** The same, with the exclusions of another pattern too. A single name needs none, so it stays as it is. */
+    public IndexPattern withExclusionsOf(IndexPattern other) {
+        var all = Stream.concat(exclusions.stream(), other.exclusions.stream()).distinct().toList();
+        return inclusion.contains("*") ? new IndexPattern(inclusion, all) : this;
+    }
+
+    /** The inverse of {@link #parse}. */
+    public String expression() {
+        return Stream.concat(Stream.of(inclusion), exclusions.stream()).collect(Collectors.joining(",-"));
+    }
+
+    /** Whether it selects the index, by its own name or by one of its aliases. */
+    public boolean selects(String index, Collection<String> aliases) {
+        return !excludes(index) && (includes(index) || aliases.stream().anyMatch(this::includes));
+    }
+}

@@ -1,0 +1,124 @@
+package io.evenkeel.elasticsearch.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The one table of index settings: which ones replication copies, which ones a comparison checks, and which ones are
+ * local to a cluster. All names are below {@code index}, such as {@code sort.field}. No I/O.
+ */
+public final class IndexSettings {
+
+    /** How Evenkeel treats a setting. */
+    public enum Kind {
+        /** It changes what a search returns or a write stores. Replication copies it, and a comparison checks it. */
+        COMPARED,
+        /** Replication copies it, but clusters that are filled in another way may differ in it. */
+        COPIED,
+        /** It describes the cluster, its tuning or the history of the index. It is neither copied nor compared. */
+        LOCAL,
+        /** It may be harmful to copy and harmful to omit. So it is not copied, and a difference is reported. */
+        UNKNOWN
+    }
+
+    /** The compared settings with their defaults, because an explicit default is no difference. */
+    static final Map<String, String> DEFAULTS =
+            Map.ofEntries(Map.entry("max_result_window", "10000"), Map.entry("max_inner_result_window", "100"),
+                    Map.entry("max_rescore_window", "10000"), Map.entry("max_docvalue_fields_search", "100"),
+                    Map.entry("max_script_fields", "32"), Map.entry("max_terms_count", "65536"),
+                    Map.entry("max_regex_length", "1000"), Map.entry("highlight.max_analyzed_offset", "1000000"),
+                    Map.entry("query.default_field", "*"), Map.entry("query_string.lenient", "false"),
+                    Map.entry("default_pipeline", "_none"), Map.entry("final_pipeline", "_none"),
+                    Map.entry("search.default_pipeline", "_none"), Map.entry("mapping.coerce", "true"),
+                    Map.entry("mapping.ignore_malformed", "false"), Map.entry("mapping.ignore_above", "2147483647"),
+                    Map.entry("mapping.total_fields.limit", "1000"), Map.entry("mapping.depth.limit", "20"),
+                    Map.entry("mapping.nested_objects.limit", "10000"), Map.entry("hidden", "false"),
+                    Map.entry("knn", "false"), Map.entry("knn.space_type", "l2"), Map.entry("mode", "standard"));
+    /** The compared groups of settings, which have no defaults. */
+    static final List<String> SECTIONS = List.of("analysis", "similarity", "sort");
+
+    /** Here and below, a name also stands for all settings below it. */
+    private static final Set<String> COPIED = names("""
+            number_of_shards routing_partition_size codec refresh_interval
+            analyze dense_vector highlight mapping percolator query query_string
+            knn.advanced knn.algo_param knn.disk
+            max_adjacency_matrix_filters max_ngram_diff max_refresh_listeners max_shingle_diff max_slices_per_pit
+            max_slices_per_scroll""");
+
+    /** The paragraphs are: placement, blocks, identity, lifecycle and logs, storage, tuning, and other replication. */
+    private static final Set<String> LOCAL = names("""
+            allocation auto_expand_replicas auto_expand_search_replicas data_path number_of_replicas
+            number_of_search_replicas priority routing shard_limit tiering ultrawarm unassigned write
+
+            append_only blocks frozen verified_before_close verified_read_only
+
+            context creation_date creation_date_string format history number_of_routing_shards provided_name resize
+            shrink transport_version uuid version
+
+            dimensions dimensions_tsid_strategy_enabled downsample failure_store lifecycle logsdb look_ahead_time
+            look_back_time opendistro.index_state_management plugins.index_state_management rollup routing_path
+            time_series
+
+            composite_index composite_store compound_format context_aware derived_source disable_sequence_numbers
+            knn.derived_source recovery remote_store searchable_snapshot seq_no soft_deletes source_only store translog
+            use_compound_file
+
+            aggregation auto_force_merge bloom_filter_for_id_field check_pending_flush fast_refresh fielddata
+            flush_after_merge force_memory_term_dictionary gc_deletes indexing.slowlog knn.memory_optimized_search
+            knn.remote_index_build load_fixed_bitset_filters_eagerly mapper merge merge_on_flush
+            optimize_auto_generated_id optimize_doc_id_lookup periodic_flush_interval queries.cache requests.cache
+            search.concurrent search.concurrent_segment_search search.idle search.slowlog search.star_tree_index
+            search.throttled shard unreferenced_file_cleanup warmer
+
+            ingestion_source plugins.replication replication segment_replication xpack""");
+
+    private IndexSettings() {}
+
+    private static Set<String> names(String text) {
+        return Set.of(text.split("\\s+"));
+    }
+
+    public static Kind kindOf(String setting) {
+        if (DEFAULTS.containsKey(setting) || isIn(SECTIONS, setting)) {
+            return Kind.COMPARED;
+        }
+        if (isIn(COPIED, setting)) {
+            return Kind.COPIED;
+        }
+        return isIn(LOCAL, setting) ? Kind.LOCAL : Kind.UNKNOWN;
+    }
+
+    public static boolean isCopied(String setting) {
+        return switch (kindOf(setting)) {
+            case COMPARED, COPIED -> true;
+            case LOCAL, UNKNOWN -> false;
+        };
+    }
+
+    /** Whether it is a compared setting that can be reset to a default. */
+    public static boolean hasDefault(String setting) {
+        return DEFAULTS.containsKey(setting);
+    }
+
+    private static boolean isIn(Collection<String> names, String setting) {
+        return names.stream().anyMatch(name -> setting.equals(name) || setting.startsWith(name + "."));
+    }
+
+    /** Returns the values by their dotted names. The engines return both nested objects and dotted keys. */
+    public static SortedMap<String, JsonNode> flatten(JsonNode settings) {
+        var flat = new TreeMap<String, JsonNode>();
+        settings.forEachEntry((name, value) -> {
+            if (value.isObject()) {
+                flatten(value).forEach((below, child) -> flat.put(name + "." + below, child));
+            } else {
+                flat.put(name, value);
+            }
+        });
+        return flat;
+    }
+}
