@@ -3,10 +3,13 @@ package io.evenkeel.actions.elasticsearch;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.IndexPattern;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
@@ -78,15 +81,29 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
     }
 
     /** Whether each index is blocked. Indices that do not exist are left out. */
-    private Map<String, Boolean> blocks(Collection<String> patterns) throws CallFailedException {
+    private Map<String, Boolean> blocks(Collection<String> expressions) throws CallFailedException {
         var blocks = new TreeMap<String, Boolean>();
-        for (var batch : batches(patterns)) {
-            // Elasticsearch leaves out an index that has none of the settings, and each has a UUID.
-            var found = session.get(ClusterSession.path(batch) + "/_settings/index.uuid," + BLOCK
-                    + "?flat_settings=true&ignore_unavailable=true&expand_wildcards=open");
-            found.forEachEntry((index, entry) -> blocks.put(index, entry.path("settings").path(BLOCK).asBoolean()));
+        var patterns = expressions.stream().map(IndexPattern::parse).toList();
+        // In one request, the exclusions of one entry would also apply to the entries before it.
+        for (var pattern : patterns.stream().filter(each -> !each.exclusions().isEmpty()).toList()) {
+            blocks.putAll(read(List.of(pattern.inclusion()), pattern::excludes));
+        }
+        for (var batch : batches(
+                patterns.stream().filter(each -> each.exclusions().isEmpty()).map(IndexPattern::inclusion).toList())) {
+            blocks.putAll(read(batch, _ -> false));
         }
         return blocks;
+    }
+
+    private Map<String, Boolean> read(List<String> patterns, Predicate<String> isExcluded) throws CallFailedException {
+        // Elasticsearch leaves out an index that has none of the settings, and each has a UUID.
+        return session
+                .get(ClusterSession.path(patterns) + "/_settings/index.uuid," + BLOCK
+                        + "?flat_settings=true&ignore_unavailable=true&expand_wildcards=open")
+                .propertyStream()
+                .filter(index -> !isExcluded.test(index.getKey()))
+                .collect(Collectors.toMap(Map.Entry::getKey,
+                        index -> index.getValue().path("settings").path(BLOCK).asBoolean()));
     }
 
     private ClusterNote note() {

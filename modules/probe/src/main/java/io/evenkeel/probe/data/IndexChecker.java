@@ -24,7 +24,7 @@ final class IndexChecker {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     /** It fetches a document, and no cache answers it. */
     private static final String SEARCH = "/_search?size=1&track_total_hits=false&allow_partial_search_results=false"
-            + "&allow_no_indices=false&request_cache=false&filter_path=timed_out,_shards.failed,error";
+            + "&request_cache=false&filter_path=timed_out,_shards.total,_shards.failed,error";
     /** With the UUID, the answer lists indices without a block too. */
     private static final String SETTINGS = "/_settings/index.blocks.*,index.uuid?flat_settings=true&local=true";
     private static final String CLUSTER_BLOCKS = "/_cluster/state/blocks?local=true&filter_path=blocks.global";
@@ -46,9 +46,12 @@ final class IndexChecker {
     IndexCheck check(String url, List<String> indices) {
         missing.clear();
         for (String index : indices) {
-            var response = http.get(url, "/" + index + SEARCH, TIMEOUT);
+            // Both engines also apply allow_no_indices to each exclusion, which may well match nothing.
+            String search = SEARCH + "&allow_no_indices=" + IndexReader.hasExclusions(index);
+            var response = http.get(url, IndexReader.path(index, search), TIMEOUT);
             var result = Json.tree(response instanceof ProbeResponse.Response(_, String body) ? body : "");
-            if (result.at("/error/type").asText().equals("index_not_found_exception")) {
+            if (result.at("/error/type").asText().equals("index_not_found_exception")
+                    || result.at("/_shards/total").asInt(1) == 0) {
                 missing.add(index);
             } else if (result.path("timed_out").asBoolean(true) || result.at("/_shards/failed").asInt(1) > 0) {
                 String problem = result.has("timed_out") ? "incomplete search result" : Elasticsearch.problem(response);
@@ -84,7 +87,7 @@ final class IndexChecker {
 
     private Optional<String> findBlock(String url, String entry) throws IOException {
         var blocked = new TreeMap<String, String>();
-        var indices = read(url, "/" + entry + SETTINGS);
+        var indices = read(url, IndexReader.path(entry, SETTINGS));
         for (var index : indices.properties()) {
             var settings = index.getValue().path("settings");
             if (settings.path(FLOOD_STAGE).asBoolean()) {
@@ -95,7 +98,7 @@ final class IndexChecker {
                     .forEach(name -> blocked.put(index.getKey(), name));
         }
         if (!blocked.isEmpty() && blocked.size() < indices.size()) {
-            var aliases = read(url, "/" + entry + "/_alias?local=true");
+            var aliases = read(url, IndexReader.path(entry, "/_alias?local=true"));
             var names = indices.propertyStream().map(Map.Entry::getKey).toList();
             blocked.keySet().removeIf(name -> !WriteIndices.includes(name, names, aliases));
         }

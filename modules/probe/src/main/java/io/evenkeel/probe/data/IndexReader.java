@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.json.Json;
@@ -168,7 +169,20 @@ public record IndexReader(ProbeHttp http, String url) {
     }
 
     private ProbeResponse send(String index, String request) {
-        return http.get(url, "/" + index + "/" + request, TIMEOUT);
+        return http.get(url, path(index, "/" + request), TIMEOUT);
+    }
+
+    /**
+     * The path of a request about an entry of a service. OpenSearch fails if an excluded index does not exist.
+     *
+     * @param request begins with a slash, and has at least one parameter
+     */
+    static String path(String entry, String request) {
+        return "/" + entry + request + (hasExclusions(entry) ? "&ignore_unavailable=true" : "");
+    }
+
+    static boolean hasExclusions(String entry) {
+        return !IndexPattern.parse(entry).exclusions().isEmpty();
     }
 
     /** Returns a missing node if the index does not exist. */

@@ -4,6 +4,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads {@code indices} of one service after the other. */
 final class IndicesReader {
@@ -99,10 +101,15 @@ final class IndicesReader {
                 .ifPresent(copy -> entry.complain("name", "must be listed once, but " + copy + " has a queue already"));
     }
 
-    private static String directName(Section entry, List<DirectIndex> earlier) {
+    private static String directName(Section entry, List<DirectIndex> earlier, boolean isReplicated) {
         String name = entry.text("name");
-        if (!name.matches("(?![.]+$)[a-z0-9.][a-z0-9._*-]*")) {
+        var pattern = IndexPattern.parse(name);
+        if (!Stream.concat(Stream.of(pattern.inclusion()), pattern.exclusions().stream())
+                .allMatch(part -> part.matches("(?![.]+$)[a-z0-9.][a-z0-9._*-]*"))) {
             entry.complain("name", "must be a name or a pattern, such as orders or logs-*, was '" + name + "'");
+        } else if (!pattern.exclusions().isEmpty() && !(isReplicated && pattern.inclusion().contains("*"))) {
+            entry.complain("name", "may have exclusions only after a pattern with filledBy: replication, as in"
+                    + " 'shop-*,-shop-tmp-*'; was '" + name + "'");
         } else if (earlier.stream().anyMatch(each -> each.name().equals(name))) {
             entry.complain("name", "must be listed once, but an earlier entry has " + name);
         }
@@ -111,8 +118,8 @@ final class IndicesReader {
 
     private DirectIndex replicatedIndex(Section entry, List<DirectIndex> earlier, ServiceId service,
             List<ClusterId> clusters) {
-        var index = DirectIndex.replicated(directName(entry, earlier), entry.duration("maxLag", DecisionPolicy.MAX_LAG,
-                ReplicationReading.INTERVAL.multipliedBy(3), Duration.ofDays(1)));
+        var index = DirectIndex.replicated(directName(entry, earlier, true), entry.duration("maxLag",
+                DecisionPolicy.MAX_LAG, ReplicationReading.INTERVAL.multipliedBy(3), Duration.ofDays(1)));
         replicated.put(entry, new Replicated(index, service, clusters));
         return index;
     }
@@ -124,7 +131,8 @@ final class IndicesReader {
                 .flatMap(service -> service.direct()
                         .stream()
                         .filter(each -> !each.isReplicated() || !service.id().equals(own.service())))
-                .filter(each -> each.covers(own.index().name()) || own.index().covers(each.name()))
+                .filter(each -> each.covers(own.index().pattern().inclusion())
+                        || own.index().covers(each.pattern().inclusion()))
                 .findFirst()
                 .ifPresent(each -> entry.complain("name",
                         "must not overlap with the entry " + each.name()
@@ -133,7 +141,7 @@ final class IndicesReader {
     }
 
     private static DirectIndex externalIndex(Section entry, List<DirectIndex> earlier) {
-        String name = directName(entry, earlier);
+        String name = directName(entry, earlier, false);
         return new DirectIndex(name, entry.text("timeField"), maxLag(entry));
     }
 

@@ -79,8 +79,7 @@ record CoverageChecks(EvenkeelConfig config) {
                     : null;
             return metadata == null
                     ? notListed(cluster, Elasticsearch.problem(answer))
-                    : Stream.concat(Stream.of(finding(cluster, metadata)), findOutsideRoles(cluster, metadata))
-                            .toList();
+                    : Stream.concat(findUncovered(cluster, metadata), findOutsideRoles(cluster, metadata)).toList();
         } catch (IllegalArgumentException | IllegalStateException unusable) {
             return notListed(cluster, String.valueOf(unusable.getMessage()));
         }
@@ -94,29 +93,42 @@ record CoverageChecks(EvenkeelConfig config) {
         var needs = new ClusterNeeds(config, cluster);
         var replicated = config.directIn(cluster.id()).stream().filter(DirectIndex::isReplicated).toList();
         return indices(metadata).filter(_ -> !cluster.login().equals(Login.NONE))
-                .filter(index -> !needs.allowsReplicationOf(index.name()) && index.aliases()
-                        .stream()
-                        .anyMatch(alias -> replicated.stream().anyMatch(entry -> entry.covers(alias))))
+                .filter(index -> !needs.allowsReplicationOf(index.name()) && replicated.stream()
+                        .anyMatch(entry -> entry.pattern().selects(index.name(), index.aliases())))
                 .map(index -> Finding.warning(cluster.id() + ": " + index.name()
                         + " is listed only by its alias, so the roles of 'prepare' do not allow its replication",
                         "add a pattern that matches it to the indices of the service. Then: " + AccessChecks.PREPARE));
     }
 
-    private Finding finding(Cluster cluster, JsonNode metadata) {
-        var names = Stream.concat(indices(metadata), dataStreams(metadata.path("data_stream")))
+    private Stream<Finding> findUncovered(Cluster cluster, JsonNode metadata) {
+        var uncovered = Stream.concat(indices(metadata), dataStreams(metadata.path("data_stream")))
                 .filter(each -> !each.name().startsWith(".") && !each.name().startsWith(OWN_PREFIX))
-                .filter(each -> !isCovered(cluster, each.name())
-                        && each.aliases().stream().noneMatch(alias -> isCovered(cluster, alias)))
+                .filter(each -> !isCovered(cluster, each))
                 .map(Searchable::name)
                 .sorted()
                 .toList();
-        String named = String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
-                + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "");
-        return Finding.warning(
-                cluster.id() + " has indices that no check covers: " + named + ". If the other cluster lacks them, a"
+        var excluded = uncovered.stream()
+                .filter(name -> config.directIn(cluster.id())
+                        .stream()
+                        .anyMatch(entry -> entry.pattern().excludes(name)))
+                .toList();
+        var unlisted = uncovered.stream().filter(name -> !excluded.contains(name)).toList();
+        var ofUnlisted = Finding.warning(
+                cluster.id() + " has indices that no check covers: " + list(unlisted)
+                        + ". If the other cluster lacks them, a"
                         + " search of a pattern gets 200 with no hits there, in a fallback and after a failover",
-                "if applications search them, copy them to the other cluster and add them to the indices of the service")
-                .when(!names.isEmpty());
+                "if applications search them, copy them to the other cluster and add them to the indices of the service");
+        var ofExcluded = Finding.warning(
+                cluster.id() + " has indices that are unprotected, because a pattern excludes them: " + list(excluded)
+                        + ". After a failover, they are missing or outdated",
+                "if applications need them, remove the exclusion from the indices of the service");
+        return Stream.concat(Stream.of(ofUnlisted.when(!unlisted.isEmpty())),
+                Stream.of(ofExcluded).filter(_ -> !excluded.isEmpty()));
+    }
+
+    private static String list(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
+                + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "");
     }
 
     /** The indices of a data stream are hidden. */
@@ -147,9 +159,12 @@ record CoverageChecks(EvenkeelConfig config) {
     }
 
     /** Services may share a cluster, and each checks its own indices. */
-    private boolean isCovered(Cluster cluster, String name) {
-        return name.equals(cluster.canaryIndex())
-                || config.directIn(cluster.id()).stream().anyMatch(each -> each.covers(name))
-                || config.copiesIn(cluster.id()).stream().anyMatch(copy -> copy.index().name().equals(name));
+    private boolean isCovered(Cluster cluster, Searchable index) {
+        var names = Stream.concat(Stream.of(index.name()), index.aliases().stream()).toList();
+        return names.contains(cluster.canaryIndex())
+                || config.directIn(cluster.id())
+                        .stream()
+                        .anyMatch(each -> each.pattern().selects(index.name(), index.aliases()))
+                || config.copiesIn(cluster.id()).stream().anyMatch(copy -> names.contains(copy.index().name()));
     }
 }

@@ -9,6 +9,7 @@ import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
+import io.evenkeel.server.writer.WriterSetup;
 import io.evenkeel.writer.IndexCopy;
 import java.net.URI;
 import java.time.Duration;
@@ -106,6 +107,11 @@ final class WritesConfigTest {
             {name: "*", filledBy: external, timeField: at}         | must be a name or a pattern
             {name: "p,q", filledBy: external, timeField: at}       | must be a name or a pattern
             {name: .., filledBy: external, timeField: at}          | must be a name or a pattern
+            {name: "p*,-q", filledBy: external, timeField: at}     | may have exclusions only
+            {name: "p,-q", filledBy: replication}                  | may have exclusions only
+            {name: "p*,q*", filledBy: replication}                 | must be a name or a pattern
+            {name: "p*,-", filledBy: replication}                  | must be a name or a pattern
+            {name: "o*,-orders", filledBy: replication}            | must not overlap with the entry order*
             {name: p, filledBy: ccr}                               | was 'ccr'
             {name: p, filledBy: external, timeField: ""}           | timeField: is missing
             {name: p, filledBy: external}                          | timeField: is missing
@@ -160,5 +166,23 @@ final class WritesConfigTest {
     @Test
     void theWriterKnowsOnlyTheClustersOfTheFile() {
         assertThatThrownBy(() -> file("", "{clusters: {c: {}}}")).hasMessageContaining("Allowed: a, b");
+    }
+
+    @Test
+    void whatAPatternExcludesMayBeFilledInAnotherWay() {
+        var config = file("{name: 'o*,-order*,-offers', filledBy: replication}, {name: offers, filledBy: queue}", "{}");
+
+        assertThat(config.policies().decision().services().getFirst().indexNames()).containsExactly("offers", "order*",
+                "o*,-order*,-offers");
+    }
+
+    @Test
+    void theBatchSizeLimitsEveryReaderOfDocuments() {
+        var config = file("{name: p, filledBy: replication}", "{batchSize: 7}");
+
+        assertThat(WriterSetup.manageAccess(config, PRIMARY).batchSize()).isEqualTo(7);
+        assertThat(WriterSetup.readAccess(config, PRIMARY).batchSize()).isEqualTo(7);
+        assertThatThrownBy(() -> file("{name: p, filledBy: replication}", "{batchSize: 0}"))
+                .hasMessageContaining("batchSize");
     }
 }

@@ -1,15 +1,13 @@
 package io.evenkeel.server.doctor;
 
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import io.evenkeel.server.config.ClusterLogin;
-import io.evenkeel.channels.secret.Secrets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.evenkeel.actions.aws.AwsAdapters;
+import io.evenkeel.channels.secret.Secrets;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.server.config.ClusterLogin;
 import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.testkit.aws.AutoScalingGroupSpec;
@@ -21,12 +19,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -206,6 +205,18 @@ class ClusterChecksTest {
             assertThat(finding.level()).isEqualTo(Finding.Level.WARNING);
             assertThat(finding.text()).startsWith("a has indices that no check covers: " + uncovered + ". ");
         });
+    }
+
+    @Test
+    void excludedIndicesAreListedAsUnprotected() {
+        var config =
+                config(FILE.replace("{name: products, filledBy: queue}", "{name: 'r*,-rev*', filledBy: replication}"));
+
+        assertThat(new CoverageChecks(config).beforeStart()).map(Finding::text)
+                .filteredOn(text -> text.contains("reviews"))
+                .singleElement()
+                .asString()
+                .contains("unprotected, because a pattern excludes them: reviews.");
     }
 
     @Test
