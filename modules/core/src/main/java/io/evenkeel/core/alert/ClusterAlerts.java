@@ -344,13 +344,18 @@ final class ClusterAlerts {
             return;
         }
         var primary = state.clusters().get(service.primary().value());
+        boolean definitionsDiffer = state.comparisons()
+                .definitions(service)
+                .filter(known -> known.lasting(service).stream().anyMatch(found -> found.index() != null))
+                .isPresent();
         step.report(new Problem(subject, new IncidentId("service/" + service.id(), status.since()).toString(),
                 Severity.WARN, Labels.of(AlertName.SERVICE_UNPROTECTED, Labels.CLUSTER, service.primary().value()),
                 ClusterTexts.unprotected(use(service, service.primary()), service.primary(),
                         primary != null && primary.state() == ClusterState.HEALTHY, !service.replicated().isEmpty(),
                         state.comparisons()
                                 .doubts(service, service.primary())
-                                .strictly(state.comparisons().judge(service, service.primary(), step.now()))),
+                                .strictly(state.comparisons().judge(service, service.primary(), step.now())),
+                        definitionsDiffer),
                 status.since()));
     }
 }

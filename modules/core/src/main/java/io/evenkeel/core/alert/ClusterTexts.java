@@ -239,9 +239,12 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                 }, reason());
     }
 
-    /** @param works whether the primary is healthy, so that traffic can go back */
+    /**
+     * @param works whether the primary is healthy, so that traffic can go back
+     * @param definitionsDiffer whether an index has another definition there, even if that blocks no switch
+     */
     static AlertText unprotected(ServiceUse use, ClusterId primary, boolean works, boolean isReplicated,
-            DataVerdict data) {
+            DataVerdict data, boolean definitionsDiffer) {
         String still = use.service() + " runs on " + use.other() + " and cannot fail over again. ";
         if (!works) {
             return AlertText.of(still + primary + " is not healthy yet");
@@ -253,8 +256,10 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
             case DataVerdict.NotChecked _ -> AlertText.of(still + primary + " works: move traffic back", why,
                     copy + " (data not checked). Then run: " + CommandLine.of(back));
             // Without the lag: it varies with each reading, and each new text is published.
-            case DataVerdict.CaughtUp _ ->
-                AlertText.of(use.service() + " runs on " + use.other() + ". " + primary + " has caught up", back);
+            case DataVerdict.CaughtUp _ -> AlertText.of(
+                    use.service() + " runs on " + use.other() + ". " + primary
+                            + (definitionsDiffer ? " has the data, but its definitions differ" : " has caught up"),
+                    back);
             case DataVerdict.Behind _ -> AlertText.of(still + primary + " works, but has not caught up", why,
                     isReplicated ? "Evenkeel copies the new data back. Its progress: evenkeel status" : copy);
             case DataVerdict.Unknown(var detail) ->

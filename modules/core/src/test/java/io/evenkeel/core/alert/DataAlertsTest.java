@@ -247,6 +247,17 @@ class DataAlertsTest {
     }
 
     @Test
+    void aPrimaryWithAnotherDefinitionIsNotCalledCaughtUp() {
+        var window = new DefinitionDifference("orders", "orders: settings.max_result_window", "50000", "10000", false);
+        moveTo(STANDBY);
+        readDefinitionsFor(5, DefinitionReading.of(SEARCH.id(), List.of(window)));
+
+        compareForAMinute(9, 9, null);
+
+        assertThat(named(AlertName.SERVICE_UNPROTECTED).getLast().title()).endsWith("but its definitions differ");
+    }
+
+    @Test
     void aLagThatVariesWithinItsLimitDoesNotRepeatTheOpenAlert() {
         service = new Service(SEARCH.id(), PRIMARY, STANDBY)
                 .with(List.of(new WriteQueue("products", DecisionPolicy.MAX_LAG)));
