@@ -1,6 +1,7 @@
 package io.evenkeel.events.kafka;
 
 import java.time.Duration;
+import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -37,7 +38,14 @@ public record KafkaClients(KafkaSettings settings, String clientId) {
      */
     public KafkaConsumer<byte[], byte[]> member(String group, int maxPollRecords, Duration maxPollInterval,
             Duration fetchWait) {
+        return member(group, maxPollRecords, maxPollInterval, fetchWait, Map.of());
+    }
+
+    /** The same, with properties that override those of the configuration. */
+    public KafkaConsumer<byte[], byte[]> member(String group, int maxPollRecords, Duration maxPollInterval,
+            Duration fetchWait, Map<String, Object> overrides) {
         var properties = settings.consumer(clientId + "-" + group, group);
+        properties.putAll(overrides);
         properties.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, maxPollRecords);
         properties.put(ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG, Math.toIntExact(maxPollInterval.toMillis()));
         properties.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, Math.toIntExact(fetchWait.toMillis()));

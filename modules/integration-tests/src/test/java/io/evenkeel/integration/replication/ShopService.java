@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.action.CallResult;
+import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.RewindPermit;
@@ -19,6 +20,7 @@ import io.evenkeel.events.json.Json;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.events.kafka.TopicReader;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.replication.service.ReplicatedService;
 import io.evenkeel.replication.testing.Shop;
@@ -36,11 +38,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 
 /** A service whose indices are those of a {@link Shop}, with real writers. The test plays DECISION. */
 final class ShopService implements AutoCloseable {
@@ -55,11 +61,13 @@ final class ShopService implements AutoCloseable {
     private final ReplicatedService service;
     private final EventSerdes serdes;
     private final EventPublisher publisher;
+    private final KafkaSettings kafka;
     private final Topics topics;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private volatile ServiceStatus status;
 
-    ShopService(Shop shop, TwoClusters clusters, String kafka, URI registry) throws IOException, InterruptedException {
+    ShopService(Shop shop, TwoClusters clusters, String brokers, URI registry)
+            throws IOException, InterruptedException {
         this.shop = shop;
         commands = new ShopCommands(shop, clusters);
         status = status(PRIMARY, RewindPermit.AUTOMATIC);
@@ -75,7 +83,7 @@ final class ShopService implements AutoCloseable {
                                   indices: [{name: '@*', filledBy: replication, maxLag: 15s}]}]
                                 writer: {clusters: {primary: {%s}, standby: {%s}}, metrics: {port: 0}}
                                 """)
-                        .formatted(kafka, registry, shop.source, access(clusters, PRIMARY), shop.target,
+                        .formatted(brokers, registry, shop.source, access(clusters, PRIMARY), shop.target,
                                 access(clusters, STANDBY), logins(clusters, PRIMARY), logins(clusters, STANDBY)));
         var config = ConfigFile.read(file);
         for (var cluster : config.clusters()) {
@@ -84,13 +92,13 @@ final class ShopService implements AutoCloseable {
             }
         }
         service = WriterSetup.forReading(config, WriterSetup.replicated(config).getFirst());
-        var settings = new KafkaSettings(config.kafka().clientSettings());
+        kafka = new KafkaSettings(config.kafka().clientSettings());
         topics = new Topics(config.kafka().topicPrefix());
-        try (var admin = Admin.create(settings.admin("test"))) {
+        try (var admin = Admin.create(kafka.admin("test"))) {
             TopicBootstrap.ensure(admin, List.of(topics.serviceStates()), (short) 1, TopicBootstrap.NO_LIMIT, _ -> {});
         }
         serdes = new EventSerdes(config.registry().settings());
-        publisher = new EventPublisher(settings, "test", serdes.serializer());
+        publisher = new EventPublisher(kafka, "test", serdes.serializer());
         var _ = timer.scheduleWithFixedDelay(() -> {
             var _ = publisher.send(topics.serviceStates(), status);
         }, 0, 2, TimeUnit.SECONDS);
@@ -140,6 +148,28 @@ final class ShopService implements AutoCloseable {
 
     ChildProcess startWriter() {
         return commands.launch(List.of("writer", "--config", file.toString()));
+    }
+
+    /** Starts a writer that reaches the primary only through this URL. */
+    ChildProcess startWriter(URI primary) throws IOException {
+        var own = Files.writeString(Files.createTempFile(folder, shop.name, ".yaml"),
+                Files.readString(file).replace(shop.source.toString(), primary.toString()));
+        return commands.launch(List.of("writer", "--config", own.toString()));
+    }
+
+    /** The consumer group of the writers. */
+    ConsumerGroupDescription describeGroup() throws InterruptedException, ExecutionException {
+        try (var admin = Admin.create(kafka.admin("test"))) {
+            String group = topics.replicationGroup(service.id());
+            return admin.describeConsumerGroups(List.of(group)).all().get().get(group);
+        }
+    }
+
+    /** Collects the problems that the writers report. The caller closes it. */
+    TopicReader followProblems(Consumer<ProblemReported> listener) {
+        return TopicReader.fromBeginning(kafka, "test", serdes.deserializer())
+                .follow(topics.problems(), entry -> Optional.ofNullable(entry.value()).ifPresent(listener))
+                .start();
     }
 
     ReplicationReading read(ClusterId cluster) {

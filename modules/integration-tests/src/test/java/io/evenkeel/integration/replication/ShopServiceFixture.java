@@ -18,7 +18,7 @@ abstract class ShopServiceFixture extends ShopFixture {
     @AutoClose
     private static LabProcesses servers;
     @AutoClose
-    private static SchemaRegistry registry;
+    static SchemaRegistry registry;
     static KafkaBroker broker;
 
     @AutoClose

@@ -219,7 +219,7 @@ final class WritesCompareFaultIT {
                 WriterSettings.CHECKPOINT_INTERVAL);
 
         try (var _ = new QueueWriter(all,
-                all.copies().stream().map(copy -> new CopyStatus(copy, InstantSource.system())).toList());
+                all.copies().stream().map(copy -> new CopyStatus(copy, InstantSource.system())).toList(), List.of());
                 var clients = new WriterClients(all)) {
             eventually(() -> {
                 assertThat(clients.checkpoints().last(all.copies().getFirst())).isPresent();

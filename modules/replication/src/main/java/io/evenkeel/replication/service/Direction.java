@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,7 +40,8 @@ final class Direction implements AutoCloseable {
     private final InstantSource clock;
     private final Clusters clusters;
 
-    private @Nullable Replicator replicator;
+    private volatile @Nullable Replicator replicator;
+    private List<String> warnings = List.of();
     private Reporter reporter = new Reporter(null);
     private @Nullable Map<String, Long> writes;
     private Deadline quietAt;
@@ -66,6 +68,11 @@ final class Direction implements AutoCloseable {
         return active;
     }
 
+    /** Empty during a rewind. Any thread may call it. */
+    Optional<CopyComparison.Running> findRunning() {
+        return Optional.ofNullable(replicator).map(running -> new CopyComparison.Running(active, running.status()));
+    }
+
     /** Does what is due, and stores the report. */
     void advance() throws ClusterException, InterruptedException {
         var earlier = readReport();
@@ -75,6 +82,19 @@ final class Direction implements AutoCloseable {
         }
         var running = replicator;
         store(running == null ? start(earlier) : reporter.report(running.status(), clock.instant()));
+        if (running != null) {
+            logNew(running.status().warnings());
+        }
+    }
+
+    private void logNew(List<String> current) {
+        current.stream()
+                .filter(warning -> !warnings.contains(warning))
+                .forEach(warning -> LOG.atWarn()
+                        .addKeyValue("service", service.id())
+                        .addKeyValue("warning", warning)
+                        .log("replication needs attention"));
+        warnings = current;
     }
 
     /** A target that is away may return as another cluster, which must not be filled before a person accepts it. */

@@ -7,24 +7,20 @@ import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.events.Topics;
-import io.evenkeel.events.kafka.KafkaClients;
 import io.evenkeel.events.kafka.KafkaSettings;
-import io.evenkeel.events.kafka.RestartingWorker;
 import io.evenkeel.events.kafka.TopicReader;
 import io.evenkeel.events.serde.EventSerdes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicates one service while this process owns it, away from its active cluster. The members of a consumer group
- * choose the owner. That only saves work: two owners do no harm. So a copy that has caught up keeps following while
- * Kafka is down.
+ * Replicates one service while this process owns it, away from its active cluster. {@link Ownership} only saves work:
+ * two owners do no harm. So a copy that has caught up keeps following while Kafka is down.
  */
 public final class ServiceReplication implements AutoCloseable {
 
@@ -34,19 +30,18 @@ public final class ServiceReplication implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceReplication.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration READ_WITHIN = Duration.ofSeconds(30);
-    private static final Duration POLL_WITHIN = Duration.ofMinutes(1);
 
     private final ReplicatedService service;
     private final Duration quiet;
     private final InstantSource clock = InstantSource.system();
     private final TopicReader states;
-    private final RestartingWorker member;
+    private final Ownership ownership;
     private final Thread thread;
 
     private volatile @Nullable Seen newest;
-    private volatile boolean isOwner;
+
     private volatile boolean isClosed;
-    private @Nullable Direction direction;
+    private volatile @Nullable Direction direction;
     private boolean isFailing;
 
     /** @param at append time */
@@ -70,41 +65,18 @@ public final class ServiceReplication implements AutoCloseable {
                     }
                 })
                 .start();
-        member = new RestartingWorker(group, () -> {
-            var consumer =
-                    new KafkaClients(kafka, "evenkeel").member(group, 1, POLL_WITHIN, KafkaClients.IDLE_FETCH_WAIT);
-            consumer.subscribe(List.of(topics.serviceStates().name()));
-            return new Membership(consumer);
-        });
-        member.start();
+        ownership = new Ownership(service, kafka, topics);
         thread = Thread.ofPlatform().name("replication-" + service.id()).daemon().start(this::run);
     }
 
-    /** The topic has one partition. Its member is the owner, and reads nothing. */
-    private final class Membership implements RestartingWorker.Task {
+    /** Empty unless this process is copying the indices of the service. */
+    public Optional<CopyComparison.Running> findRunning() {
+        return Optional.ofNullable(direction).flatMap(Direction::findRunning);
+    }
 
-        private final KafkaConsumer<byte[], byte[]> consumer;
-
-        Membership(KafkaConsumer<byte[], byte[]> consumer) {
-            this.consumer = consumer;
-        }
-
-        @Override
-        public void runOnce() {
-            var _ = consumer.poll(PAUSE);
-            consumer.pause(consumer.assignment());
-            isOwner = !consumer.assignment().isEmpty();
-        }
-
-        @Override
-        public void wakeup() {
-            consumer.wakeup();
-        }
-
-        @Override
-        public void close() {
-            KafkaClients.leave(consumer);
-        }
+    /** Why this process cannot replicate the service, whether or not it is the owner. */
+    public Optional<String> findUnreachable() {
+        return ownership.findUnreachable();
     }
 
     private void run() {
@@ -125,7 +97,7 @@ public final class ServiceReplication implements AutoCloseable {
 
     private void advance() throws InterruptedException {
         var seen = newest;
-        turnTo(isOwner && seen != null && service.service().uses(seen.status().active())
+        turnTo(ownership.isOwner() && seen != null && service.service().uses(seen.status().active())
                 ? seen.status().active()
                 : null);
         try {
@@ -183,7 +155,7 @@ public final class ServiceReplication implements AutoCloseable {
     public void close() {
         isClosed = true;
         thread.interrupt();
-        try (member; states) {
+        try (ownership; states) {
             var _ = thread.join(READ_WITHIN);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -1,33 +1,63 @@
 package io.evenkeel.server.writer;
 
+import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.alert.ReplicationProblems;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.replication.service.CopyComparison;
 import io.evenkeel.replication.service.ReplicatedService;
 import io.evenkeel.replication.service.ServiceReplication;
 import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.process.Readiness;
 import io.evenkeel.writer.WriterSettings;
+import io.evenkeel.writer.verify.BackgroundComparison;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The replication of all services, in one writer. */
 final class Replications implements AutoCloseable {
 
     private final EventSerdes serdes;
-    private final List<ReplicatedService> services;
-    private final List<ServiceReplication> running;
+    private final List<Member> members;
+
+    /** One service, with the comparison that checks its copies. */
+    private static final class Member {
+
+        private final ReplicatedService service;
+        private final ServiceReplication replication;
+        private final CopyComparison comparison;
+        /** Null until the comparison has run in this process. */
+        private volatile @Nullable ProblemReported comparisonFailure;
+
+        Member(ReplicatedService service, ServiceReplication replication) {
+            this.service = service;
+            this.replication = replication;
+            comparison = new CopyComparison(service, replication::findRunning, InstantSource.system());
+        }
+
+        BackgroundComparison.Task task() {
+            return new BackgroundComparison.Task(service.id().value(), () -> replication.findRunning().isPresent(),
+                    comparison::hasWork, () -> false, () -> comparison::takeTurn, reason -> comparisonFailure =
+                            new ReplicationProblems(service.id()).comparisonFailure(reason.orElse(null)));
+        }
+    }
 
     /** Starts at once. */
-    Replications(EvenkeelConfig config, WriterSettings settings) {
+    Replications(EvenkeelConfig config, WriterSettings settings, Readiness readiness) {
         serdes = new EventSerdes(config.registry().settings());
-        services = WriterSetup.replicated(config)
+        members = WriterSetup.replicated(config)
                 .stream()
-                .map(service -> WriterSetup.forReplication(config, service))
+                .map(policy -> WriterSetup.forReplication(config, policy))
+                .map(service -> new Member(service,
+                        new ServiceReplication(service, settings.kafka(), settings.topics(), serdes,
+                                quiet(service.service()))))
                 .toList();
-        running = services.stream()
-                .map(service -> new ServiceReplication(service, settings.kafka(), settings.topics(), serdes,
-                        quiet(service.service())))
-                .toList();
+        members.forEach(
+                each -> readiness.check("replication of " + each.service.id(), each.replication::findUnreachable));
     }
 
     /** A service that accepts little lag also wants its protection back soon. */
@@ -35,11 +65,23 @@ final class Replications implements AutoCloseable {
         return Collections.min(List.of(ServiceReplication.QUIET, service.maxLag(null)));
     }
 
+    List<BackgroundComparison.Task> comparisons() {
+        return members.stream().map(Member::task).toList();
+    }
+
+    /** The alerts of the comparisons, and their resolutions. */
+    List<ProblemReported> problems() {
+        return members.stream()
+                .flatMap(each -> Stream.concat(each.comparison.findDifferences().stream(),
+                        Stream.ofNullable(each.comparisonFailure)))
+                .toList();
+    }
+
     @Override
     public void close() {
         try (serdes) {
-            running.forEach(ServiceReplication::close);
-            services.forEach(ReplicatedService::close);
+            members.forEach(each -> each.replication.close());
+            members.forEach(each -> each.service.close());
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.evenkeel.server.writer;
 
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.WriterProblems;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaFailures;
@@ -11,6 +12,7 @@ import io.evenkeel.server.process.Schemas;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.apply.CopyStatus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +28,18 @@ final class WriterAlerts implements AutoCloseable {
     private final EvenkeelConfig config;
     private final WriterSettings settings;
     private final List<CopyStatus> copies;
+    private final Replications replications;
     private final Readiness readiness;
     private final Map<String, Alert.Status> published = new HashMap<>();
     private final Thread thread;
     private volatile boolean closed;
 
-    WriterAlerts(EvenkeelConfig config, WriterSettings settings, List<CopyStatus> copies, Readiness readiness) {
+    WriterAlerts(EvenkeelConfig config, WriterSettings settings, List<CopyStatus> copies, Replications replications,
+            Readiness readiness) {
         this.config = config;
         this.settings = settings;
         this.copies = copies;
+        this.replications = replications;
         this.readiness = readiness;
         thread = Thread.ofPlatform().name("writer-alerts").daemon().start(this::run);
     }
@@ -65,16 +70,18 @@ final class WriterAlerts implements AutoCloseable {
     }
 
     private void publish(EventPublisher publisher, boolean repeats) throws InterruptedException, ExecutionException {
+        var reports = new ArrayList<>(replications.problems());
         for (var status : copies) {
             var copy = status.copy();
             var problems = new WriterProblems(copy.index().service(), copy.cluster(), copy.index().name());
-            for (var alert : status.alerts().entrySet()) {
-                var report = problems.report(alert.getKey(), alert.getValue().orElse(null));
-                if (report.status() != published.get(report.key())
-                        || (repeats && report.status() == Alert.Status.FIRING)) {
-                    publisher.send(settings.topics().problems(), report).toCompletableFuture().get();
-                    published.put(report.key(), report.status());
-                }
+            status.alerts().forEach((name, reason) -> reports.add(problems.report(name, reason.orElse(null))));
+        }
+        // Another writer may change an alert of a service while this one does not own it.
+        published.keySet().retainAll(reports.stream().map(ProblemReported::key).toList());
+        for (var report : reports) {
+            if (report.status() != published.get(report.key()) || (repeats && report.status() == Alert.Status.FIRING)) {
+                publisher.send(settings.topics().problems(), report).toCompletableFuture().get();
+                published.put(report.key(), report.status());
             }
         }
     }

@@ -15,6 +15,7 @@ import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.apply.CopyStatus;
 import io.evenkeel.writer.apply.QueueWriter;
+import io.evenkeel.writer.verify.BackgroundComparison;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.InstantSource;
@@ -48,9 +49,12 @@ public final class WriterProcess {
                 var _ = watchAccess(settings, topics, groups, readiness)) {
             awaitTopics(settings, topics, (short) config.kafka().replicationFactor(), readiness);
 
-            try (var _ = copies.isEmpty() ? null : new QueueWriter(settings, copies);
-                    var _ = new Replications(config, settings);
-                    var _ = new WriterAlerts(config, settings, copies, readiness)) {
+            try (var replications = new Replications(config, settings, readiness);
+                    var _ = copies.isEmpty() ? null : new QueueWriter(settings, copies, replications.comparisons());
+                    var _ = copies.isEmpty()
+                            ? new BackgroundComparison(settings.checkpointInterval(), replications.comparisons())
+                            : null;
+                    var _ = new WriterAlerts(config, settings, copies, replications, readiness)) {
                 readiness.started();
                 signal.await();
             }

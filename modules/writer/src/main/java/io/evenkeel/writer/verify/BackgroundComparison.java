@@ -2,10 +2,7 @@ package io.evenkeel.writer.verify;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
-import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.writer.QueuedIndex;
-import io.evenkeel.writer.checkpoint.WriterClients;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -17,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares all queued indices in turn, with one thread and no search context. It works a tenth of the time, however
- * many they are, so a busy cluster slows it down. Only an index without a result comes at once: its gates wait.
+ * Compares all queued and replicated indices in turn, with one thread and no search context. It works a tenth of the
+ * time, however many they are, so a busy cluster slows it down. Only an index without a result comes at once: its gates
+ * wait.
  */
 public final class BackgroundComparison implements AutoCloseable {
 
@@ -31,14 +29,29 @@ public final class BackgroundComparison implements AutoCloseable {
     private static final int ROUNDS_PER_SAMPLE = 10;
     private static final int FAILURES_UNTIL_ALERT = 3;
 
+    /** One turn of a task. */
+    @FunctionalInterface
+    public interface Turn {
+        /** @param sampleInterval the shortest time between two samples of one index */
+        void run(Duration sampleInterval) throws ClusterException, InterruptedException;
+    }
+
+    /** Prepares a turn. If that fails, the turn is skipped silently, because another alert covers the cause. */
+    @FunctionalInterface
+    public interface Preparation {
+        Turn prepare() throws ClusterException, InterruptedException;
+    }
+
     /**
+     * @param name of a queued index, or of a service with replicated indices
      * @param isResponsible true in one of the writer's processes
      * @param isReachable false while a cluster does not answer. Its timeouts would hold up the indices of other
      *     clusters
+     * @param isAwaited true while a gate waits for the first result
      * @param failureListener gets the reason if comparisons keep failing although both clusters work, and else nothing
      */
-    public record Task(QueuedIndex index, BooleanSupplier isResponsible, BooleanSupplier isReachable,
-            Consumer<Optional<String>> failureListener) {}
+    public record Task(String name, BooleanSupplier isResponsible, BooleanSupplier isReachable,
+            BooleanSupplier isAwaited, Preparation preparation, Consumer<Optional<String>> failureListener) {}
 
     private static final class Schedule {
 
@@ -52,17 +65,19 @@ public final class BackgroundComparison implements AutoCloseable {
         }
     }
 
-    private final WriterClients clients;
     private final Duration interval;
     private final List<Schedule> schedules;
     private final Thread thread;
     private volatile boolean closed;
     private Deadline rested = Deadline.after(Duration.ZERO);
 
-    /** Starts at once. */
-    public BackgroundComparison(WriterClients clients, List<Task> tasks) {
-        this.clients = clients;
-        interval = clients.settings().checkpointInterval();
+    /**
+     * Starts at once.
+     *
+     * @param interval the shortest time between two turns of one task
+     */
+    public BackgroundComparison(Duration interval, List<Task> tasks) {
+        this.interval = interval;
         schedules = tasks.stream().map(Schedule::new).toList();
         thread = Thread.ofPlatform().name("comparison").daemon().start(this::run);
     }
@@ -96,30 +111,30 @@ public final class BackgroundComparison implements AutoCloseable {
 
     /** One that fails loses its priority, so that it cannot keep the others waiting. */
     private boolean isNew(Schedule schedule) {
-        return schedule.failures == 0 && clients.checkpoints().currentVerification(schedule.task.index()).isEmpty();
+        return schedule.failures == 0 && schedule.task.isAwaited().getAsBoolean();
     }
 
     private void work(Schedule schedule) throws InterruptedException {
-        var index = schedule.task.index();
+
         long began = System.nanoTime();
 
         try {
-            compare(schedule, new Verifier(clients, index, Progress.NONE));
+            compare(schedule, schedule.task.preparation().prepare());
             rested = Deadline.after(
                     Collections.min(List.of(Duration.ofNanos(System.nanoTime() - began).multipliedBy(REST_PER_WORK),
                             interval.multipliedBy(LONGEST_REST))));
         } catch (ClusterException | RuntimeException unknown) {
             // A copy that cannot be inspected has its own alert.
-            LOG.atDebug().setCause(unknown).addKeyValue("index", index.name()).log("the comparison waits");
+            LOG.atDebug().setCause(unknown).addKeyValue("index", schedule.task.name()).log("the comparison waits");
         }
         schedule.due = Deadline.after(interval);
         // The pause also lets a result come back from Kafka.
         schedule.retry = Deadline.after(Collections.min(List.of(POLL.multipliedBy(schedules.size()), interval)));
     }
 
-    private void compare(Schedule schedule, Verifier verifier) throws InterruptedException {
+    private void compare(Schedule schedule, Turn turn) throws InterruptedException {
         try {
-            verifier.follow(interval.multipliedBy(Math.max(ROUNDS_PER_SAMPLE, schedules.size())));
+            turn.run(interval.multipliedBy(Math.max(ROUNDS_PER_SAMPLE, schedules.size())));
             succeed(schedule);
         } catch (ClusterException failed) {
             fail(schedule, failed.getMessage());
@@ -137,7 +152,7 @@ public final class BackgroundComparison implements AutoCloseable {
     private void fail(Schedule schedule, String reason) {
         if (!closed) {
             LOG.atWarn()
-                    .addKeyValue("index", schedule.task.index().name())
+                    .addKeyValue("index", schedule.task.name())
                     .addKeyValue("error", reason)
                     .log("failed to compare the clusters");
         }

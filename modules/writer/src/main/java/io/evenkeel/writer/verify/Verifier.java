@@ -110,7 +110,7 @@ public final class Verifier {
     }
 
     /** The same, but it takes no new sample while the last one is younger than this, and nothing differs. */
-    IndexResult follow(Duration sampleEvery) throws ClusterException, InterruptedException {
+    public IndexResult follow(Duration sampleEvery) throws ClusterException, InterruptedException {
         return new Round(this).follow(sampleEvery);
     }
 

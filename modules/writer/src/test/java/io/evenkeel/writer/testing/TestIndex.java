@@ -296,7 +296,8 @@ public final class TestIndex implements AutoCloseable {
 
     public void startWriter() {
         statuses = BOTH.stream().map(cluster -> new CopyStatus(copy(cluster), InstantSource.system())).toList();
-        writer = new QueueWriter(settings(), statuses.stream().filter(status -> status.copy().hasOwnGroup()).toList());
+        writer = new QueueWriter(settings(), statuses.stream().filter(status -> status.copy().hasOwnGroup()).toList(),
+                List.of());
     }
 
     public void raiseEpoch() {

@@ -1,0 +1,46 @@
+package io.evenkeel.core.alert;
+
+import io.evenkeel.core.alert.Alert.Severity;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.remedy.Remedy;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The problems that a writer reports after it has compared the replicated indices of a service. */
+public record ReplicationProblems(ServiceId service) {
+
+    /**
+     * @param findings the indices that differ, with examples
+     * @param isMuch whether more than 10 documents and more than 1 % of an index differ
+     */
+    public ProblemReported differences(List<String> findings, boolean isMuch) {
+        return firing(AlertName.DOCUMENTS_DIFFER, isMuch ? Severity.PAGE : Severity.WARN,
+                isMuch ? "differ between its clusters in more than 1 % of an index" : "differ between its clusters",
+                Stream.concat(Stream.of("The lag of replication does not explain this"), findings.stream()).toList());
+    }
+
+    public ProblemReported noDifference() {
+        return ProblemReported.resolved(AlertName.DOCUMENTS_DIFFER, source(),
+                "the last samples of the replicated indices of " + service + " have shown no difference");
+    }
+
+    /** @param reason null if the comparisons work again */
+    public ProblemReported comparisonFailure(@Nullable String reason) {
+        return reason == null
+                ? ProblemReported.resolved(AlertName.COMPARISON_FAILING, source(), "the clusters are compared again")
+                : firing(AlertName.COMPARISON_FAILING, Severity.WARN, "cannot be compared", List.of(reason));
+    }
+
+    private ProblemReported firing(AlertName name, Severity severity, String what, List<String> lines) {
+        return ProblemReported
+                .firing(name, source(), severity, "the replicated indices of " + service + " " + what, lines,
+                        new Remedy.Compare(service, null))
+                .withLabel(Labels.SERVICE, service.value());
+    }
+
+    /** No index can have this name, so it differs from the sources of {@link IndexProblems}. */
+    private String source() {
+        return "service/" + service + "/_replicated";
+    }
+}

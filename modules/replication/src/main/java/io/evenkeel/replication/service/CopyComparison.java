@@ -1,0 +1,192 @@
+package io.evenkeel.replication.service;
+
+import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.alert.ReplicationProblems;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.compare.DirectComparison;
+import io.evenkeel.elasticsearch.compare.IndexPair;
+import io.evenkeel.elasticsearch.compare.IndexResult;
+import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.replication.IndexStatus;
+import io.evenkeel.replication.ReplicationStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the claims of replication against the documents themselves, with the samples of {@code evenkeel compare}.
+ *
+ * <p>
+ * It uses neither the positions nor the readers of replication, only the time up to which an index is reported to be
+ * complete. One turn samples an index, and a later turn confirms its differences once that time has passed the sample.
+ * One thread calls {@link #takeTurn}, and any thread may read the results.
+ */
+public final class CopyComparison {
+
+    /** A turn begins no further sample after this time, so that other comparisons get their share of the thread. */
+    private static final Duration TURN = Duration.ofSeconds(3);
+    private static final int INDICES_NAMED = 5;
+
+    /** A running replication: its direction, and its last status. */
+    public record Running(ClusterId source, ReplicationStatus status) {}
+
+    /** @param uuids of both indices, which may be replaced before the second step */
+    private record Sample(DirectComparison comparison, DirectComparison.Pending pending, Instant at,
+            List<String> uuids) {}
+
+    private record Result(IndexResult found, List<DocumentId> differing) {}
+
+    private final ReplicatedService service;
+    private final Supplier<Optional<Running>> running;
+    private final InstantSource clock;
+    /** All by the name of the index. */
+    private final Map<String, Sample> samples = new HashMap<>();
+    private final Map<String, Instant> sampledAt = new HashMap<>();
+    private final Map<String, Result> results = new ConcurrentSkipListMap<>();
+    private volatile @Nullable ClusterId comparedFrom;
+
+    /** @param running empty unless this process replicates the service */
+    public CopyComparison(ReplicatedService service, Supplier<Optional<Running>> running, InstantSource clock) {
+        this.service = service;
+        this.running = running;
+        this.clock = clock;
+    }
+
+    /** Whether replication works for at least one index. */
+    public boolean hasWork() {
+        return running.get()
+                .map(Running::status)
+                .filter(status -> status.failure() == null && status.indices().stream().anyMatch(IndexStatus::follows))
+                .isPresent();
+    }
+
+    /**
+     * Finishes the samples that replication has passed, and begins those that are due.
+     *
+     * @param interval the shortest time between two samples of one index
+     * @throws ClusterException if an index has failed. The other ones were still compared
+     */
+    public void takeTurn(Duration interval) throws ClusterException, InterruptedException {
+        var now = running.get().orElse(null);
+        if (now == null) {
+            return;
+        }
+        forgetOtherIndices(now);
+        var end = Deadline.after(TURN);
+        var oldestFirst = Comparator.comparing((IndexStatus index) -> sampledAt.get(index.index()),
+                Comparator.nullsFirst(Comparator.<Instant>naturalOrder()));
+        ClusterException failure = null;
+        for (var index : now.status().indices().stream().filter(IndexStatus::follows).sorted(oldestFirst).toList()) {
+            try {
+                finishIfPassed(index, now.source());
+                if (!end.hasPassed() && isDue(index.index(), interval)) {
+                    begin(index.index(), now.source());
+                }
+            } catch (ClusterException failed) {
+                // It is due again at the next turn, after the indices that have waited for longer.
+                sampledAt.put(index.index(), clock.instant().minus(interval));
+                failure = failed.kind().exception(index.index() + ": " + failed.getMessage());
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private void forgetOtherIndices(Running now) {
+        var names = now.source().equals(comparedFrom)
+                ? now.status().indices().stream().map(IndexStatus::index).collect(Collectors.toSet())
+                : Set.<String>of();
+        Stream.of(samples, sampledAt, results).forEach(byName -> byName.keySet().retainAll(names));
+        comparedFrom = now.source();
+    }
+
+    private boolean isDue(String index, Duration interval) {
+        var last = sampledAt.get(index);
+        return !samples.containsKey(index) && (last == null || !clock.instant().isBefore(last.plus(interval)));
+    }
+
+    private void begin(String index, ClusterId source) throws ClusterException {
+        var names = new DirectComparison.Names(source, service.service().other(source));
+        var uuids = readUuids(index, source);
+        var pair = IndexPair.read(service.cluster(names.primary()).index(index),
+                service.cluster(names.standby()).index(index), IndexPair.UNKNOWN_ORIGIN);
+        var comparison = new DirectComparison(pair, names, Duration.ZERO, Progress.NONE);
+        var pending = comparison
+                .sampleReplicated(Optional.ofNullable(results.get(index)).map(Result::differing).orElse(List.of()));
+        samples.put(index, new Sample(comparison, pending, clock.instant(), uuids));
+        sampledAt.put(index, clock.instant());
+    }
+
+    private void finishIfPassed(IndexStatus index, ClusterId source) throws ClusterException, InterruptedException {
+        var sample = samples.get(index.index());
+        var complete = index.progress().completeAsOf();
+        if (sample != null && complete != null && complete.isAfter(sample.at())) {
+            samples.remove(index.index());
+            var found = sample.pending().finish();
+            if (readUuids(index.index(), source).equals(sample.uuids())) {
+                results.put(index.index(), new Result(found, sample.comparison().confirmed()));
+            } else {
+                sampledAt.remove(index.index());
+            }
+        }
+    }
+
+    private List<String> readUuids(String index, ClusterId source) throws ClusterException {
+        var uuids = new ArrayList<String>();
+        for (var cluster : List.of(source, service.service().other(source))) {
+            service.cluster(cluster).index(index).readStats().values().forEach(stats -> uuids.add(stats.uuid()));
+        }
+        return uuids;
+    }
+
+    /**
+     * Returns the alert or its resolution. It is empty while this process does not replicate the service, and while no
+     * difference is known but an index has not been compared yet.
+     */
+    public Optional<ProblemReported> findDifferences() {
+        return running.get().filter(now -> now.source().equals(comparedFrom)).flatMap(this::findDifferences);
+    }
+
+    private Optional<ProblemReported> findDifferences(Running now) {
+        var problems = new ReplicationProblems(service.id());
+        var differing = new TreeMap<String, IndexResult>();
+        results.forEach((index, result) -> differing.put(index, result.found()));
+        differing.values().removeIf(found -> found.differing() == 0);
+        if (differing.isEmpty()) {
+            boolean isCompared = now.status()
+                    .indices()
+                    .stream()
+                    .allMatch(index -> results.containsKey(index.index()) || index.failure() != null);
+            return Optional.of(problems.noDifference()).filter(_ -> isCompared && !results.isEmpty());
+        }
+        var findings = differing.entrySet()
+                .stream()
+                .limit(INDICES_NAMED)
+                .map(each -> each.getKey() + ": " + each.getValue().describe() + ". For example, "
+                        + each.getValue().examples().getFirst());
+        return Optional.of(
+                problems.differences(findings.toList(), differing.values().stream().anyMatch(CopyComparison::isMuch)));
+    }
+
+    /** The same limit as for rejected documents. */
+    private static boolean isMuch(IndexResult found) {
+        return !IndexStatus.isFew(found.differing(), found.coverage().documents());
+    }
+}
