@@ -16,7 +16,7 @@ import javax.net.ssl.SSLContext;
  */
 public record ClusterAccess(List<URI> urls, Login login, Supplier<SSLContext> tls, int batchSize) {
 
-    public static final int DEFAULT_BATCH_SIZE = 1_000;
+    public static final int DEFAULT_BATCH_SIZE = 2_000;
     public static final int MAX_BATCH_SIZE = 5_000;
 
     public ClusterAccess {

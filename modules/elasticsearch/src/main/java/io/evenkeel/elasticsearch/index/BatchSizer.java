@@ -22,6 +22,8 @@ public final class BatchSizer {
     static final int STRIDE = 32;
 
     private static final int BATCH_BYTES = 2 << 20;
+    /** The most that a batch may have if all its documents turn out to be as large as the largest one seen. */
+    private static final int WORST_BYTES = 32 << 20;
     private static final int GROWTH = 4;
     /** The first batch is small, because nothing is known about the documents yet. */
     private static final int FIRST_SIZE = STRIDE / GROWTH;
@@ -90,7 +92,9 @@ public final class BatchSizer {
     }
 
     private int fitting(List<Integer> bytes) {
-        double mean = bytes.stream().mapToInt(Integer::intValue).average().orElse(0);
-        return Math.clamp((long) (BATCH_BYTES / (mean + 1)), 1, maxSize);
+        var sizes = bytes.stream().mapToInt(Integer::intValue).summaryStatistics();
+        double documents =
+                Math.min(BATCH_BYTES / (sizes.getAverage() + 1), WORST_BYTES / (Math.max(0, sizes.getMax()) + 1.0));
+        return Math.clamp((long) documents, 1, maxSize);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterAccess;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -43,7 +44,7 @@ final class BatchSizerTest {
             var documents = new ArrayList<>(Collections.nCopies(4_000, SMALL));
             documents.addAll(start, Collections.nCopies(length, LARGE));
 
-            readAll(documents, 1_000);
+            readAll(documents, ClusterAccess.DEFAULT_BATCH_SIZE);
         }
 
         assertThat(responses).allMatch(response -> Collections.frequency(response, LARGE) <= 2 * BatchSizer.STRIDE);
