@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +22,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a replication would do first.
  *
+ * @param excluded the indices of the source that only an exclusion keeps out
  * @param definitions the templates and pipelines that it would copy
  * @param problems those that it could not copy
  */
-public record Plan(List<Entry> indices, List<String> definitions, List<String> problems) {
+public record Plan(List<Entry> indices, List<String> excluded, List<String> definitions, List<String> problems) {
 
     public enum Action {
         CREATE, CONTINUE, REFILL, RETIRE, WAIT, REFUSE, STOP
@@ -72,7 +74,9 @@ public record Plan(List<Entry> indices, List<String> definitions, List<String> p
             }
         }
         var templates = new TemplateCopy(clusters, rules.selection()).copy(copied, true);
-        return new Plan(List.copyOf(entries.values()), templates.copied(), templates.problems());
+        var excluded = new Selection(rules.selection().patterns(), Set.of()).findNames(rules.source());
+        excluded.removeAll(rules.names());
+        return new Plan(List.copyOf(entries.values()), List.copyOf(excluded), templates.copied(), templates.problems());
     }
 
     private static Action check(Clusters clusters, IndexRules rules, Step step) throws ClusterException {

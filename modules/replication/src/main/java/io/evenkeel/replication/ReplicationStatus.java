@@ -1,5 +1,6 @@
 package io.evenkeel.replication;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.evenkeel.replication.rules.Failure;
 import java.time.Instant;
 import java.util.List;
@@ -18,16 +19,18 @@ import org.jspecify.annotations.Nullable;
 public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> indices, List<String> retired,
         List<String> problems, List<String> warnings, @Nullable Failure failure, boolean isSettled) {
 
-    /** The result of a run that ends when the status is settled. */
+    /** The verdict on all indices together. */
     public enum Outcome {
         CAUGHT_UP,
+        /** Nothing is wrong, but the status is not {@linkplain #isSettled settled} yet. */
+        SYNCING,
         /** An index, a document or a definition was not copied, or no index is selected. */
         INCOMPLETE,
         /** A cluster or an index is unavailable, or rejects the requests. */
         WAITING
     }
 
-    /** Meaningful only if this status {@link #isSettled}. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public Outcome outcome() {
         if (failure != null || indices.stream().anyMatch(index -> index.state() == IndexStatus.State.WAITING)) {
             return Outcome.WAITING;
@@ -35,7 +38,10 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
         boolean isComplete = indices.stream()
                 .allMatch(index -> index.failure() == null && index.progress().rejected() == 0
                         && index.differences().isEmpty());
-        return isComplete && problems.isEmpty() && !indices.isEmpty() ? Outcome.CAUGHT_UP : Outcome.INCOMPLETE;
+        if (!isComplete || !problems.isEmpty() || indices.isEmpty()) {
+            return Outcome.INCOMPLETE;
+        }
+        return isSettled ? Outcome.CAUGHT_UP : Outcome.SYNCING;
     }
 
     ReplicationStatus failing(Failure reason, boolean hasGivenUp) {

@@ -3,6 +3,7 @@ package io.evenkeel.cli.platform;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
+import io.evenkeel.core.text.Counts;
 import io.evenkeel.probe.http.TlsTrust;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -76,8 +77,7 @@ final class CheckConfigCommand implements Callable<Integer> {
 
     private void print(Summary summary) {
         var out = spec.commandLine().getOut();
-        out.println(summary.file() + " is valid: revision " + summary.revision() + ", " + summary.clusters()
-                + " clusters, " + summary.services() + " services, " + summary.vantages() + " vantages, "
+        out.println(summary.file() + " is valid: revision " + summary.revision() + ", " + Counts.exact(summary.clusters(), "cluster") + ", " + Counts.exact(summary.services(), "service") + ", " + Counts.exact(summary.vantages(), "vantage") + ", "
                 + (summary.armed() ? "ARMED" : "dry-run"));
     }
 }

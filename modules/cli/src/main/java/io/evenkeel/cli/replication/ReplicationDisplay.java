@@ -51,6 +51,8 @@ final class ReplicationDisplay {
     private final ProgressBar bar;
     private Set<String> reported = Set.of();
     private Deadline nextLag = Deadline.after(Duration.ZERO);
+    /** A new process needs a moment to read its positions. Until then, a complete copy would look empty. */
+    private final Deadline startEnds = Deadline.after(LAG_EVERY);
     private boolean wasFilling;
 
     ReplicationDisplay(CommandLine command, OutputOption output, List<String> patterns, boolean isOnce) {
@@ -89,7 +91,7 @@ final class ReplicationDisplay {
             nextLag = Deadline.after(LAG_EVERY);
         }
         wasFilling = !filling.isEmpty();
-        if (!isOnce && output.isJson() && nextLag.hasPassed()) {
+        if (!isOnce && output.isJson() && nextLag.hasPassed() && (filling.isEmpty() || startEnds.hasPassed())) {
             output.printDocument(new String(Json.bytes(status), UTF_8));
             nextLag = Deadline.after(LAG_EVERY);
         }
@@ -155,6 +157,10 @@ final class ReplicationDisplay {
             }
             Stream.concat(index.progress().examples().stream(), index.differences().stream())
                     .forEach(cause -> lines.add(index.index() + " is incomplete: " + cause));
+            if (index.progress().rejected() > 0) {
+                lines.add(index.index() + ": correct the rejected documents, or the mapping, in the source."
+                        + " Replication retries them every 30 s, and names up to three");
+            }
         }
         if (status.indices().isEmpty() && status.failure() == null) {
             lines.add(noMatch());
@@ -197,7 +203,7 @@ final class ReplicationDisplay {
         print(status, status.indices().isEmpty() ? null : table, Stream.concat(findings(status).stream(), kept));
         return switch (status.outcome()) {
             case CAUGHT_UP -> 0;
-            case INCOMPLETE -> INCOMPLETE;
+            case SYNCING, INCOMPLETE -> INCOMPLETE;
             case WAITING -> UNREACHABLE;
         };
     }
@@ -219,12 +225,22 @@ final class ReplicationDisplay {
         }
         problems.addAll(plan.indices().isEmpty() ? List.of(noMatch()) : plan.problems());
         print(plan, plan.indices().isEmpty() ? null : table,
-                Stream.of(plan.definitions().stream().map(path -> "It would copy " + path), problems.stream(),
+                Stream.of(describeExcluded(plan), plan.definitions().stream().map(path -> "It would copy " + path), problems.stream(),
                         Stream.of("Nothing was changed.")).flatMap(lines -> lines));
         if (plan.indices().stream().anyMatch(entry -> entry.action() == Plan.Action.WAIT)) {
             return UNREACHABLE;
         }
         return problems.isEmpty() ? 0 : INCOMPLETE;
+    }
+
+    /** A mistyped exclusion matches nothing, which should be noticed before the first copy. */
+    private Stream<String> describeExcluded(Plan plan) {
+        if (patterns.stream().noneMatch(pattern -> pattern.startsWith("-"))) {
+            return Stream.empty();
+        }
+        return Stream.of(plan.excluded().isEmpty()
+                ? "The exclusions match no index of the source. They do not apply to aliases."
+                : "Excluded: " + String.join(", ", plan.excluded()));
     }
 
     private static String note(List<String> problems, Plan.Entry entry, State state) {

@@ -99,6 +99,9 @@ final class ExcludedIndicesFaultIT extends ShopFixture {
                 "--batch-size", "1");
         shop.write("@-items", IntStream.range(0, 5), 2);
 
+        assertThat(commands.execute(0, Stream.concat(Stream.of("replicate", "--dry-run"), arguments.stream()).toList()))
+                .contains("Excluded: @-tmp-1, @-tmp-kept");
+
         assertThat(commands.execute(0, Stream.concat(Stream.of("replicate", "--once"), arguments.stream()).toList()))
                 .contains("@-items")
                 .doesNotContain("tmp");

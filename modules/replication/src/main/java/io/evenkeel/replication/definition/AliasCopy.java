@@ -100,7 +100,7 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
         }
         clusters.target().client().post("/_aliases", Map.of("actions", actions)).orThrow();
         events.accept("alias " + point.alias()
-                + (point.indices().isEmpty() ? ": removed" : ": stands for " + String.join(", ", point.indices())));
+                + (point.indices().isEmpty() ? ": removed" : ": now points to " + String.join(", ", point.indices())));
         return true;
     }
 }

@@ -121,8 +121,8 @@ public final class TemplateCopy {
         if (!differing.isEmpty()) {
             result.problems()
                     .add(template + " is not copied, because it also applies to indices outside the selection: "
-                            + String.join(", ", outside) + ". Create " + String.join(", ", differing)
-                            + " in the target as in the source, or select those indices too");
+                            + String.join(", ", outside) + ". Create or update " + String.join(", ", differing)
+                            + " in the target yourself, now and after each change. Or select those indices too");
         }
     }
 
@@ -164,7 +164,7 @@ public final class TemplateCopy {
         var written = clusters.store().readRegistry().definitions().getOrDefault(path, List.of());
         if (!written.contains(digest) || !isInside(target, path)) {
             throw FailureCode.BLOCKED.exception(
-                    "the target has its own, which differs. Change it there, or delete it there to get the copy");
+                    "the target has its own, which differs. Change it there. If nothing uses it there, you can also delete it to get the copy");
         }
     }
 
