@@ -1,6 +1,5 @@
 package io.evenkeel.elasticsearch;
 
-import io.evenkeel.core.notification.Notification.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**

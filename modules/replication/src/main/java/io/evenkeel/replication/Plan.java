@@ -44,7 +44,8 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
                         .indices()
                         .values()
                         .stream()
-                        .filter(index -> index.isOpen() && rules.selection().findPattern(index).isPresent()
+                        .filter(index -> index.isOpen() && !index.hidesMetadata()
+                                && rules.selection().findPattern(index).isPresent()
                                 && rules.selection().findRefusal(index).isEmpty())
                         .toList());
         for (String name : rules.names()) {

@@ -6,6 +6,7 @@ import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
 import io.evenkeel.replication.cluster.Primary;
 import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Freshness;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
@@ -83,11 +84,18 @@ final class ShardWorker {
         unavailable = null;
         pollsUnavailable = 0;
         sourceWrites = source.maxSeqNo() + 1;
-        writes.observe(source.maxSeqNo(), at);
-        deletes.observe(source.maxSeqNo(), at);
+        if (copy.position().filter(position -> !isTrustworthy(position, source, target)).isEmpty()) {
+            writes.observe(source.maxSeqNo(), at);
+            deletes.observe(source.maxSeqNo(), at);
+        }
         if (!job.isRunning() && !hasWork(source)) {
             job.forgetFailures();
         }
+    }
+
+    /** After a loss, equal numbers no longer mean equal documents. A running job may be ahead of the statistics. */
+    private boolean isTrustworthy(Position position, ShardStats source, ShardStats target) {
+        return position.stopped() == null && (job.isRunning() || position.findLoss(source, target).isEmpty());
     }
 
     /** Decides from the statistics of the last poll alone, so that an idle shard costs no request of its own. */
@@ -176,7 +184,8 @@ final class ShardWorker {
 
     IndexStatus.ShardLag lag() {
         var position = copy.position().orElse(null);
-        if (position == null || !isVerified || !position.outdated().isEmpty() || position.awaitsUndo()) {
+        if (position == null || !isVerified || !position.outdated().isEmpty() || position.awaitsUndo()
+                || findStop().filter(stop -> stop.code() == FailureCode.TARGET_LOST_WRITES).isPresent()) {
             writes.forgetReached();
             deletes.forgetReached();
             return new IndexStatus.ShardLag(number, null, null);

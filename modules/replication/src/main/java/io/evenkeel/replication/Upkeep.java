@@ -50,7 +50,6 @@ final class Upkeep {
     private List<String> blockedAliases = List.of();
     private List<String> warnings = List.of();
     private Set<String> currentPipelines = Set.of();
-    private boolean hasRemovedLeftovers;
 
     Upkeep(Clusters clusters, Consumer<String> events) {
         this.clusters = clusters;
@@ -82,10 +81,10 @@ final class Upkeep {
         }
         return indices.stream()
                 .map(index -> requireNonNull(statuses.get(index)))
-                .filter(status -> (status.failure() != null || !status.hasFewRejected()) && aliases.differs(alias))
+                .filter(status -> (status.failure() != null || !status.hasFewRejected()) && aliases.mayDiffer(alias))
                 .findFirst()
                 .map(status -> "alias " + alias + " cannot follow the source until " + status.index()
-                        + " is copied. Until then, it returns other documents in the target");
+                        + " is copied. Until then, it may lead to other documents in the target");
     }
 
     private boolean moveAliases(IndexRules rules, List<AliasRules.Decision> decisions) {
@@ -124,21 +123,22 @@ final class Upkeep {
             throws ClusterException {
         var followed = steps.keySet().stream().filter(name -> steps.get(name) instanceof Step.Follow).toList();
         otherProblems = List.of();
-        // Another replication may be creating an index outside this selection. So only a start removes its template.
         new TemporaryTemplates(clusters.target()).removeLeftovers(
-                name -> steps.containsKey(name) ? !(steps.get(name) instanceof Step.Create) : !hasRemovedLeftovers);
-        hasRemovedLeftovers = true;
-        var result = new TemplateCopy(clusters, rules.selection()).copy(followed, false);
+                name -> steps.containsKey(name) && !(steps.get(name) instanceof Step.Create),
+                clusters.clock().instant());
+        var templates = new TemplateCopy(clusters, rules.selection());
+        var result = templates.copy(followed, false);
         result.copied().forEach(path -> events.accept(path + ": copied"));
         currentPipelines = result.current();
         otherProblems = result.problems();
         new Retirement(clusters, events).expire(rules, caughtUp::contains);
-        warnings = new DefinitionComparison(clusters.source().client(), clusters.target().client()).compare(List.of())
-                .differences()
-                .stream()
-                .map(difference -> difference.describe(SOURCE, TARGET)
-                        + ". Replication does not copy this. If the target needs it, change it there")
-                .toList();
+        var uncopied =
+                new DefinitionComparison(clusters.source().client(), clusters.target().client()).compare(List.of())
+                        .differences()
+                        .stream()
+                        .map(difference -> difference.describe(SOURCE, TARGET)
+                                + ". Replication does not copy this. If the target needs it, change it there");
+        warnings = Stream.concat(templates.findOrphans(rules.registry()).stream(), uncopied).toList();
     }
 
     List<String> problems() {

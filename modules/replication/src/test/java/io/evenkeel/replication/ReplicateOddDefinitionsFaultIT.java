@@ -62,14 +62,14 @@ final class ReplicateOddDefinitionsFaultIT extends ShopFixture {
     }
 
     @Test
-    void aCopyGetsNoFieldFromDocumentsThatTheSourceStoredBeforeItBecameDynamic() {
+    void aFieldThatTheTargetGuessesFromOldDocumentsIsReportedAndAResyncCorrectsIt() {
         shop.create("@", 1, "'mappings': {'dynamic': false}");
         shop.call(PRIMARY, "PUT", "/@/_doc/1", "{'code': '7'}");
         shop.call(PRIMARY, "PUT", "/@/_mapping", "{'dynamic': true}");
-        settle("@*");
+        assertThat(settle("@*").indices().getFirst().differences()).singleElement().asString().contains("code");
         shop.call(PRIMARY, "PUT", "/@/_doc/2", "{'code': 8}");
 
-        catchUp("@*");
+        replication.resync("@", CAUGHT_UP);
 
         shop.assertEqual("@");
     }
@@ -77,7 +77,8 @@ final class ReplicateOddDefinitionsFaultIT extends ShopFixture {
     /** opensearch-project/cross-cluster-replication#544. */
     @Test
     void aCopyDoesNotWaitForTheReplicasThatItsSourceWaitsFor() {
-        shop.call(PRIMARY, "PUT", "/@", "{'settings': {'number_of_replicas': 0, 'write.wait_for_active_shards': 'all'}}");
+        shop.call(PRIMARY, "PUT", "/@",
+                "{'settings': {'number_of_replicas': 0, 'write.wait_for_active_shards': 'all'}}");
         shop.write("@", IntStream.range(0, 5), 1);
 
         catchUp("@*");
@@ -107,13 +108,13 @@ final class ReplicateOddDefinitionsFaultIT extends ShopFixture {
     }
 
     @Test
-    void aPipelineThatCallsItselfManagedIsCopiedOrReportedIfTheTargetLacksIt() {
+    void aPipelineThatCallsItselfManagedIsCopiedIfTheTargetLacksIt() {
         shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@", "{'processors': [], '_meta': {'managed': true}}");
         shop.call(PRIMARY, "PUT", "/@", "{'settings': {'default_pipeline': '@'}}");
 
-        if (settle("@*").outcome() == CAUGHT_UP) {
-            shop.call(STANDBY, "PUT", "/@/_doc/after-the-failover", "{}");
-        }
+        catchUp("@*");
+
+        assertThat(shop.get(STANDBY, "/_ingest/pipeline/@")).hasSize(1);
     }
 
     @Test
@@ -148,18 +149,14 @@ final class ReplicateOddDefinitionsFaultIT extends ShopFixture {
         shop.call(PRIMARY, "DELETE", "/_index_template/@-old", "");
         shop.call(PRIMARY, "PUT", "/_index_template/@-new", "{'index_patterns': ['@*'], 'priority': 1}");
 
-        var status = settle("@*");
-
-        if (status.outcome() == CAUGHT_UP && status.warnings().isEmpty()) {
-            assertThat(replication.compareDefinitions().differences()).isEmpty();
-        }
+        assertThat(settle("@*").warnings()).singleElement().asString().contains(shop.name + "-old");
     }
 
     /** opensearch-project/opensearch-catalog#37: two templates for the same indices must not share a priority. */
     @Test
     void aTemplateThatTheTargetRefusesHoldsUpNoOtherTemplate() {
         shop.call(STANDBY, "PUT", "/_index_template/@-own", "{'index_patterns': ['@-a*']}");
-        for (String part : new String[] {"a", "b"}) {
+        for (String part : new String[]{"a", "b"}) {
             shop.call(PRIMARY, "PUT", "/_index_template/@-" + part, "{'index_patterns': ['@-" + part + "*']}");
             shop.write("@-" + part, IntStream.of(1), 1);
         }

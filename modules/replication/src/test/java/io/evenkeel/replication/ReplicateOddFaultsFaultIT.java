@@ -134,9 +134,10 @@ final class ReplicateOddFaultsFaultIT extends ShopFixture {
                     return 0;
                 };
                 String add = "{'add': {'index': '@-orders', 'alias': '@.%1$d', 'filter': {'term': {'price': %1$d}}}}";
-                shop.call(PRIMARY, "POST", "/_aliases", IntStream.range(0, 100)
-                        .mapToObj(add::formatted)
-                        .collect(Collectors.joining(",", "{'actions': [", "]}")));
+                shop.call(PRIMARY, "POST", "/_aliases",
+                        IntStream.range(0, 100)
+                                .mapToObj(add::formatted)
+                                .collect(Collectors.joining(",", "{'actions': [", "]}")));
                 await().atMost(SOON).untilTrue(isAdding);
                 shop.write("@", IntStream.of(2), 1);
 
@@ -259,10 +260,10 @@ final class ReplicateOddFaultsFaultIT extends ShopFixture {
         shop.write("@", IntStream.range(0, 20), 1);
         var random = new Random(89);
         try (var live = new LiveReplication(shop, "@*");
-                var service = new ReplicatedService(
-                        new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY),
-                        Map.of(PRIMARY, new Cluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
-                                new Cluster(replication.connectAsSuperuser(STANDBY))))) {
+                var service =
+                        new ReplicatedService(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY),
+                                Map.of(PRIMARY, new Cluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
+                                        new Cluster(replication.connectAsSuperuser(STANDBY))))) {
             live.awaitStatus(ReplicationStatus::isSettled);
             var comparison = new CopyComparison(service,
                     () -> Optional.of(new CopyComparison.Running(PRIMARY, live.status())), InstantSource.system());

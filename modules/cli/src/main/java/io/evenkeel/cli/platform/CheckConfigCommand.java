@@ -77,7 +77,8 @@ final class CheckConfigCommand implements Callable<Integer> {
 
     private void print(Summary summary) {
         var out = spec.commandLine().getOut();
-        out.println(summary.file() + " is valid: revision " + summary.revision() + ", " + Counts.exact(summary.clusters(), "cluster") + ", " + Counts.exact(summary.services(), "service") + ", " + Counts.exact(summary.vantages(), "vantage") + ", "
-                + (summary.armed() ? "ARMED" : "dry-run"));
+        out.println(summary.file() + " is valid: revision " + summary.revision() + ", "
+                + Counts.exact(summary.clusters(), "cluster") + ", " + Counts.exact(summary.services(), "service")
+                + ", " + Counts.exact(summary.vantages(), "vantage") + ", " + (summary.armed() ? "ARMED" : "dry-run"));
     }
 }

@@ -225,8 +225,8 @@ final class ReplicationDisplay {
         }
         problems.addAll(plan.indices().isEmpty() ? List.of(noMatch()) : plan.problems());
         print(plan, plan.indices().isEmpty() ? null : table,
-                Stream.of(describeExcluded(plan), plan.definitions().stream().map(path -> "It would copy " + path), problems.stream(),
-                        Stream.of("Nothing was changed.")).flatMap(lines -> lines));
+                Stream.of(describeExcluded(plan), plan.definitions().stream().map(path -> "It would copy " + path),
+                        problems.stream(), Stream.of("Nothing was changed.")).flatMap(lines -> lines));
         if (plan.indices().stream().anyMatch(entry -> entry.action() == Plan.Action.WAIT)) {
             return UNREACHABLE;
         }

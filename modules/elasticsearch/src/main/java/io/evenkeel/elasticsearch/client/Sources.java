@@ -64,6 +64,7 @@ public final class Sources {
         if ("_source".equals(parser.currentName())) {
             int start = (int) parser.currentTokenLocation().getByteOffset();
             int end = (int) parser.skipChildren().currentLocation().getByteOffset();
+            requireNoCommentAfter(end, answer);
             return JSON.getNodeFactory().binaryNode(answer, start, end - start);
         }
         var object = JSON.createObjectNode();
@@ -71,6 +72,20 @@ public final class Sources {
             object.set(parser.currentName(), readNode(parser, answer));
         }
         return object;
+    }
+
+    /**
+     * A stored document may end with a comment. In a response, that comment would continue up to the next line break,
+     * and hide all documents in between.
+     */
+    private static void requireNoCommentAfter(int end, byte[] answer) throws IOException {
+        int next = end;
+        while (next < answer.length && Character.isWhitespace(answer[next])) {
+            next++;
+        }
+        if (next < answer.length && answer[next] == '/') {
+            throw new IOException("a comment follows a document");
+        }
     }
 
     public static byte[] writeRequest(Map<String, ?> request) {

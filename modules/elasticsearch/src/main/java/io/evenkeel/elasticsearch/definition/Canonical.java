@@ -27,8 +27,7 @@ public final class Canonical {
         IndexSettings.DEFAULTS.forEach(kept::put);
         IndexSettings.flatten(settings).forEach((name, value) -> {
             var single = value.size() == 1 ? value.path(0) : value;
-            if (!value.isNull()
-                    && (IndexSettings.hasDefault(name) || IndexSettings.kindOf(name) == IndexSettings.Kind.UNKNOWN)) {
+            if (IndexSettings.DEFAULTS.containsKey(name) || IndexSettings.kindOf(name) == IndexSettings.Kind.UNKNOWN) {
                 kept.set(name, single.isArray() ? single : kept.textNode(single.asText()));
             }
         });
@@ -83,7 +82,7 @@ public final class Canonical {
         return kept;
     }
 
-    /** The aliases of a template, without those that have a reserved name. */
+    /** The aliases of an index or a template, without those that have a reserved name. */
     public static ObjectNode aliases(JsonNode aliases) {
         return copy(aliases)
                 .remove(aliases.propertyStream().map(Map.Entry::getKey).filter(ReservedNames::contains).toList());

@@ -100,22 +100,25 @@ public final class IndexSettings {
         };
     }
 
-    /** Whether it is a compared setting that can be reset to a default. */
-    public static boolean hasDefault(String setting) {
-        return DEFAULTS.containsKey(setting);
+    /** Whether a copy must reset it when its source has none. An open index cannot reset its analysis or its codec. */
+    public static boolean isReset(String setting) {
+        return isCopied(setting) && !isIn(SECTIONS, setting) && !isIn(List.of("codec"), setting);
     }
 
     private static boolean isIn(Collection<String> names, String setting) {
         return names.stream().anyMatch(name -> setting.equals(name) || setting.startsWith(name + "."));
     }
 
-    /** Returns the values by their dotted names. The engines return both nested objects and dotted keys. */
+    /**
+     * Returns the values by their dotted names. The engines return both nested objects and dotted keys, and null for a
+     * setting that was created as null.
+     */
     public static SortedMap<String, JsonNode> flatten(JsonNode settings) {
         var flat = new TreeMap<String, JsonNode>();
         settings.forEachEntry((name, value) -> {
             if (value.isObject()) {
                 flatten(value).forEach((below, child) -> flat.put(name + "." + below, child));
-            } else {
+            } else if (!value.isNull()) {
                 flat.put(name, value);
             }
         });

@@ -49,7 +49,8 @@ final class ReplicateCommandFaultIT extends ShopFixture {
             var index = Json.tree(commands.replicate(1, mode, "--output", "json")).at("/indices/0");
             assertThat(index.at("/failure/code").asText()).isEqualTo("FOREIGN_WRITE");
         }
-        assertThat(Json.tree(commands.replicate(1, "--once", "--output", "json")).path("outcome").asText()).isEqualTo("INCOMPLETE");
+        assertThat(Json.tree(commands.replicate(1, "--once", "--output", "json")).path("outcome").asText())
+                .isEqualTo("INCOMPLETE");
         assertThat(commands.replicate(0, "--once", "--refill", "@")).contains("keeps the old copy");
         shop.assertEqual("@");
     }

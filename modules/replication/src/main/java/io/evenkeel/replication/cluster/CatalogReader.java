@@ -66,7 +66,8 @@ public final class CatalogReader {
         var registry = rules.registry();
         var withAliases = rules.names()
                 .stream()
-                .flatMap(name -> Stream.ofNullable(rules.source().indices().get(name)))
+                .flatMap(name -> Stream.of(rules.source(), rules.target())
+                        .flatMap(catalog -> Stream.ofNullable(catalog.indices().get(name))))
                 .flatMap(IndexMetadata::names);
         var linked = registry.links()
                 .entrySet()

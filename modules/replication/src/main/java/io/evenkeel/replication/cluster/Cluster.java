@@ -39,7 +39,7 @@ public final class Cluster {
     private static final String CATALOG = Stream
             .of("state", "aliases", "primary_terms", "routing_num_shards", "mapping_version", "settings_version",
                     "settings.index.uuid", "settings.index.creation_date", "settings.index.number_of_shards",
-                    "settings.index.hidden")
+                    "settings.index.hidden", "settings.index.blocks.metadata")
             .collect(Collectors.joining(",metadata.indices.*.", "metadata.indices.*.", ""));
     private static final String PIPELINES =
             "metadata.indices.*.settings.index.*_pipeline,metadata.indices.*.settings.index.search";
@@ -165,7 +165,7 @@ public final class Cluster {
         return new IndexMetadata(name, settings.path("uuid").asText(),
                 Instant.ofEpochMilli(settings.path("creation_date").asLong()), shards,
                 index.path("routing_num_shards").asInt(), index.path("state").asText().equals("open"),
-                settings.path("hidden").asBoolean(),
+                settings.path("hidden").asBoolean(), settings.at("/blocks/metadata").asBoolean(),
                 IntStream.range(0, shards).mapToObj(shard -> index.at("/primary_terms/" + shard).asLong()).toList(),
                 index.path("mapping_version").asLong() + index.path("settings_version").asLong(),
                 index.path("aliases").valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
@@ -246,6 +246,16 @@ public final class Cluster {
         }
         var _ = readStats(index);
         index(name).refresh();
+    }
+
+    /** The shards to which a routing can lead. A lost shard is left out. */
+    public Set<Integer> findShards(String index, int routing) throws ClusterException {
+        return client.get(path(index) + "/_search_shards?filter_path=error,shards.shard&routing=" + routing)
+                .orThrow()
+                .findValues("shard")
+                .stream()
+                .map(JsonNode::asInt)
+                .collect(Collectors.toSet());
     }
 
     /** The definitions of the aliases, by index and alias. */

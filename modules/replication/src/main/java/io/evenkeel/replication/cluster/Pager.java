@@ -152,10 +152,7 @@ public final class Pager {
     }
 
     private static List<Integer> sizes(Found found) {
-        return found.hits()
-                .stream()
-                .map(hit -> hit.id().length() + (hit.source() == null ? 0 : hit.source().length))
-                .toList();
+        return found.hits().stream().map(Hit::bytes).toList();
     }
 
     /** Call it after a cluster was too busy for a page. */

@@ -14,6 +14,7 @@ import io.evenkeel.replication.rules.SeqNoRange;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The primary of a shard, as it was at one moment. Reads go to its node. */
@@ -22,6 +23,14 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
     /** An asynchronous translog moves the checkpoint every 5 s, and a master removes a dead replica within 30 s. */
     private static final Duration DURABLE_WITHIN = Duration.ofSeconds(40);
     private static final Duration POLL = Duration.ofMillis(20);
+    /** So many attempts miss a shard with a chance of one in 500 million. */
+    private static final int ROUTINGS_PER_SHARD = 20;
+
+    /** Waits between two polls. */
+    @FunctionalInterface
+    public interface Pause {
+        void take(Duration length) throws InterruptedException;
+    }
 
     /** As it is now. */
     public static Primary read(Cluster cluster, IndexMetadata index, int number) throws ClusterException {
@@ -41,6 +50,11 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
      * @throws ClusterException if the primary has changed, so that the reads must be repeated
      */
     public Primary awaitDurable() throws ClusterException, InterruptedException {
+        return awaitDurable(Thread::sleep);
+    }
+
+    /** The same, for a caller that has something to release while it waits. */
+    public Primary awaitDurable(Pause pause) throws ClusterException, InterruptedException {
         var first = cluster.readStats(index, number);
         var last = first;
         var deadline = Deadline.after(DURABLE_WITHIN);
@@ -49,7 +63,7 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
                 throw FailureCode.TRANSIENT.exception(
                         "the replicas of shard " + number + " do not catch up in " + cluster.client().name());
             }
-            Thread.sleep(POLL.multipliedBy(polls));
+            pause.take(POLL.multipliedBy(polls));
             last = cluster.readStats(index, number);
         }
         var now = new Primary(cluster, cluster.reread(index), number, first);
@@ -79,12 +93,19 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
             return;
         }
         // No API refreshes a single shard, but a get can refresh the shard of its document.
-        var any = find(DocumentReader.ALL, 1, Map.of(), false).stream().map(Hit::documentId).toList();
-        if (any.isEmpty()) {
-            cluster.index(index.name()).refresh();
-        } else {
-            var _ = MultiGet.withoutSource(cluster.index(index.name())).onNode(stats.node()).refreshing().get(any);
+        var any = find(DocumentReader.ALL, 1, Map.of(), false);
+        var id = any.isEmpty() ? findAddress() : any.getFirst().documentId();
+        var _ = MultiGet.withoutSource(cluster.index(index.name())).onNode(stats.node()).refreshing().get(List.of(id));
+    }
+
+    /** Finds an id and a routing that lead to this shard. The document need not exist. */
+    private DocumentId findAddress() throws ClusterException {
+        for (int routing = 0; routing < ROUTINGS_PER_SHARD * index.shards(); routing++) {
+            if (cluster.findShards(index.name(), routing).equals(Set.of(number))) {
+                return new DocumentId("any", String.valueOf(routing));
+            }
         }
+        throw FailureCode.TRANSIENT.exception("shard " + number + " cannot be refreshed while another one is lost");
     }
 
     public ClusterException replaced() {

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.AliasRules;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.Registry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,9 @@ import java.util.function.Consumer;
  */
 public record AliasCopy(Clusters clusters, Consumer<String> events) {
 
+    /** It runs in the thread that polls, so thousands of new aliases must not delay the documents. */
+    private static final Duration TIME_PER_CALL = Duration.ofSeconds(1);
+
     /** @param isDone whether nothing was left to do, or to try again soon */
     public record Result(boolean isDone, List<String> problems) {}
 
@@ -35,8 +40,15 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
         var inTarget = clusters.target().readAliases(indices);
         var problems = new ArrayList<String>();
         boolean isDone = true;
+        var end = Deadline.after(TIME_PER_CALL);
         for (var decision : decisions) {
+            if (end.hasPassed()) {
+                return new Result(false, problems);
+            }
             switch (decision) {
+                case AliasRules.Unselected(String alias, String index) ->
+                    problems.add("alias " + alias + " cannot follow the source to " + index
+                            + ", which is not selected. Select that index, or remove the alias in the target");
                 case AliasRules.Wait _ -> {
                 }
                 case AliasRules.Conflict(String alias, String index) ->
@@ -60,7 +72,13 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
         for (String index : point.indices().size() == 1 ? point.indices() : Set.<String>of()) {
             var link = registry.links().get(index);
             if (link != null && !link.soleAliases().contains(point.alias())) {
-                clusters.store().update(current -> current.replaceLink(index, link, link.withSoleAlias(point.alias())));
+                // An earlier alias of this call may have changed the link.
+                clusters.store().update(current -> {
+                    var now = current.links().getOrDefault(index, link);
+                    return now.sourceUuid().equals(link.sourceUuid())
+                            ? current.replaceLink(index, now, now.withSoleAlias(point.alias()))
+                            : current;
+                });
             }
         }
     }

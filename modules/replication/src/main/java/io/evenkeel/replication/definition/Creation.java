@@ -13,7 +13,6 @@ import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Link;
 import io.evenkeel.replication.rules.Step;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -142,7 +141,7 @@ public record Creation(Clusters clusters, Consumer<String> events) {
 
     private Answer createWithoutTemplates(String name, String body) throws ClusterException {
         var templates = new TemporaryTemplates(clusters.target());
-        templates.add(name);
+        templates.add(name, clusters.clock().instant());
         try {
             return clusters.target().client().send("PUT", Cluster.path(name) + "?timeout=20s", body);
         } finally {
@@ -159,18 +158,13 @@ public record Creation(Clusters clusters, Consumer<String> events) {
         // The source names no shard for a routing that leads to a lost one, so it takes more attempts.
         int routings = source.shards() == 1 ? 0 : ROUTINGS_CHECKED * source.shards() / active;
         for (int routing = 0; routing < routings; routing++) {
-            if (!findShards(clusters.target(), source, routing)
-                    .containsAll(findShards(clusters.source(), source, routing))) {
+            if (!clusters.target()
+                    .findShards(source.name(), routing)
+                    .containsAll(clusters.source().findShards(source.name(), routing))) {
                 return false;
             }
         }
         return true;
     }
 
-    private static Set<String> findShards(Cluster cluster, IndexMetadata index, int routing) throws ClusterException {
-        return Set.copyOf(cluster.client()
-                .get(Cluster.path(index.name()) + "/_search_shards?filter_path=error,shards.shard&routing=" + routing)
-                .orThrow()
-                .findValuesAsText("shard"));
-    }
 }

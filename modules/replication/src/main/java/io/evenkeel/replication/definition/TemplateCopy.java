@@ -16,6 +16,7 @@ import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FailureCode.Effect;
+import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.replication.rules.Selection;
 import java.util.ArrayList;
@@ -71,10 +72,11 @@ public final class TemplateCopy {
         if (indices.isEmpty()) {
             return result;
         }
-        // The patterns find the templates of future indices.
-        var templates = Stream.concat(indices.stream(), selection.patterns().stream())
-                .flatMap(this::findTemplates)
+        // The patterns and the templates inside them stand for future indices.
+        var applied = Stream.concat(indices.stream(), selection.patterns().stream()).flatMap(source::findTemplates);
+        var templates = Stream.concat(applied, source.listTemplates().filter(path -> isInside(source, path)))
                 .distinct()
+                .filter(this::isCopyable)
                 .toList();
         var pipelines = clusters.source().readPipelines(indices).values().stream().flatMap(List::stream);
         var paths = source
@@ -99,12 +101,23 @@ public final class TemplateCopy {
     }
 
     /** Templates for logs would bring their lifecycle and their data stream, which replication leaves out. */
-    private Stream<String> findTemplates(String index) {
-        var found = source.findTemplates(index).toList();
-        boolean isRefused = found.stream()
-                .map(source::find)
-                .anyMatch(template -> template.has("data_stream") || content(template).findRefusal().isPresent());
-        return found.stream().filter(path -> !isRefused && !source.patternsOf(path).isEmpty());
+    private boolean isCopyable(String template) {
+        return !source.patternsOf(template).isEmpty() && !Canonical.isBuiltIn(source.find(template))
+                && !ReservedNames.contains(ClusterMetadata.nameOf(template))
+                && source.withDependencies(Stream.of(template))
+                        .stream()
+                        .map(source::find)
+                        .noneMatch(part -> part.has("data_stream") || content(part).findRefusal().isPresent());
+    }
+
+    /** Names the templates that replication has copied, and that the source has deleted since. */
+    public List<String> findOrphans(Registry registry) {
+        return target.listTemplates()
+                .filter(path -> registry.definitions().containsKey(path) && source.find(path).isMissingNode()
+                        && isInside(target, path))
+                .map(path -> "the source has deleted " + path
+                        + ", but its copy still applies in the target. Delete it there")
+                .toList();
     }
 
     private boolean isInside(ClusterMetadata cluster, String path) {
@@ -129,8 +142,9 @@ public final class TemplateCopy {
     private boolean differs(String path) {
         var wanted = find(source, path);
         var actual = find(target, path);
-        return !wanted.isMissingNode() && !Canonical.isBuiltIn(wanted)
-                && !ReservedNames.contains(ClusterMetadata.nameOf(path))
+        // Each engine installs its own version of a built-in one. But if the target has none, a copy cannot work.
+        boolean isBuiltIn = Canonical.isBuiltIn(wanted) && !actual.isMissingNode();
+        return !wanted.isMissingNode() && !isBuiltIn && !ReservedNames.contains(ClusterMetadata.nameOf(path))
                 && (actual.isMissingNode() || digest(path, actual) != digest(path, wanted));
     }
 
@@ -178,7 +192,7 @@ public final class TemplateCopy {
         target.listTemplates().filter(each -> !isInside(target, each)).forEach(each -> others.put(each, List.of(each)));
         if (isPipeline) {
             clusters.target().readPipelines(List.of("*")).forEach((index, used) -> {
-                if (!indices.contains(index) && !selection.includes(index) && !index.startsWith(RetiredCopy.PREFIX)) {
+                if (!indices.contains(index) && !selection.selects(index) && !index.startsWith(RetiredCopy.PREFIX)) {
                     others.put(index, used);
                 }
             });

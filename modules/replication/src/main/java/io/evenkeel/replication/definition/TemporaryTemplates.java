@@ -6,6 +6,8 @@ import io.evenkeel.elasticsearch.definition.ClusterMetadata;
 import io.evenkeel.elasticsearch.definition.ReservedNames;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.rules.FailureCode;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -21,9 +23,12 @@ import java.util.function.Predicate;
 public record TemporaryTemplates(Cluster cluster) {
 
     private static final String API = "/_index_template";
+    /** Far longer than a creation can take, so that no running process still needs a template of this age. */
+    private static final Duration ABANDONED_AFTER = Duration.ofMinutes(5);
 
-    void add(String index) throws ClusterException {
-        var template = Map.of("index_patterns", List.of(index), "priority", Long.MAX_VALUE);
+    void add(String index, Instant now) throws ClusterException {
+        var template = Map.of("index_patterns", List.of(index), "priority", Long.MAX_VALUE, "_meta",
+                Map.of("createdAt", now.toEpochMilli()));
         var answer = cluster.client().send("PUT", pathOf(index), Sources.writeRequest(template));
         if (!answer.orThrow().path("acknowledged").asBoolean()) {
             throw FailureCode.TRANSIENT.exception(cluster.client().name() + " has not stored a template yet");
@@ -40,16 +45,20 @@ public record TemporaryTemplates(Cluster cluster) {
     /**
      * Removes the templates that a killed process or a failed request has left behind.
      *
-     * @param isLeftover by the name of the index
+     * @param isLeftover by the name of the index. Any other template is removed only when it is old, because another
+     *     replication may be using it
      */
-    public void removeLeftovers(Predicate<String> isLeftover) throws ClusterException {
-        var indices = ClusterMetadata.read(cluster.client())
-                .listTemplates()
-                .map(ClusterMetadata::nameOf)
-                .filter(name -> name.startsWith(ReservedNames.TEMPORARY_PREFIX))
-                .map(name -> name.substring(ReservedNames.TEMPORARY_PREFIX.length()));
-        for (String index : indices.filter(isLeftover).toList()) {
-            remove(index);
+    public void removeLeftovers(Predicate<String> isLeftover, Instant now) throws ClusterException {
+        var metadata = ClusterMetadata.read(cluster.client());
+        for (String path : metadata.listTemplates().toList()) {
+            String name = ClusterMetadata.nameOf(path);
+            if (name.startsWith(ReservedNames.TEMPORARY_PREFIX)) {
+                String index = name.substring(ReservedNames.TEMPORARY_PREFIX.length());
+                var createdAt = Instant.ofEpochMilli(metadata.find(path).at("/_meta/createdAt").asLong());
+                if (isLeftover.test(index) || createdAt.plus(ABANDONED_AFTER).isBefore(now)) {
+                    remove(index);
+                }
+            }
         }
     }
 

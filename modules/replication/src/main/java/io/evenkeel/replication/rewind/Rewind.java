@@ -203,7 +203,8 @@ public final class Rewind {
                         ReplicationReading.State.REWINDING, "the unreplicated writes are being saved"));
         new UnreplicatedStore(clusters.target()).save(hidden);
         // A writer may have died while it created a copy in the cluster that is active now.
-        new TemporaryTemplates(clusters.source()).removeLeftovers(rules.forward().selection()::includes);
+        new TemporaryTemplates(clusters.source()).removeLeftovers(rules.forward().selection()::includes,
+                clusters.clock().instant());
         // The next attempt after a crash continues only if an index still has a link. So refill those indices last.
         refills.sort(Comparator.comparing(name -> rules.findBack(name) != null));
         for (String name : refills) {

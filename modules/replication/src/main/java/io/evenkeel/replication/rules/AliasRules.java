@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.definition.ReservedNames;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +33,9 @@ public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps
     /** In the target, it stands for an index that is no copy. Adding a copy would mix their documents. */
     public record Conflict(String alias, String index) implements Decision {}
 
+    /** In the source, it has moved to an index that is not selected. It stays on the old copy. */
+    public record Unselected(String alias, String index) implements Decision {}
+
     public List<Decision> decide() {
         var inSource = source.aliases();
         var inTarget = target.aliases();
@@ -49,14 +53,18 @@ public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps
         return decisions;
     }
 
-    /** Whether the alias stands for other selected indices in the target than in the source. */
-    public boolean differs(String alias) {
-        return !select(source.aliases().getOrDefault(alias, Set.of()), steps::containsKey)
-                .equals(select(target.aliases().getOrDefault(alias, Set.of()), steps::containsKey));
+    /** Whether it stands for other indices in the target, or for several, between which its write index can move. */
+    public boolean mayDiffer(String alias) {
+        var wanted = select(source.aliases().getOrDefault(alias, Set.of()), steps::containsKey);
+        return wanted.size() > 1
+                || !wanted.equals(select(target.aliases().getOrDefault(alias, Set.of()), steps::containsKey));
     }
 
     private Decision decide(String alias, Set<String> inSource, Set<String> inTarget) {
         var wanted = select(inSource, steps::containsKey);
+        if (wanted.isEmpty() && !inSource.isEmpty() && Collections.disjoint(inSource, inTarget)) {
+            return new Unselected(alias, Collections.min(inSource));
+        }
         // A closed index cannot catch up, and returns no documents in the source either. The others do not wait for it.
         if (wanted.stream().anyMatch(this::isOpen)) {
             wanted.removeIf(index -> !isOpen(index) && !inTarget.contains(index));
@@ -81,7 +89,9 @@ public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps
     /** The copy of a closed index keeps an alias that it has, so that the alias can move its write index. */
     private boolean mayHaveAlias(String index, boolean hasIt) {
         var step = steps.get(index);
-        return step instanceof Step.Follow ? hasIt || isReady.test(index) : step instanceof Step.Wait && hasIt;
+        return step instanceof Step.Follow
+                ? hasIt || isReady.test(index)
+                : hasIt && step instanceof Step.Wait(var failure) && failure.code() == FailureCode.INDEX_CLOSED;
     }
 
     private static boolean mayLoseAliases(Step step) {

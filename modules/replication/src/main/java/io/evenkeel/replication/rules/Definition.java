@@ -60,7 +60,10 @@ public record Definition(JsonNode tree, JsonNode mapping) {
         } else if (is("final_pipeline", "(?!_none$).+")) {
             refusal = new Refusal("it has a final pipeline, which would run again in the target",
                     "Make that its default_pipeline");
-        } else if (mapping.findValuesAsText("type").stream().anyMatch(type -> type.matches("semantic(_text)?"))) {
+        } else if (mapping.path("properties")
+                .findValuesAsText("type")
+                .stream()
+                .anyMatch(type -> type.matches("semantic(_text)?"))) {
             refusal = new Refusal("it has a semantic field, which the target would compute again", USE_THE_QUEUE);
         }
         return Optional.ofNullable(refusal);
@@ -112,8 +115,7 @@ public record Definition(JsonNode tree, JsonNode mapping) {
         copy.settings().forEach((name, value) -> {
             if (value.equals(settings.get(name))) {
                 changes.remove("index." + name);
-            } else if (!settings.containsKey(name)
-                    && (IndexSettings.hasDefault(name) || name.equals("refresh_interval"))) {
+            } else if (!settings.containsKey(name) && IndexSettings.isReset(name)) {
                 changes.putNull("index." + name);
             }
         });

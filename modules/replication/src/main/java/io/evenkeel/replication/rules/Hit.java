@@ -22,6 +22,11 @@ public record Hit(String id, @Nullable String routing, long seqNo, long primaryT
         return version < 1 || version > seqNo + 1;
     }
 
+    /** The approximate size of its id and its content. */
+    public int bytes() {
+        return id.length() + (source == null ? 0 : source.length);
+    }
+
     public DocumentId documentId() {
         return new DocumentId(id, routing);
     }

@@ -42,11 +42,13 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
 
     /**
      * Whether a stored link is inside the selection. Whoever can write the registry can make a link name any index, so
-     * the name itself must be selected too: by a pattern, by an alias in either cluster, or at the previous poll.
+     * its index must be selected too: in either cluster, or at the previous poll. If both have deleted it, a pattern
+     * must match.
      */
     boolean isSelected(String name, Link link) {
+        boolean isGone = !source.indices().containsKey(name) && !target.indices().containsKey(name);
         return selection.claims(name, link)
-                && (selection.includes(name) || earlier.contains(name) || hasSelected(name));
+                && (hasSelected(name) || earlier.contains(name) || (isGone && selection.includes(name)));
     }
 
     /** Whether either cluster has a selected index of this name. */
@@ -79,6 +81,10 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
         var refusal = Optional.ofNullable(original).flatMap(selection::findRefusal);
         if (refusal.isPresent()) {
             return new Step.Refuse(FailureCode.UNSUPPORTED_INDEX.because(refusal.get()));
+        }
+        if (Stream.of(original, copy).anyMatch(index -> index != null && index.hidesMetadata())) {
+            return new Step.Wait(
+                    FailureCode.BLOCKED.because("it has the block index.blocks.metadata in one of the clusters"));
         }
         var retiring = Optional.ofNullable(copy).flatMap(found -> registry.findRetired(found.uuid()));
         if (retiring.isPresent()) {

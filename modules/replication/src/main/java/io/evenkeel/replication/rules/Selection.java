@@ -69,6 +69,11 @@ public record Selection(List<String> expressions, Set<String> queued) {
         return !ReservedNames.contains(nameOrPattern) && parsed().anyMatch(pattern -> pattern.includes(nameOrPattern));
     }
 
+    /** Whether a pattern matches the name of this index, and does not exclude it. */
+    public boolean selects(String index) {
+        return parsed().anyMatch(pattern -> pattern.selects(index, Set.of()));
+    }
+
     /** Its stored pattern can be trusted here, because that is a part of the name of its clone. */
     public boolean covers(RetiredCopy copy) {
         return includes(copy.name()) || (copy.deleted() != null && patterns().contains(copy.deleted().selectedBy()));

@@ -1,7 +1,12 @@
 package io.evenkeel.replication.service;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.definition.Canonical;
+import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.replication.cluster.CatalogReader;
+import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
@@ -55,9 +60,25 @@ record CatchUp(Clusters clusters, Selection selection) {
                 return missing;
             }
         }
-        var names = List.of(source.name());
-        return clusters.source().readAliases(names).equals(clusters.target().readAliases(names))
+        return findMissingDefinition(source, copy);
+    }
+
+    /** What only the copy has, or what replication does not copy, is no reason to delay a switch. */
+    private Optional<String> findMissingDefinition(IndexMetadata source, IndexMetadata copy) throws ClusterException {
+        var wanted = clusters.source().readDefinition(source);
+        var actual = clusters.target().readDefinition(copy);
+        if (!wanted.changesFor(actual).isEmpty()
+                || DefinitionComparison.compare(wanted.tree(), wanted.mapping(), actual.tree(), actual.mapping())
+                        .stream()
+                        .anyMatch(DefinitionDifference::breaksSearches)) {
+            return Optional.of("its settings or the types of its fields differ");
+        }
+        return readAliases(clusters.source(), source).equals(readAliases(clusters.target(), copy))
                 ? Optional.empty()
                 : Optional.of("its aliases differ");
+    }
+
+    private static List<ObjectNode> readAliases(Cluster cluster, IndexMetadata index) throws ClusterException {
+        return cluster.readAliases(List.of(index.name())).values().stream().map(Canonical::aliases).toList();
     }
 }

@@ -75,7 +75,8 @@ record Batch(Position position, List<Hit> documents, List<DocumentId> deletes) {
                         "replication cannot read it from the source, because it is larger than 32 MiB or is not JSON in UTF-8")));
         for (int i = 0; i < writes.size(); i++) {
             if (outcomes.get(i) instanceof WriteOutcome.Refused(String reason)) {
-                rejected.put(writes.get(i).id(), new Position.Rejected(writes.get(i).routing(), "the target responds " + reason));
+                rejected.put(writes.get(i).id(),
+                        new Position.Rejected(writes.get(i).routing(), "the target responds " + reason));
             }
         }
         return rejected;

@@ -22,7 +22,6 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.UnaryOperator;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
@@ -175,7 +174,12 @@ public final class ShardCopy {
         write(source, target, documents, position -> {
             var copied = position.copied(Math.min(page.end(), expected.upTo()),
                     page.hits().stream().map(Hit::seqNo).toList());
-            return page.isLast() ? copied.reachedEnd() : copied;
+            if (!page.isLast()) {
+                return copied;
+            }
+            // The target may have added fields by itself. That must be known before the shard counts as caught up.
+            var _ = definition.follow(source.index(), clusters.target().reread(target.index()));
+            return copied.reachedEnd();
         });
         if (!documents.isEmpty()) {
             copiedAhead.tailSet(documents.getFirst().seqNo()).clear();
@@ -185,9 +189,11 @@ public final class ShardCopy {
         return page.end();
     }
 
-    private void write(Primary source, Primary target, List<Hit> documents, UnaryOperator<Position> advance)
+    private void write(Primary source, Primary target, List<Hit> documents, ShardWriter.Advance advance)
             throws ClusterException, InterruptedException {
-        var format = definition.follow(source.awaitDurable().index(), target.index());
+        int bytes = documents.stream().mapToInt(Hit::bytes).sum();
+        var durable = source.awaitDurable(length -> clusters.limits().pauseBatch(length, bytes));
+        var format = definition.follow(durable.index(), target.index());
         try {
             writer.write(target, format, documents, List.of(), advance);
         } catch (ClusterException failed) {
@@ -222,7 +228,7 @@ public final class ShardCopy {
                 Pager.forDocuments(clusters.source())
                         .visit(source, Searchable.query(part.stream().map(DocumentId::id).toList()),
                                 SeqNoRange.upTo(writer.position().source().copiedUpTo()), format.maxHits(),
-                                format.inSource(), page -> write(source, target, page, UnaryOperator.identity()));
+                                format.inSource(), page -> write(source, target, page, ShardWriter.Advance.NONE));
             });
         }
     }
@@ -286,7 +292,7 @@ public final class ShardCopy {
             var gone = ids.stream().filter(id -> !existing.containsKey(id.id())).toList();
             if (!gone.isEmpty()) {
                 writer.write(target, definition.follow(source.awaitDurable().index(), target.index()), List.of(), gone,
-                        UnaryOperator.identity());
+                        ShardWriter.Advance.NONE);
             }
         }
     }

@@ -37,6 +37,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShardWriter {
 
+    /** Changes the position once each write of a batch is applied or rejected. */
+    @FunctionalInterface
+    interface Advance {
+
+        Advance NONE = position -> position;
+
+        Position apply(Position position) throws ClusterException;
+    }
+
     private final Clusters clusters;
     private final String copyUuid;
     private final int number;
@@ -122,10 +131,10 @@ final class ShardWriter {
     /**
      * @param documents as the source has them. One without content is unreadable, and counts as rejected
      * @param deletes the documents that the source has not
-     * @param advance changes the position once each write is applied or rejected
+     *
      */
     synchronized void write(Primary target, Format format, List<Hit> documents, List<DocumentId> deletes,
-            UnaryOperator<Position> advance) throws ClusterException, InterruptedException {
+            Advance advance) throws ClusterException, InterruptedException {
         requireNotStopped();
         var batch = new Batch(position(), documents, deletes);
         var existing = target.get(batch.toLookUp(expectsRepeats));

@@ -25,8 +25,8 @@ final class IndexRulesTest {
     private static final Registry LINKED = Registry.EMPTY.replaceLink("shop-1", null, LINK);
 
     private static IndexMetadata index(String name, String uuid, int days, String... aliases) {
-        return new IndexMetadata(name, uuid, CREATED.plus(Duration.ofDays(days)), 1, 1, true, false, List.of(1L), 1,
-                Set.of(aliases));
+        return new IndexMetadata(name, uuid, CREATED.plus(Duration.ofDays(days)), 1, 1, true, false, false, List.of(1L),
+                1, Set.of(aliases));
     }
 
     private static Catalog cluster(String uuid, IndexMetadata... indices) {

@@ -106,7 +106,9 @@ final class IndicesReader {
         var pattern = IndexPattern.parse(name);
         if (!Stream.concat(Stream.of(pattern.inclusion()), pattern.exclusions().stream())
                 .allMatch(part -> part.matches("(?![.]+$)[a-z0-9.][a-z0-9._*-]*"))) {
-            entry.complain("name", "must be a name or a pattern, such as orders, logs-* or, with an exclusion, 'shop-*,-shop-tmp-*'; was '" + name + "'");
+            entry.complain("name",
+                    "must be a name or a pattern, such as orders, logs-* or, with an exclusion, 'shop-*,-shop-tmp-*'; was '"
+                            + name + "'");
         } else if (!pattern.exclusions().isEmpty() && !(isReplicated && pattern.inclusion().contains("*"))) {
             entry.complain("name", "may have exclusions only after a pattern with filledBy: replication, as in"
                     + " 'shop-*,-shop-tmp-*'; was '" + name + "'");
