@@ -17,11 +17,13 @@ final class ReplicateCommandTest {
             URLS --index=                             | --index must be a name or a pattern
             URLS --index ,                            | --index
             URLS --index _all                         | --index must be a name or a pattern
-            URLS --index shop-*,-shop-old             | --index must be a name or a pattern
+            URLS --index=-shop-old,shop-*             | --index must be a name or a pattern
+            URLS --index shop-*,-                     | --index must be a name or a pattern
             URLS --index remote:shop                  | --index must be a name or a pattern
             URLS --index shop --refill shop/_doc      | --refill must be a name or a pattern
             URLS --index shop --parallel 0            | --parallel must be 1 to 16, was 0
             URLS --index shop --parallel 17           | --parallel must be 1 to 16, was 17
+            URLS --index shop --batch-size 0          | --batch-size must be 1 to 5000, was 0
             http://127.0.0.1:1 --index shop           | TARGET_URL
             127.0.0.1:1 http://127.0.0.1:2 --index a  | 127.0.0.1:1
             """)

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 /**
  * The options, texts and exit codes of {@code evenkeel replicate}. The module {@code replication} tests the copying.
  */
-@Tag("slow")
+@Tag("long")
+@Tag("replication")
 @Tag("on-elasticsearch-8")
 @Tag("on-whole-opensearch")
 final class ReplicateCommandFaultIT extends ShopFixture {
