@@ -99,6 +99,20 @@ def test_closing_a_pinned_client_leaves_the_shared_one_open(connect):
     assert client.search()["from"] == PRIMARY
 
 
+def test_a_write_that_waits_for_its_connection_is_not_sent_when_the_client_closes(service, connect):
+    service.primary.play("hang")
+    client = connect(connections_per_node=1)
+    search = client.send("POST /_search")
+    wait_until(lambda: service.primary.requests)
+    writes = [client.send("POST /products/_doc") for _ in range(20)]
+    wait_until(lambda: len(client.official.transport.node_pool.node.services.get().in_flight) > len(writes))
+
+    client.close()
+
+    assert {type(call.exception(LIMIT)) for call in [search, *writes]} == {NotSentError}
+    assert service.primary.requests == ["/_search"]
+
+
 def test_neither_an_error_nor_a_repr_shows_a_login():
     assert "secret" not in repr(Cluster("https://user:secret@a:1"))
     with pytest.raises(ValueError, match="line break") as error:

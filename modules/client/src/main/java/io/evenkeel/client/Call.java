@@ -64,9 +64,14 @@ final class Call {
         runStep(this::send);
     }
 
+    /** Prevents the call from sending another request. It keeps its connection until {@link #abort} ends it. */
+    void stopSending(IOException reason) {
+        abortReason = reason;
+    }
+
     /** Ends the call at once. */
     void abort(IOException reason) {
-        abortReason = reason;
+        stopSending(reason);
         var attempt = current;
         if (attempt == null) {
             start();

@@ -99,6 +99,8 @@ final class Dispatcher implements AutoCloseable {
     @Override
     public void close() {
         timer.shutdownNow();
+        // An aborted call frees its connection, and no waiting call may use that connection.
+        calls.forEach(call -> call.stopSending(closed()));
         // HttpClient never completes the requests that are in flight when it closes.
         calls.forEach(call -> call.abort(closed()));
         cluster.close();

@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -159,17 +161,21 @@ final class ClustersTest {
     @Test
     void aWriteThatStillWaitsForItsConnectionSaysThatItWasNotSent() throws Exception {
         service.primary.play("hang");
-        var transport = service.client().maxConnections(1).buildTransport();
-        var sent = send(transport, WRITE);
-        await().atMost(LIMIT).until(() -> service.primary.requests.size() == 1);
-        var waiting = send(transport, WRITE);
-        var stays = CompletableFuture.allOf(sent, waiting);
+        var transport = service.client().maxConnections(5).buildTransport();
+        var sent = Stream.generate(() -> send(transport, WRITE)).limit(5).toList();
+        await().atMost(LIMIT).until(() -> service.primary.requests.size() == 5);
+        var waiting = Stream.generate(() -> send(transport, WRITE)).limit(100).toList();
+        // This callback delays close() after it has freed a connection, so that a waiting write has time to use it.
+        for (var write : sent) {
+            var _ = write.whenComplete((_, _) -> LockSupport.parkNanos(Duration.ofMillis(50).toNanos()));
+        }
 
         transport.close();
 
-        assertThat(stays).failsWithin(LIMIT);
-        assertThat(sent.exceptionNow()).isInstanceOf(MaybeAppliedException.class);
-        assertThat(waiting.exceptionNow()).isInstanceOf(NotSentException.class);
-        assertThat(service.primary.requests).hasSize(1);
+        assertThat(sent).extracting(Future::exceptionNow).hasOnlyElementsOfType(MaybeAppliedException.class);
+        assertThat(waiting).allSatisfy(write -> assertThat(write).failsWithin(LIMIT)
+                .withThrowableThat()
+                .withCauseInstanceOf(NotSentException.class));
+        assertThat(service.primary.requests).hasSize(5);
     }
 }
