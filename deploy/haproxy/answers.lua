@@ -129,11 +129,12 @@ end
 core.register_action("note-request", { "http-req" }, function(txn)
     local path = txn.sf:path():gsub("/$", "")
     local kind = "metadata"
-    if path:find("/_doc/") or path:find("/_mget$") then
+    if path:find("/_doc/") or path:find("/_source/") or path:find("/_mget$") then
         kind = "get"
     elseif path:find("/_m?search$") or path:find("/_m?search/template$") or path:find("/_count$") then
         kind = "search"
     end
+    txn:set_var("txn.is_metadata", kind == "metadata")
     -- A bare document may have any name in it.
     txn:set_var("txn.kind", (txn.sf:method() == "HEAD" or path:find("/_source/")) and "metadata" or kind)
     txn:set_var("txn.own_login", txn.f:req_fhdr_cnt("authorization") > 0)

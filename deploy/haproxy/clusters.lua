@@ -14,6 +14,8 @@ local SLOW_CHECK, FAR_AFTER = 0.4, 3
 local FIRST_CHECK_WITHIN, SLOW_FIRST_CHECK_WITHIN = 2, 4.5
 -- Right after a pause, HAProxy still shows the results of old checks.
 local PAUSED_AFTER, NEW_CHECK_WITHIN, LOOKUP_WITHIN = 2, 1.2, 1.5
+-- HAProxy does not show when a probe was sent. With the default SEARCH_PROBE_TIMEOUT, a newer one ends within this time.
+local WRITE_COUNTS_FOR = 2
 
 local HAS_STANDBY = os.getenv("SEARCH_STANDBY_HOST") ~= nil
 local clusters, active, started, warned = {}, nil, nil, false
@@ -60,11 +62,12 @@ end
 
 -- A cluster is left while no probe passes, or all get 401. Searches return only after a probe has got 200.
 local function read_probes(cluster)
-    local up, has_passed, is_refused, answers = {}, false, false, false
+    local up, passed, has_passed, is_refused, answers = {}, {}, false, false, false
     for address, server in pairs(servers(cluster.name)) do
         cluster.seen[address] = now()
         local stats = server:get_stats()
         up[address] = stats.status:find("^UP") and true
+        passed[address] = stats.check_status:find("L7OK") and stats.check_code == 200
         answers = answers or stats.check_status:find("L7OK") or stats.check_status:find("L7RSP")
         if up[address] and stats.check_status == "L7OK" then
             cluster.slow_from = now()
@@ -75,8 +78,24 @@ local function read_probes(cluster)
     cluster.is_left = not has_passed and (cluster.is_left or is_refused or next(cluster.seen) and not next(up))
     for address, seen in pairs(cluster.seen) do
         cluster.seen[address] = now() - seen < ADDRESS_KEPT_FOR and seen or nil
+        cluster.written[address] = cluster.seen[address] and cluster.written[address]
     end
-    cluster.up, cluster.answers = up, answers
+    cluster.up, cluster.passed, cluster.answers = up, passed, answers
+end
+
+-- Whether the latest probe or write to this address has succeeded. Metadata requests then return before searches do,
+-- because an application must see the index that it has just created.
+local function has_succeeded(cluster, address)
+    return cluster.passed[address] or now() - (cluster.written[address] or -math.huge) < WRITE_COUNTS_FOR
+end
+
+local function has_any_succeeded(cluster)
+    for address in pairs(cluster.seen) do
+        if has_succeeded(cluster, address) then
+            return true
+        end
+    end
+    return false
 end
 
 local function is_slow(stats)
@@ -158,10 +177,15 @@ local function other()
     return active and clusters[active.name == "primary" and "standby" or "primary"]
 end
 
--- Ends the waiting searches that have an alternative now, which repeats them there.
+-- Ends the waiting searches and metadata requests that have an alternative now, which repeats them there.
 local function end_waiting(cluster)
     if cluster ~= active or is_left(cluster) and is_readable(other()) then
         for _, server in pairs(core.backends[cluster.name .. "-waiting"].servers) do
+            server:shut_sess()
+        end
+    end
+    for _, server in pairs(core.backends[cluster.name .. "-metadata"].servers) do
+        if cluster ~= active or not has_succeeded(cluster, server:get_addr()) then
             server:shut_sess()
         end
     end
@@ -203,7 +227,8 @@ core.register_init(function()
         local prefix = "SEARCH_" .. name:upper()
         clusters[name] = {
             name = name, host = os.getenv(prefix .. "_TLS_NAME"), login = os.getenv(prefix .. "_LOGIN"),
-            seen = {}, up = {}, contact = os.time(), trusted_from = started, slow_from = -math.huge,
+            seen = {}, up = {}, passed = {}, written = {},
+            contact = os.time(), trusted_from = started, slow_from = -math.huge,
         }
     end
     active = not HAS_STANDBY and clusters.primary or nil
@@ -235,7 +260,8 @@ core.register_task(function()
     end
 end)
 
--- Sets txn.active and txn.readable to the names of these clusters, if there are such, txn.left and txn.answers.
+-- Sets txn.active and txn.readable to the names of these clusters, if there are such.
+-- Also sets txn.left, txn.answers and txn.has_succeeded, which describe the active cluster.
 core.register_action("find-clusters", { "http-req" }, function(txn)
     await_facts()
     if txn.sf:so_name() == "second" then
@@ -246,6 +272,7 @@ core.register_action("find-clusters", { "http-req" }, function(txn)
         active.is_left = active.is_left or txn.f:nbsrv(active.name) == 0
         txn:set_var("txn.left", is_left(active) or false)
         txn:set_var("txn.answers", active.answers and true or false)
+        txn:set_var("txn.has_succeeded", has_any_succeeded(active))
     end
     if other() and is_readable(other()) then
         txn:set_var("txn.readable", other().name)
@@ -269,6 +296,11 @@ core.register_action("find-server", { "http-req" }, function(txn)
     choose_server(txn, function(address) return cluster.up[address] end)
 end)
 
+core.register_action("find-metadata-server", { "http-req" }, function(txn)
+    local cluster = clusters[txn:get_var("txn.active")]
+    choose_server(txn, function(address) return has_succeeded(cluster, address) end)
+end)
+
 -- Chooses a server of the readable cluster, if all of them are too slow for their checks.
 core.register_action("find-slow-server", { "http-req" }, function(txn)
     if txn.f:nbsrv(txn.f:be_name()) == 0 then
@@ -278,6 +310,11 @@ end)
 
 core.register_action("note-contact", { "http-res" }, function(txn)
     note_contact(clusters[txn:get_var("txn.readable")])
+end)
+
+core.register_action("note-write", { "http-res" }, function(txn)
+    local server = core.backends[txn.f:be_name()].servers[txn.f:srv_name()]
+    clusters[txn:get_var("txn.active")].written[server:get_addr()] = now()
 end)
 
 -- The argument is the variable that names the cluster. A login on the call itself wins.

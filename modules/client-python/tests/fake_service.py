@@ -31,6 +31,7 @@ class FaultServer(ThreadingHTTPServer):
         super().__init__((address, port), Handler)
         self.connections = set()
         self.release = threading.Event()
+        self.is_holding = False
         self.tls = self.login = None
         self.mark = "404"
         self.mark_checks = self.probes = 0
@@ -93,6 +94,7 @@ class Handler(BaseHTTPRequestHandler):
                 while not server.release.wait(0.05):
                     self.wfile.write(b" ")
             case "held":
+                server.is_holding = True
                 server.release.wait()
                 self.answer("200")
             case "200-close":

@@ -9,6 +9,17 @@ from prometheus_client import REGISTRY
 
 from evenkeel_client import StaleAnswers, source_of
 
+MAPPING = "GET /products/_mapping"
+METADATA = [
+    "GET /",
+    "GET /products",
+    MAPPING,
+    "GET /products/_settings",
+    "GET /_alias/shop",
+    "POST /products/_field_caps",
+    "GET /_cluster/health",
+]
+
 
 @pytest.fixture(autouse=True)
 def fast_checks(monkeypatch):
@@ -42,6 +53,36 @@ def test_all_waiting_searches_move_and_return_while_writes_and_gets_stay(service
     assert [call.result(LIMIT)["from"] for call in stay] == [PRIMARY, PRIMARY]
     wait_until(lambda: client.search()["from"] == PRIMARY)
     assert set(service.standby.requests) <= {"/_search", "/products/_search"}
+
+
+@pytest.mark.parametrize("success", ["probe", "write"])
+def test_metadata_requests_return_after_one_success_and_still_fall_back(service, connect_both, monkeypatch, success):
+    monkeypatch.setattr("evenkeel_client._rules.health._FIRST_RECOVERY", LIMIT * 2)
+    monkeypatch.setattr("evenkeel_client._rules.health._PROBE_TIMEOUT_WHILE_DOWN", LIMIT)
+    service.hosts["primary.test"] = [PRIMARY, DEAD]
+    service.primary.play("reset", probe="reset")
+    client = connect_both()
+    wait_until(lambda: client.search() and service.primary.probes > 2)
+    service.primary.play("200", probe="reset")
+    assert client.send(MAPPING).result(LIMIT)["from"] == STANDBY
+
+    if success == "probe":
+        service.primary.probe = "200"
+        await_probes(service.primary, 2)
+    else:
+        service.primary.probe = "held"
+        wait_until(lambda: service.primary.is_holding)
+        client.send("PUT /products").result(LIMIT)
+
+    assert {client.send(request).result(LIMIT)["from"] for request in METADATA} == {PRIMARY}
+    assert client.search()["from"] == STANDBY
+    service.primary.play("503 hang", probe=service.primary.probe)
+    assert client.send(MAPPING).result(LIMIT)["from"] == STANDBY
+    hanging = client.send(MAPPING)
+    wait_until(lambda: len(service.primary.requests) == 2)
+    service.primary.probe = "reset"
+    service.primary.release.set()
+    assert hanging.result(LIMIT)["from"] == STANDBY
 
 
 def test_calls_leave_an_address_that_is_down_for_another_one_without_a_mark(service, connect):

@@ -153,6 +153,20 @@ def test_a_search_that_is_answered_between_failed_probes_shows_a_distant_cluster
     assert health.probe_timeout > 1.5
 
 
+def test_a_write_counts_for_metadata_requests_until_a_later_probe_fails():
+    health = AddressHealth()
+    health.on_probe_failed(0)
+    health.on_probe_sent(0)
+    health.on_write_succeeded(1)
+    health.on_probe_failed(2)
+    assert health.state_for(RequestKind.METADATA) is State.UP
+    assert health.state_for(RequestKind.SEARCH) is State.DOWN
+
+    health.on_probe_sent(3)
+    health.on_probe_failed(4)
+    assert health.state_for(RequestKind.METADATA) is State.DOWN
+
+
 def test_silence_counts_from_the_first_probe_and_ends_with_any_response():
     health = AddressHealth()
     for now in (100, 101):

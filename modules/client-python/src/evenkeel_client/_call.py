@@ -42,6 +42,7 @@ class Call:
         self._service = service
         self._active = service.active
         self._request = request
+        self._kind = request.kind
         self._pin = pin
         self._sleep = sleep
         self._start = time.monotonic()
@@ -87,7 +88,7 @@ class Call:
                 address.side.mark.on_contact(clock())
                 is_document = self._request.returns_source
                 return outcome if is_document else outcome._replace(body=with_foreign_terms(outcome.body))
-            if not is_fallback and not self._request.kind.can_repeat_after(outcome):
+            if not is_fallback and not self._kind.can_repeat_after(outcome):
                 if not (self._is_worth_moving(outcome) and await self._await_readable_side(active)):
                     return outcome
                 # It stays the last resort.
@@ -99,7 +100,7 @@ class Call:
             if attempt.is_aborted or address.is_retired:
                 continue
             self._failed.append(address)
-            if not attempt.is_sent and address.side.choose(self._failed) not in self._failed:
+            if not attempt.is_sent and address.side.choose(self._kind, self._failed) not in self._failed:
                 continue
             if is_fallback:
                 self._may_fall_back = False
@@ -116,7 +117,9 @@ class Call:
             return False
         # The caller has a partial answer, so it does not wait for a cluster that is down.
         other = self._active.side and self._active.other(self._active.side)
-        return bool(other and other.state is not State.DOWN) and self._request.judge(outcome) is Verdict.FAILED
+        if not other or other.state_for(self._kind) is State.DOWN:
+            return False
+        return self._request.judge(outcome) is Verdict.FAILED
 
     async def _await_active_side(self) -> Side:
         active = self._active
@@ -142,8 +145,8 @@ class Call:
 
     async def _choose(self, active: Side) -> Address | None:
         """Returns None if the call must end with its stale answer, or with an error."""
-        address = active.choose(self._failed)
-        if address and address.health.state is State.UP and not self._first_error:
+        address = active.choose(self._kind, self._failed)
+        if address and address.health.state_for(self._kind) is State.UP and not self._first_error:
             return address
         other = await self._await_readable_side(active)
         if address := self._answering_address(active, other):
@@ -152,18 +155,18 @@ class Call:
             return None
         # No address answers its probes. A standby that is too slow for them is better than a cluster that is down.
         if other:
-            return other.choose(self._failed)
+            return other.choose(self._kind, self._failed)
         # This may be a pause for garbage collection, so the call waits.
         is_silent = active.is_silent(self._service.settings.deadline, time.monotonic())
-        return None if self._first_error or is_silent else active.choose(self._failed)
+        return None if self._first_error or is_silent else active.choose(self._kind, self._failed)
 
     def _answering_address(self, active: Side, other: Side | None) -> Address | None:
-        may_stay = not self._first_error
-        if may_stay and active.state is State.UP:
-            return active.choose(self._failed)
-        if other and other.state is not State.DOWN:
-            return other.choose(self._failed)
-        return active.choose(self._failed) if may_stay and active.state is State.RECOVERING else None
+        may_stay, state = not self._first_error, active.state_for(self._kind)
+        if may_stay and state is State.UP:
+            return active.choose(self._kind, self._failed)
+        if other and other.state_for(self._kind) is not State.DOWN:
+            return other.choose(self._kind, self._failed)
+        return active.choose(self._kind, self._failed) if may_stay and state is State.RECOVERING else None
 
     def _readable_side(self, active: Side) -> Side | None:
         other = self._active.other(active) if self._may_fall_back else None
@@ -194,8 +197,10 @@ class Call:
             del service.in_flight[attempt]
         if not attempt.is_aborted or attempt.time_left() <= 0:
             self._active.on_outcome(address, outcome)
-        if self._request.kind.is_search and not is_failure(outcome):
+        if self._kind.is_search and not is_failure(outcome):
             address.health.on_search_answered(time.monotonic())
+        if not self._kind.is_read and isinstance(outcome, Response) and outcome.meta.status // 100 == 2:
+            address.health.on_write_succeeded(time.monotonic())
         return attempt, outcome
 
     def _may_send(self, address: Address, is_fallback: bool) -> bool:
@@ -210,7 +215,7 @@ class Call:
         """The watching thread asks this too, while the call waits for the address."""
         if address.is_retired:
             return True
-        if address.health.state is not State.DOWN or not (active := self._active.side):
+        if address.health.state_for(self._kind) is not State.DOWN or not (active := self._active.side):
             return False
         other = self._readable_side(active)
         return bool(self._answering_address(active, other) or self._has_stale_answer() or is_fallback != bool(other))

@@ -8,6 +8,7 @@ from ._blocking import BlockingPool
 from ._pool import Pool
 from ._rules.health import AddressHealth, State
 from ._rules.mark import Mark
+from ._rules.requests import RequestKind
 from ._rules.routing import REMEMBER_ADDRESSES_FOR
 from ._settings import Endpoint
 from ._source import Source
@@ -50,17 +51,20 @@ class Side:
         # DNS may return a few addresses in turn. Their connections and their health outlast that.
         self._recent: dict[str, tuple[Address, float]] = {}
 
-    @property
-    def state(self) -> State:
+    def state_for(self, kind: RequestKind) -> State:
         """That of its best address."""
-        return min((address.health.state for address in self.addresses), default=State.DOWN)
+        return min((address.health.state_for(kind) for address in self.addresses), default=State.DOWN)
 
-    def choose(self, failed: Container[Address] = ()) -> Address | None:
+    def choose(self, kind: RequestKind, failed: Container[Address]) -> Address | None:
         """Returns one of the healthiest addresses, and among them one that has not failed this call."""
         addresses = self.addresses
         if len(addresses) == 1:
             return addresses[0]
-        return min(addresses, key=lambda it: (it.health.state, it in failed, random.random()), default=None)
+        return min(
+            addresses,
+            key=lambda it: (it.health.state_for(kind), it in failed, it.health.state, random.random()),
+            default=None,
+        )
 
     def is_silent(self, duration: float, now: float) -> bool:
         return all(address.health.silence(now) >= duration for address in self.addresses)

@@ -1,6 +1,8 @@
 import math
 from enum import IntEnum
 
+from .requests import RequestKind
+
 _PROBE_AFTER = 0.3
 _PROBE_TIMEOUT = 0.5
 # No search waits for this probe, and a distant cluster needs the time to show its round trip.
@@ -35,6 +37,18 @@ class AddressHealth:
         self._round_trip = 0.0
         self._recovery = _FIRST_RECOVERY
         self._up_at = -math.inf
+        self._succeeded_at = -math.inf
+        self._probe_sent_at = -math.inf
+        self._failed_probe_sent_at = -math.inf
+
+    def state_for(self, kind: RequestKind) -> State:
+        """Searches wait for the recovery, but metadata requests return once the latest probe or write has succeeded.
+
+        An application must see the index that it has just created. A failed probe counts from the time when it was
+        sent, because it can time out after a later write has succeeded.
+        """
+        has_succeeded = self._succeeded_at > self._failed_probe_sent_at
+        return State.UP if kind is RequestKind.METADATA and has_succeeded else self.state
 
     @property
     def needs_probe(self) -> bool:
@@ -68,17 +82,21 @@ class AddressHealth:
             self._failed_tries = 0
             self._round_trip = max(self._round_trip, _DISTANT_ROUND_TRIP)
 
+    def on_write_succeeded(self, now: float) -> None:
+        self._succeeded_at = now
+
     def on_waiting(self, since: float, now: float) -> None:
         if now - max(since, self._searched_at) >= _PROBE_AFTER:
             self.suspect()
 
     def on_probe_sent(self, now: float) -> None:
+        self._probe_sent_at = now
         self._silent_since = min(self._silent_since, now)
 
     def on_probe_passed(self, now: float) -> None:
         self._is_suspect = False
         self._failed_tries = 0
-        self._searched_at = now
+        self._searched_at = self._succeeded_at = now
         if self.state is State.DOWN:
             self._up_at = now + self._recovery
             self.state = State.RECOVERING
@@ -86,6 +104,7 @@ class AddressHealth:
             self.state = State.UP
 
     def on_probe_failed(self, now: float) -> None:
+        self._failed_probe_sent_at = self._probe_sent_at
         self._failed_tries += 1
         if self.state is State.RECOVERING:
             self._up_at = now + self._recovery

@@ -115,7 +115,7 @@ final class ActiveCluster implements AutoCloseable {
 
     boolean isFallbackAvailable() {
         var other = roles.other();
-        return other != null && other.isReadable() && other.hasLiveAddress(List.of());
+        return other != null && other.isReadable() && other.hasLiveAddress(RequestKind.SEARCH, List.of());
     }
 
     /** Why a call has no address to go to. */

@@ -11,4 +11,12 @@ record Address(InetAddress ip, AddressHealth health, ConnectionQueue queue) {
     boolean isDown() {
         return health.state() == AddressHealth.State.DOWN;
     }
+
+    boolean isUpFor(RequestKind kind) {
+        return health.stateFor(kind) == AddressHealth.State.UP;
+    }
+
+    boolean isDownFor(RequestKind kind) {
+        return health.stateFor(kind) == AddressHealth.State.DOWN;
+    }
 }

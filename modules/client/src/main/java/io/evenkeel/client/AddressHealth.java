@@ -35,6 +35,8 @@ final class AddressHealth {
     private static final Duration RELAPSE_WITHIN = Duration.ofMinutes(2);
 
     private volatile State state = State.UP;
+    private volatile boolean hasSucceeded;
+    private boolean hasWrittenSinceProbeStart;
     private boolean isSuspect;
     private boolean isProbing;
     private int failedTries;
@@ -55,6 +57,19 @@ final class AddressHealth {
 
     State state() {
         return state;
+    }
+
+    /**
+     * The state for one kind of request. Searches wait for the recovery, but metadata requests return as soon as the
+     * latest probe or write has succeeded, because an application must see the index that it has just created.
+     */
+    State stateFor(RequestKind kind) {
+        return kind == RequestKind.METADATA && hasSucceeded ? State.UP : state;
+    }
+
+    synchronized void onWriteSucceeded() {
+        hasSucceeded = true;
+        hasWrittenSinceProbeStart = true;
     }
 
     synchronized void suspect() {
@@ -105,12 +120,15 @@ final class AddressHealth {
         }
         isSuspect = false;
         isProbing = true;
+        hasWrittenSinceProbeStart = false;
         var timeout = state == State.DOWN ? PROBE_TIMEOUT_WHILE_DOWN : PROBE_TIMEOUT;
         return Optional.of(timeout.plus(roundTrip.multipliedBy(ROUND_TRIPS)));
     }
 
     synchronized void onProbe(Contact contact, Instant sentAt, Instant now) {
         isProbing = false;
+        // A probe that was sent during the outage can time out after a later write has succeeded.
+        hasSucceeded = contact == Contact.ANSWERED || hasWrittenSinceProbeStart;
         if (contact != Contact.NONE) {
             silentSince = null;
         } else if (silentSince == null) {

@@ -100,12 +100,12 @@ final class Call {
         if (!attempt.isFallback() && hasSwitchedSince(attempt.switches())) {
             return true;
         }
-        if (!attempt.address().isDown()) {
+        if (!attempt.address().isDownFor(kind)) {
             return false;
         }
         var active = roles().active();
-        boolean mayUseActive =
-                active != null && active.hasLiveAddress(List.of()) && (!attempt.isFallback() || firstError == null);
+        boolean mayUseActive = active != null && active.hasLiveAddress(kind, List.of())
+                && (!attempt.isFallback() || firstError == null);
         return mayUseActive || canFallBack(!attempt.isFallback()) || staleAnswer() != null
                 || (attempt.isFallback() && !attempt.side().isReadable());
     }
@@ -128,24 +128,24 @@ final class Call {
 
     private void sendTo(Roles roles) {
         var side = roles.active();
-        if (side != null && !side.isUp()) {
+        if (side != null && !side.isUpFor(kind)) {
             if (awaitsMark()) {
                 client.schedule(this::start, Dispatcher.TICK);
                 return;
             }
             // A standby that is too slow for the probes is still better than a cluster that is down.
-            if (fallBack(roles, !side.hasLiveAddress(List.of()) && staleAnswer() == null)) {
+            if (fallBack(roles, !side.hasLiveAddress(kind, List.of()) && staleAnswer() == null)) {
                 return;
             }
         }
-        var address = side == null ? null : side.choose(tried);
-        var stale = address == null || address.isDown() ? staleAnswer() : null;
+        var address = side == null ? null : side.choose(kind, tried);
+        var stale = address == null || address.isDownFor(kind) ? staleAnswer() : null;
         var deadline = client.settings.deadline();
         if (stale != null) {
             complete(stale);
         } else if (side == null || address == null) {
             retryOrFinish(Failure.notSent(client.cluster.problem()));
-        } else if (address.isDown() && side.isSilentFor(deadline, client.clock.instant())) {
+        } else if (address.isDownFor(kind) && side.isSilentFor(deadline, client.clock.instant())) {
             finish(Failure.notSent(side.cluster() + " has not answered for over " + deadline.toMillis() + " ms"));
         } else {
             attempt(side, address, roles.switches(), false);
@@ -168,8 +168,8 @@ final class Call {
     }
 
     private @Nullable Address chooseFallback(@Nullable Side other, boolean evenIfDown) {
-        var address = other == null ? null : other.choose(tried);
-        return address == null || tried.contains(address) || (address.isDown() && !evenIfDown) ? null : address;
+        var address = other == null ? null : other.choose(kind, tried);
+        return address == null || tried.contains(address) || (address.isDownFor(kind) && !evenIfDown) ? null : address;
     }
 
     /** Returns whether the search has gone to the other side. */
@@ -211,6 +211,9 @@ final class Call {
                     .onCall(outcome.hasStatus(401) ? Contact.UNAVAILABLE : outcome.contact(),
                             kind == RequestKind.SEARCH, client.clock.instant());
         }
+        if (!kind.isRead() && outcome instanceof Answer answer && answer.statusCode() / 100 == 2) {
+            attempt.address().health().onWriteSucceeded();
+        }
         if (outcome instanceof Withdrawn) {
             // The address was only too slow, so it stays the last resort.
             current = null;
@@ -246,12 +249,12 @@ final class Call {
         } else if (hasSwitchedSince(attempt.switches())) {
             // The new cluster has not seen this call, so it needs no protection from it.
             retry(Duration.ZERO);
-        } else if (outcome.isNotSent() && attempt.side().hasLiveAddress(tried)) {
+        } else if (outcome.isNotSent() && attempt.side().hasLiveAddress(kind, tried)) {
             retry(Duration.ZERO);
         } else {
             firstError = firstError == null ? outcome : firstError;
             if (outcome.hasStatus(429) || !fallBack(roles(),
-                    staleAnswer() == null && (attempt.address().isDown() || outcome.isNotSent()))) {
+                    staleAnswer() == null && (attempt.address().isDownFor(kind) || outcome.isNotSent()))) {
                 retryOrFinish(outcome);
             }
         }

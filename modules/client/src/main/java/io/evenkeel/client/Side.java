@@ -69,30 +69,31 @@ final class Side implements AutoCloseable {
 
     /** The healthiest address, if possible one that is not among those tried. Equal ones take turns. */
     @Nullable
-    Address choose(Collection<Address> tried) {
+    Address choose(RequestKind kind, Collection<Address> tried) {
         var all = addresses;
         int start = turn.getAndIncrement();
         Address best = null;
         for (int i = 0; i < all.size(); i++) {
             var address = all.get(Math.floorMod(start + i, all.size()));
-            if (best == null || rank(address, tried) < rank(best, tried)) {
+            if (best == null || rank(address, kind, tried) < rank(best, kind, tried)) {
                 best = address;
             }
         }
         return best;
     }
 
-    private static int rank(Address address, Collection<Address> tried) {
-        return (address.isDown() ? 4 : 0) + (tried.contains(address) ? 2 : 0) + (address.isUp() ? 0 : 1);
+    private static int rank(Address address, RequestKind kind, Collection<Address> tried) {
+        return (address.isDownFor(kind) ? 8 : 0) + (tried.contains(address) ? 4 : 0) + (address.isUpFor(kind) ? 0 : 2)
+                + (address.isUp() ? 0 : 1);
     }
 
-    boolean isUp() {
-        return addresses.stream().anyMatch(Address::isUp);
+    boolean isUpFor(RequestKind kind) {
+        return addresses.stream().anyMatch(address -> address.isUpFor(kind));
     }
 
     /** Whether an address is neither down nor among those tried. */
-    boolean hasLiveAddress(Collection<Address> tried) {
-        return addresses.stream().anyMatch(address -> !address.isDown() && !tried.contains(address));
+    boolean hasLiveAddress(RequestKind kind, Collection<Address> tried) {
+        return addresses.stream().anyMatch(address -> !address.isDownFor(kind) && !tried.contains(address));
     }
 
     boolean isSilentFor(Duration time, Instant now) {

@@ -103,6 +103,21 @@ final class AddressHealthTest {
         assertThat(health.hasOnlyFailedSince(T0)).isFalse();
     }
 
+    @Test
+    void aWriteCountsForMetadataRequestsUntilALaterProbeFails() {
+        health.suspect();
+        probe(Contact.NONE);
+        assertThat(health.startProbe(now)).isPresent();
+
+        health.onWriteSucceeded();
+        health.onProbe(Contact.NONE, now.minusSeconds(1), now);
+
+        assertThat(health.stateFor(RequestKind.METADATA)).isEqualTo(State.UP);
+        assertThat(health.stateFor(RequestKind.SEARCH)).isEqualTo(State.DOWN);
+        probe(Contact.NONE);
+        assertThat(health.stateFor(RequestKind.METADATA)).isEqualTo(State.DOWN);
+    }
+
     private int secondsToRecover() {
         health.suspect();
         probe(Contact.NONE);

@@ -11,7 +11,9 @@ import static org.awaitility.Awaitility.await;
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import co.elastic.clients.elasticsearch.core.MsearchRequest;
 import co.elastic.clients.elasticsearch.core.MsearchTemplateRequest;
+import co.elastic.clients.transport.ElasticsearchTransportBase;
 import co.elastic.clients.transport.TransportException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,10 +37,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class FallbackTest {
     private static final Source FALLBACK = new Source(Optional.of("standby"), true, Optional.empty());
     private static final String SEARCH = "POST /products/_search";
+    private static final String MAPPING = "GET /products/_mapping";
+    private static final List<String> METADATA = List.of("GET /", "GET /products", MAPPING, "GET /products/_settings",
+            "GET /_alias/shop", "POST /products/_field_caps", "GET /_cluster/health");
 
     @AutoClose
     private final FakeService service = new FakeService();
     private final StaleAnswers cache = new StaleAnswers(1 << 20, Duration.ofHours(1));
+    /** Stands still between calls of {@link #advanceUntil}, so that a slow test does not end a recovery. */
+    private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
 
     @BeforeEach
     void markTheStandby() {
@@ -49,6 +57,17 @@ final class FallbackTest {
             service.primary.play("reset");
             return sourceOf(search.call()).isFallback() && service.primary.requests.isEmpty();
         });
+    }
+
+    private void advanceUntil(Callable<Boolean> condition) {
+        await().atMost(LIMIT).pollInterval(Duration.ofMillis(20)).until(() -> {
+            now.updateAndGet(time -> time.plusMillis(100));
+            return condition.call();
+        });
+    }
+
+    private static boolean fallsBack(ElasticsearchTransportBase transport, String request) {
+        return sourceOf(send(transport, request).join()).isFallback();
     }
 
     @Test
@@ -194,6 +213,46 @@ final class FallbackTest {
                 return search(client).took() == FakeService.PRIMARY;
             });
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"probe", "write"})
+    void metadataRequestsReturnAfterOneSuccessAndStillFallBack(String success) throws Exception {
+        // Given a cluster that is down, and whose second address stays down
+        service.primaryAddresses = Set.of(service.primary.address(), InetAddress.getByName("127.0.55.3"));
+        service.primary.fail("reset");
+        try (var transport = service.clusters().buildTransport(now::get)) {
+            advanceUntil(() -> fallsBack(transport, SEARCH) && probesOfThePrimary() > 2);
+            service.primary.play("200");
+            assertThat(fallsBack(transport, MAPPING)).isTrue();
+
+            // When
+            if (success.equals("probe")) {
+                service.primary.probe = "200";
+                advanceUntil(() -> !fallsBack(transport, MAPPING));
+            } else {
+                service.primary.probe = "hang";
+                long probes = probesOfThePrimary();
+                advanceUntil(() -> probesOfThePrimary() > probes);
+                send(transport, "PUT /products").join();
+            }
+
+            // Then
+            assertThat(METADATA).noneMatch(request -> fallsBack(transport, request));
+            assertThat(fallsBack(transport, SEARCH)).isTrue();
+            service.primary.play("503");
+            assertThat(fallsBack(transport, MAPPING)).isTrue();
+            service.primary.play("hang");
+            var hanging = send(transport, MAPPING);
+            await().atMost(LIMIT).until(() -> service.primary.requests.size() == 1);
+            service.primary.probe = "reset";
+            advanceUntil(hanging::isDone);
+            assertThat(sourceOf(hanging.join())).isEqualTo(FALLBACK);
+        }
+    }
+
+    private long probesOfThePrimary() {
+        return service.primary.checks.stream().filter(check -> check.contains("/evenkeel-canary/")).count();
     }
 
     @Test

@@ -40,6 +40,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class HaproxyClientIT implements PublishedZones {
     private static final String SEARCH = "POST /products/_search";
     private static final String WRITE = "PUT /products/_doc/1";
+    private static final String EXISTS = "HEAD /products";
+    private static final List<String> METADATA = List.of("HEAD /", EXISTS, "GET /a/_mapping", "GET /a/_settings",
+            "GET /_alias/a", "POST /a/_field_caps", "GET /_cluster/health");
     private static final String FALLBACK = "X-Evenkeel-Fallback";
 
     private static final Map<String, String> FAILING_PROBES = Map.of("SEARCH_PROBE_INDEX", SecuredCluster.STUCK_INDEX,
@@ -297,6 +300,57 @@ final class HaproxyClientIT implements PublishedZones {
             await().during(Duration.ofSeconds(2)).atMost(TwoClusters.LIMIT).until(() -> fallsBack(proxy, standby));
             primary.probeStatus = 200;
             await().atMost(TwoClusters.LIMIT).until(() -> !fallsBack(proxy, standby));
+        }
+    }
+
+    @Test
+    void metadataRequestsReturnAfterOneProbeAndStillFallBack() throws Exception {
+        primary.status = SecuredCluster.NO_ANSWER;
+        primary.probeStatus = SecuredCluster.NO_ANSWER;
+        try (var proxy = start(Map.of("SEARCH_PROBE_TIMEOUT", "400ms", "SEARCH_PROBE_INDEX",
+                SecuredCluster.CHANGING_INDEX, "SEARCH_GETS_FALL_BACK", "on"))) {
+            assertThat(fallsBack(proxy, EXISTS)).as("at a start during the outage").isTrue();
+            primary.status = 200;
+
+            primary.probeStatus = 200;
+
+            await().atMost(TwoClusters.LIMIT).until(() -> METADATA.stream().noneMatch(call -> fallsBack(proxy, call)));
+            assertThat(List.of(SEARCH, "HEAD /a/_doc/1", "GET /a/_source/1")).allMatch(call -> fallsBack(proxy, call));
+            primary.status = 503;
+            assertThat(fallsBack(proxy, EXISTS)).isTrue();
+            primary.status = SecuredCluster.NO_ANSWER;
+            primary.probeStatus = 503;
+            assertThat(fallsBack(proxy, EXISTS)).isTrue();
+        }
+    }
+
+    @Test
+    void metadataRequestsReturnAfterOneWriteAndStillFallBack() throws Exception {
+        try (var proxy = start(FAILING_PROBES)) {
+            awaitLog(proxy, "backend primary has no server");
+            send(proxy.request(WRITE, "{}"));
+            primary.status = 200;
+            assertThat(fallsBack(proxy, EXISTS)).as("after a write that failed").isTrue();
+
+            for (String call : METADATA) {
+                send(proxy.request("PUT /products", "{}"));
+                assertThat(fallsBack(proxy, call)).as(call).isFalse();
+            }
+
+            assertThat(fallsBack(proxy, SEARCH)).isTrue();
+            primary.status = SecuredCluster.NO_ANSWER;
+            assertThat(fallsBack(proxy, EXISTS)).isTrue();
+        }
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("clients")
+    void anApplicationStartsWhileThePrimaryRefusesConnections() throws Exception {
+        String dead = "127.0.86.9";
+        addresses = List.of(dead);
+        try (var proxy = start(Map.of("SEARCH_PRIMARY_HOST", dead, "SEARCH_PROBE_TIMEOUT", "400ms"))) {
+            assertThat(METADATA).allMatch(call -> fallsBack(proxy, call));
         }
     }
 
@@ -591,6 +645,12 @@ final class HaproxyClientIT implements PublishedZones {
 
     private boolean fallsBack(Proxy proxy, SecuredCluster to) throws Exception {
         return send(proxy.request(SEARCH, "{}")).headers().allValues(FALLBACK).equals(List.of(to.name));
+    }
+
+    private boolean fallsBack(Proxy proxy, String call) {
+        var response = http.sendAsync(proxy.request(call, "").timeout(TwoClusters.LIMIT).build(), TEXT).join();
+        assertThat(response.statusCode()).as(call).isEqualTo(200);
+        return response.headers().firstValue(FALLBACK).isPresent();
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
