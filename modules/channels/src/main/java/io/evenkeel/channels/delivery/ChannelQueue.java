@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  * <li>Notifications of an incident stay in order. Incidents with a page go first, then the oldest.
+ * <li>A page is not sent if a page about a worse state of its incident is already waiting.
  * <li>While the channel fails or has reached its rate limit, only the newest notification of an incident is kept. A
  * problem that is resolved before anybody was notified is then sent once, as resolved.
  * <li>If the channel has failed for its {@code backupAfter}, the next channel takes over. The first one is tried again
@@ -70,9 +71,7 @@ final class ChannelQueue {
         channels.forEach(channel -> channel.observe(now));
         var receipts = new ArrayList<Delivery>();
         expireHeartbeats(now, receipts);
-        if (own().isFailing() || !own().isReady(now)) {
-            supersede(now, receipts);
-        }
+        supersede(own().isFailing() || !own().isReady(now), now, receipts);
         var heads = heads();
         var attempt = heads.stream().flatMap(head -> attempt(head, now).stream()).findFirst();
         if (attempt.isEmpty() && !heads.isEmpty()) {
@@ -127,11 +126,13 @@ final class ChannelQueue {
         }
     }
 
-    private void supersede(Instant now, List<Delivery> receipts) {
+    /** @param isDelayed whether the channel cannot send now. Otherwise only outdated pages are dropped */
+    private void supersede(boolean isDelayed, Instant now, List<Delivery> receipts) {
         var newest = new LinkedHashMap<String, QueuedNotification>();
         for (var each : List.copyOf(queue).reversed()) {
             var newer = newest.putIfAbsent(each.notification().incident(), each);
-            if (newer != null && each.isReplacedBy(newer)) {
+            if (newer != null && each.isReplacedBy(newer)
+                    && (isDelayed || (each.isPage() && newer.isWorseThan(each)))) {
                 receipts.add(end(each, own(), Outcome.SUPERSEDED, null, "by #" + newer.notification().sequence(), now));
             }
         }

@@ -46,6 +46,11 @@ final class QueuedNotification {
         return notification.severity() == Alert.Severity.PAGE;
     }
 
+    /** Whether it calls the person on call again, because the incident has become worse. */
+    boolean isWorseThan(QueuedNotification older) {
+        return isPage() && notification.page() > older.notification.page();
+    }
+
     /** Each test and each event is sent. Of all other notifications of an incident the newest is enough. */
     boolean isReplacedBy(QueuedNotification newer) {
         return isReplaceable() && newer.isReplaceable()

@@ -95,6 +95,17 @@ class ChannelQueueTest {
     }
 
     @Test
+    void aPageIsNotSentIfOneAboutAWorseStateIsWaiting() {
+        var first = page("a", 1);
+        admit(first, new Notification("a", 2, 2, Notification.Kind.UPDATED, first.severity(), first.channels(),
+                first.labels(), "search is down", first.alerts(), 1, 0, null, List.of(), T0, T0));
+
+        send(TAKEN);
+
+        assertThat(outcomes()).containsExactly("a#1 SUPERSEDED", "a#2 DELIVERED");
+    }
+
+    @Test
     void aBurstIsSentAtOnceAndTheRestAtTheRateLimit() {
         for (int i = 0; i < 8; i++) {
             admit(warn("i" + i, 1));
