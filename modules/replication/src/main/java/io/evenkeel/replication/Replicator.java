@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
@@ -32,6 +34,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps copies of some indices current. One thread polls the state and the statistics of both clusters, and starts work
@@ -54,6 +57,14 @@ public final class Replicator implements AutoCloseable {
      */
     public record Settings(Selection selection, List<String> refill, int parallel, boolean isByHand) {}
 
+    /**
+     * What one poll has read.
+     *
+     * @param inSource the active primaries of the indices that are being copied, by their UUID and the shard
+     */
+    public record Poll(Instant at, IndexRules rules, Map<String, Map<Integer, ShardStats>> inSource,
+            List<IndexStatus> indices) {}
+
     private final Clusters clusters;
     private final Settings settings;
     private final Consumer<String> events;
@@ -64,6 +75,7 @@ public final class Replicator implements AutoCloseable {
     private final Map<String, IndexWorker> workers = new TreeMap<>();
     private volatile ReplicationStatus status =
             new ReplicationStatus(null, List.of(), List.of(), List.of(), List.of(), null, false);
+    private volatile @Nullable Poll lastPoll;
     private boolean isFirstPoll = true;
     private boolean hasSettled;
 
@@ -101,6 +113,11 @@ public final class Replicator implements AutoCloseable {
 
     public ReplicationStatus status() {
         return status;
+    }
+
+    /** Empty before the first one has succeeded. */
+    public Optional<Poll> lastPoll() {
+        return Optional.ofNullable(lastPoll);
     }
 
     private void pollUntilClosed() {
@@ -163,6 +180,7 @@ public final class Replicator implements AutoCloseable {
         workers.forEach((name, worker) -> worker.observe(requireNonNull(early.get(name)), inSource, inTarget, now));
         var ready = each((name, worker) -> worker.isReady(worker.status(requireNonNull(early.get(name)))));
         act(rules, name -> ready.getOrDefault(name, false), now);
+        lastPoll = new Poll(now, rules, inSource, status.indices());
         if (isFirstPoll && !settings.refill().isEmpty() && names.stream().noneMatch(name -> mayRefill(name, rules))) {
             events.accept("Nothing to refill: no selected index matches " + String.join(", ", settings.refill()));
         }

@@ -185,7 +185,7 @@ final class ShardWorker {
     IndexStatus.ShardLag lag() {
         var position = copy.position().orElse(null);
         if (position == null || !isVerified || !position.outdated().isEmpty() || position.awaitsUndo()
-                || findStop().filter(stop -> stop.code() == FailureCode.TARGET_LOST_WRITES).isPresent()) {
+                || position.isStoppedBy(FailureCode.TARGET_LOST_WRITES)) {
             writes.forgetReached();
             deletes.forgetReached();
             return new IndexStatus.ShardLag(number, null, null);

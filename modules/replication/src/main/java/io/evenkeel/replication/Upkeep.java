@@ -92,6 +92,9 @@ final class Upkeep {
         if (!state.equals(aliasesDoneFor) || due.hasPassed()) {
             try {
                 var result = new AliasCopy(clusters, events).apply(decisions, rules.registry());
+                if (!rules.rememberAliases(rules.registry()).equals(rules.registry())) {
+                    clusters.store().update(rules::rememberAliases);
+                }
                 aliasProblems = result.problems();
                 aliasesDoneFor = result.isDone() ? state : List.of();
             } catch (ClusterException failed) {

@@ -12,6 +12,7 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.replication.ReplicationStatus.Outcome;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.service.CopyComparison;
 import io.evenkeel.replication.service.ReplicatedService;
@@ -275,5 +276,19 @@ final class ReplicateOddFaultsFaultIT extends ShopFixture {
             }
             assertThat(comparison.findDifferences()).isPresent();
         }
+    }
+
+    @Test
+    void theShardLimitOfTheTargetIsNamedAndReplicationContinuesWhenItIsRaised() {
+        shop.create("@", 2, "");
+        shop.call(STANDBY, "PUT", "/@-other", "");
+        shop.call(STANDBY, "PUT", "/_cluster/settings", "{'persistent': {'cluster.max_shards_per_node': 1}}");
+        try {
+            var failure = replication.of("@").once(Outcome.WAITING).indices().getFirst().failure();
+            assertThat(failure.message()).contains("cluster.max_shards_per_node").doesNotContain("plugins");
+        } finally {
+            shop.call(STANDBY, "PUT", "/_cluster/settings", "{'persistent': {'cluster.max_shards_per_node': null}}");
+        }
+        replication.of("@").catchUp();
     }
 }

@@ -23,6 +23,7 @@ import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopFixture;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -160,9 +161,9 @@ final class StoredStateFaultIT extends ShopFixture {
                 var standby = replication.connectAsSuperuser(STANDBY)) {
             var reversed = new Clusters(new Cluster(standby), new Cluster(primary), 1, InstantSource.system());
             var rewind = new Rewind(reversed, service, new Selection(List.of(shop.name), Set.of()), _ -> {});
-            var doubt = rewind.plan(List.of(), Progress.NONE).findDoubt();
+            var doubt = rewind.plan(List.of(), Progress.NONE, () -> {}).findDoubt();
             if (doubt.isEmpty()) {
-                rewind.run(() -> {});
+                rewind.run(Rewind.saving(Instant.now()), () -> {});
             }
             return doubt;
         }

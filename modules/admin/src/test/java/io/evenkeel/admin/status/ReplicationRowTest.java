@@ -35,8 +35,8 @@ class ReplicationRowTest {
             Long shown) {
         var state = new DecisionState(_ -> 0);
         state.comparisons()
-                .add(new ReplicationReading(SEARCH.id(), SEARCH.standby(), replication, Duration.ZERO, problem, 0, 0),
-                        Instant.EPOCH);
+                .add(new ReplicationReading(SEARCH.id(), SEARCH.standby(), replication, Duration.ZERO, problem, 0, 0,
+                        null, Instant.EPOCH), Instant.EPOCH);
         var policies = new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(),
                 DecisionPolicy.defaults("r1", List.of(SEARCH)));
 

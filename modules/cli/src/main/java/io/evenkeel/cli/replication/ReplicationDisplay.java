@@ -22,8 +22,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -49,7 +51,7 @@ final class ReplicationDisplay {
     private final boolean isOnce;
     private final boolean isTerminal;
     private final ProgressBar bar;
-    private Set<String> reported = Set.of();
+    private Set<Object> reported = Set.of();
     private Deadline nextLag = Deadline.after(Duration.ZERO);
     /** A new process needs a moment to read its positions. Until then, a complete copy would look empty. */
     private final Deadline startEnds = Deadline.after(LAG_EVERY);
@@ -75,9 +77,14 @@ final class ReplicationDisplay {
 
     synchronized void update(ReplicationStatus status, Instant now) throws JsonProcessingException {
         // With --once, the result has the other findings.
-        var findings = isOnce ? waiting(status).toList() : findings(status);
-        findings.stream().filter(finding -> !reported.contains(finding)).forEach(this::event);
-        reported = Set.copyOf(findings);
+        var findings = new LinkedHashMap<Object, String>(findWaits(status));
+        (isOnce ? List.<String>of() : findings(status)).forEach(finding -> findings.put(finding, finding));
+        findings.entrySet()
+                .stream()
+                .filter(finding -> !reported.contains(finding.getKey()))
+                .map(Map.Entry::getValue)
+                .forEach(this::event);
+        reported = Set.copyOf(findings.keySet());
         var filling = status.indices().stream().filter(index -> index.state() == State.FILLING).toList();
         if (!filling.isEmpty() && status.failure() == null) {
             showProgress(status, filling);
@@ -141,16 +148,22 @@ final class ReplicationDisplay {
                 : String.format(Locale.ROOT, "%.1f s", lag.toMillis() / 1e3);
     }
 
-    private static Stream<String> waiting(ReplicationStatus status) {
-        return Stream.concat(Stream.ofNullable(status.failure()).map(failure -> "Waiting: " + failure.message()),
-                status.indices()
-                        .stream()
-                        .filter(index -> index.state() == State.WAITING)
-                        .map(ReplicationDisplay::describe));
+    /** One line for each condition. The message is no part of the key, because it may have a number that changes. */
+    private static Map<List<?>, String> findWaits(ReplicationStatus status) {
+        var waits = new LinkedHashMap<List<?>, String>();
+        if (status.failure() != null) {
+            waits.put(List.of(status.failure().code()), "Waiting: " + status.failure().message());
+        }
+        status.indices()
+                .stream()
+                .filter(index -> index.state() == State.WAITING)
+                .forEach(index -> waits.put(List.of(index.index(), requireNonNull(index.failure()).code()),
+                        describe(index)));
+        return waits;
     }
 
     private List<String> findings(ReplicationStatus status) {
-        var lines = new ArrayList<>(waiting(status).toList());
+        var lines = new ArrayList<String>();
         for (var index : status.indices()) {
             if (index.state() == State.STOPPED || index.state() == State.REFUSED) {
                 lines.add(describe(index));
@@ -200,7 +213,9 @@ final class ReplicationDisplay {
                     hasLag ? lag(progress.deletesAsOf(), now) : "-");
         }
         var kept = status.retired().stream().map(name -> "The target keeps the old copy " + name);
-        print(status, status.indices().isEmpty() ? null : table, Stream.concat(findings(status).stream(), kept));
+        print(status, status.indices().isEmpty() ? null : table,
+                Stream.of(findWaits(status).values().stream(), findings(status).stream(), kept)
+                        .flatMap(lines -> lines));
         return switch (status.outcome()) {
             case CAUGHT_UP -> 0;
             case SYNCING, INCOMPLETE -> INCOMPLETE;

@@ -14,6 +14,7 @@ import io.evenkeel.replication.rewind.RewindPlan;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.service.ReplicatedService;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,7 @@ public final class RewindCommand implements Callable<Integer> {
         var inactive = service.service().other(active);
         var rewind = new Rewind(service.from(active, InstantSource.system()), service.id(), service.selection(),
                 options::print);
-        var plan = rewind.plan(refill, options.progress());
+        var plan = rewind.plan(refill, options.progress(), () -> {});
         requirePlanned(plan);
         // After a crash, only the old links may be left to remove.
         boolean hasWork = rewind.isTurning() || !plan.indices().isEmpty();
@@ -72,7 +73,7 @@ public final class RewindCommand implements Callable<Integer> {
         var stop = findStop(status.get(), active).filter(_ -> hasWork);
         boolean runs = confirmed && stop.isEmpty() && hasWork;
         if (runs) {
-            rewind.run(() -> {
+            rewind.run(Rewind.saving(Instant.now()), () -> {
                 var late = findStop(status.get(), active);
                 if (late.isPresent()) {
                     throw FailureCode.BLOCKED.exception("the rewind has stopped, because " + late.get());
@@ -91,7 +92,8 @@ public final class RewindCommand implements Callable<Integer> {
         for (String name : refill) {
             if (plan.indices().stream().noneMatch(entry -> entry.index().equals(name))) {
                 throw options.wrongUse(
-                        "--refill must name an index that is copied, and no alias or pattern; was '" + name + "'");
+                        "--refill must name an index that replication can copy, and no alias or pattern; was '" + name
+                                + "'. If 'evenkeel status' shows it as refused, remove that cause or exclude the index");
             }
         }
     }

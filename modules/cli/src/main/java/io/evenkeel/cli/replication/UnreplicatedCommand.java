@@ -49,13 +49,17 @@ public final class UnreplicatedCommand implements Callable<Integer> {
 
     private static final int SHOWN = 100;
 
-    /** @param error why the active cluster has rejected it */
+    /**
+     * @param id {@code *} for a change of the whole index
+     * @param reason why it is a CONFLICT, or why the active cluster has rejected it
+     */
     record Row(UnreplicatedWrite.State state, String index, String id, @Nullable String routing, boolean deletes,
-            Instant savedAt, @Nullable String error) {
+            Instant savedAt, @Nullable String reason) {
 
         Row(Recovery.Judged judged) {
             this(judged.state(), judged.write().index(), judged.write().id(), judged.write().routing(),
-                    judged.write().source() == null, judged.write().savedAt(), judged.error());
+                    judged.write().source() == null && judged.write().note() == null, judged.write().savedAt(),
+                    judged.reason());
         }
     }
 
@@ -142,7 +146,8 @@ public final class UnreplicatedCommand implements Callable<Integer> {
                 .put("index", write.index())
                 .put("id", write.id())
                 .put("routing", write.routing())
-                .put("savedAt", write.savedAt().toString());
+                .put("savedAt", write.savedAt().toString())
+                .put("reason", judged.reason());
         byte[] source = write.source();
         line.putRawValue("source",
                 new RawValue(source == null ? "null" : new String(BulkRequest.onOneLine(source), UTF_8)));
@@ -161,11 +166,12 @@ public final class UnreplicatedCommand implements Callable<Integer> {
                         .stream()
                         .map(count -> Counts.exact(count.getValue()) + " " + count.getKey())
                         .collect(Collectors.joining(", ", discards ? "Discarded: " : "", "")));
-        var table = new TextTable("STATE", "INDEX", "ID", "WRITE", "ERROR");
+        var table = new TextTable("STATE", "INDEX", "ID", "WRITE", "REASON");
         result.writes()
                 .forEach(row -> table.row(row.state().name(), row.index(),
-                        new DocumentId(row.id(), row.routing()).toString(), row.deletes() ? "delete" : "index",
-                        Objects.requireNonNullElse(row.error(), "-")));
+                        new DocumentId(row.id(), row.routing()).toString(),
+                        row.deletes() ? "delete" : row.id().equals("*") ? "-" : "index",
+                        Objects.requireNonNullElse(row.reason(), "-")));
         options.print(table);
         if (result.counts().containsKey(UnreplicatedWrite.State.MISSING) && !discards) {
             options.print(

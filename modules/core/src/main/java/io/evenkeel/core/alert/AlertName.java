@@ -38,7 +38,7 @@ public enum AlertName {
     HEALTH_CHECK_FAILING("HealthCheckFailing"),
     /** A cluster has no elected master. */
     CLUSTER_QUORUM_LOST("ClusterQuorumLost"),
-    /** A service runs on its standby, so nothing protects it. */
+    /** A service runs on its standby, or has long been unable to fail over. */
     SERVICE_UNPROTECTED("ServiceUnprotected"),
     /** A cluster works, but something is wrong. */
     CLUSTER_DEGRADED("ClusterDegraded"),

@@ -32,6 +32,7 @@ import java.util.TreeMap;
  * cluster  FAILED: PAGE, and WARN once its services work again.   QUORUM_LOST: PAGE.   DEGRADED, UNKNOWN: WARN
  *          OVERLOADED, or too many searches fail or are slow: PAGE, and WARN if it is not active
  * service  runs on its standby, or that is behind: WARN.   Writes are split or rejected, an index is lost: PAGE
+ *          has been unable to fail over for 30 minutes, although it is armed and both clusters are healthy: PAGE
  *          Route 53 decides although Evenkeel is armed: INFO, and PAGE once that lasts
  * stops    tripped brake, a rule that threw: PAGE.   Storm, impaired zone: PAGE after 20 seconds
  * health   a partition has been more than 5 s behind for a minute: PAGE

@@ -1,16 +1,21 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.OperationProgress;
+import io.evenkeel.core.decision.event.Readiness;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.state.Comparisons;
 import io.evenkeel.core.decision.state.HealthWatermarks;
 import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /** Everything that {@link AlertRules} remember. */
@@ -92,6 +97,23 @@ public final class AlertState {
     /** By service id. */
     Table<ServiceStatus> services() {
         return services;
+    }
+
+    /** Empty until DECISION has published it. */
+    Optional<Readiness> readiness(ServiceId service) {
+        return Optional.ofNullable(services.get(service.value())).map(ServiceStatus::readiness);
+    }
+
+    /** Whether the gates would let an operator switch the service now. */
+    boolean allowsSwitch(ServiceId service) {
+        return readiness(service).filter(Readiness::allowsSwitch).isPresent();
+    }
+
+    /** The command that moves the service if an operator knows better than the gate catch-up. */
+    Remedy switchDespiteData(ServiceId service, ClusterId to) {
+        return readiness(service).filter(gates -> !gates.refusesSwitch(GateName.CATCH_UP)).isPresent()
+                ? new Remedy.Switch(service, to)
+                : new Remedy.Switch(service, to, GateName.CATCH_UP);
     }
 
     /** By {@code cluster/node}, or {@code service@cluster} for a failover away from this cluster. */

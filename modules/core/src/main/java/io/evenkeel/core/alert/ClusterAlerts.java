@@ -7,6 +7,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -24,8 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The alerts about clusters and the services that they serve. A cluster has one alert, whatever its state. A service
- * has one from its failover until it can fail over again.
+ * The alerts about clusters and the services that they serve. A cluster has one alert, whatever its state.
  */
 final class ClusterAlerts {
 
@@ -92,6 +92,12 @@ final class ClusterAlerts {
         var before = state.services().get(status.service().value());
         if (before != null && !before.active().equals(status.active())) {
             state.moves().put(status.service().value(), new KnownMove(status.since(), false));
+            var move = Objects.requireNonNullElse(status.move(), new TrafficMove(status.since(), false));
+            step.policy()
+                    .using(before.active())
+                    .stream()
+                    .filter(service -> service.id().equals(status.service()))
+                    .forEach(service -> state.comparisons().noteMove(service, before.active(), move));
         }
         state.services().put(status.service().value(), status);
         updateBothSides(status);
@@ -135,7 +141,10 @@ final class ClusterAlerts {
 
     /** A page is sent without the decision, or without a greater cause, if that takes too long. */
     void onTick() {
-        step.policy().services().stream().filter(Service::checksData).forEach(this::updateProtection);
+        for (var service : step.policy().services()) {
+            new ProtectionAlerts(step, service).checkStandby();
+            new ProtectionAlerts(step, service).checkLasting();
+        }
         state.clusters().values().stream().filter(this::isPending).forEach(cluster -> update(cluster.cluster()));
         // While files differ, the file of this process may be the one that lacks a new service.
         if (state.open()
@@ -160,7 +169,9 @@ final class ClusterAlerts {
     /** Nothing else would end the alerts of a service that is not in the configuration any more. */
     private void forget(ServiceId service) {
         new DataAlerts(step).forget(service);
-        for (var subject : List.of("*/service/" + service, service + "/progress", service + "/readiness",
+        new DataAlerts(step).resolve(AlertName.SERVICE_UNPROTECTED, service,
+                service + " is not in the configuration any more");
+        for (var subject : List.of(ProtectionAlerts.onStandby(service), service + "/progress", service + "/readiness",
                 service + "/route53", service + "/link", service + "/health-check")) {
             step.resolve(subject, service + " is not in the configuration any more");
         }
@@ -196,7 +207,7 @@ final class ClusterAlerts {
         } else if (!awaitsDecision(cluster) || !state.open().contains(id.value())) {
             step.report(problem(cluster));
         }
-        step.policy().using(id).forEach(this::updateProtection);
+        step.policy().using(id).forEach(service -> new ProtectionAlerts(step, service).checkStandby());
     }
 
     /** Dead masters show that the quorum is lost before HEALTH has seen that no master is elected. */
@@ -255,7 +266,9 @@ final class ClusterAlerts {
         if (searches != null && searches.finding().harmsClients() && cluster.cause() != ClusterCause.LOGINS_FAIL) {
             var name = searches.finding() == Finding.FAILING ? AlertName.SEARCHES_FAILING : AlertName.SEARCHES_SLOW;
             return problem(cluster, name,
-                    texts.hasClients() && !awaitsDecision(cluster) ? Severity.PAGE : Severity.WARN,
+                    texts.hasClients() && !awaitsDecision(cluster) && !mayBeOvertaken(cluster)
+                            ? Severity.PAGE
+                            : Severity.WARN,
                     texts.badSearches(searches));
         }
         // A canary that was never there is a mistake of the first day.
@@ -270,6 +283,23 @@ final class ClusterAlerts {
     private boolean awaitsDecision(KnownCluster cluster) {
         return cluster.state() == ClusterState.DEGRADED && Finding.of(cluster.searches()).harmsClients()
                 && !step.hasLasted(cluster.since(), DECIDED_WITHIN);
+    }
+
+    /**
+     * Searches also fail while a cluster is dying. A page about their share would be outdated when it arrives, so it
+     * waits while a node has just failed, or while HEALTH has not judged the newest probe results.
+     */
+    private boolean mayBeOvertaken(KnownCluster cluster) {
+        var open = state.open().get(cluster.cluster().value());
+        if ((open != null && open.alert().severity() == Severity.PAGE)
+                || step.pageUnlessExplained(cluster.since()) == Severity.PAGE) {
+            return false;
+        }
+        return state.watermarks().isStalled(cluster.cluster(), step.now().minus(DECIDED_WITHIN)) || state.nodes()
+                .values()
+                .stream()
+                .anyMatch(node -> node.dead() && node.node().cluster().equals(cluster.cluster())
+                        && step.pageUnlessExplained(node.since()) != Severity.PAGE);
     }
 
     private static String planOf(ClusterId cluster) {
@@ -303,7 +333,8 @@ final class ClusterAlerts {
                 active.equals(cluster), hasFailedOver(service, status) || movedInOutage,
                 move != null && move.proved() && state.comparisons().checks().describeFailure(service, other).isEmpty(),
                 Boolean.TRUE.equals(state.marks().get(key(service.id(), other))) && known != null && !known.isLost(),
-                decision(service, cluster), state.comparisons().describeReadOnly(service, other),
+                state.allowsSwitch(service.id()), decision(service, cluster),
+                state.comparisons().describeReadOnly(service, other),
                 service.describeUnchecked(other).or(() -> describeDoubts(service, other, known, own)));
     }
 
@@ -313,7 +344,7 @@ final class ClusterAlerts {
         var doubts = state.comparisons().doubts(service, cluster);
         var lastWrites = Stream.ofNullable(left)
                 .filter(each -> each.state().acceptsNoWrites())
-                .flatMap(each -> doubts.describeUnreplicated(each.firstFailureAt()).stream());
+                .flatMap(_ -> doubts.describeUnreplicated(step.now()).stream());
         var red = Stream.ofNullable(known)
                 .filter(each -> each.cause() == ClusterCause.RED)
                 .map(_ -> cluster + " has a red index");
@@ -335,27 +366,4 @@ final class ClusterAlerts {
         return status != null && status.active().equals(service.standby());
     }
 
-    /** Stays open until the service is back on its primary, and says when that is possible. */
-    private void updateProtection(Service service) {
-        String subject = "*/service/" + service.id();
-        var status = state.services().get(service.id().value());
-        if (status == null || !hasFailedOver(service, status)) {
-            step.resolve(subject, service.id() + " can fail over again");
-            return;
-        }
-        var primary = state.clusters().get(service.primary().value());
-        boolean definitionsDiffer = state.comparisons()
-                .definitions(service)
-                .filter(known -> known.lasting(service).stream().anyMatch(found -> found.index() != null))
-                .isPresent();
-        step.report(new Problem(subject, new IncidentId("service/" + service.id(), status.since()).toString(),
-                Severity.WARN, Labels.of(AlertName.SERVICE_UNPROTECTED, Labels.CLUSTER, service.primary().value()),
-                ClusterTexts.unprotected(use(service, service.primary()), service.primary(),
-                        primary != null && primary.state() == ClusterState.HEALTHY, !service.replicated().isEmpty(),
-                        state.comparisons()
-                                .doubts(service, service.primary())
-                                .strictly(state.comparisons().judge(service, service.primary(), step.now())),
-                        definitionsDiffer),
-                status.since()));
-    }
 }

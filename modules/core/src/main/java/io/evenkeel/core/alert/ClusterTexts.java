@@ -1,12 +1,9 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.decision.state.DataVerdict;
 import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.SearchQuality;
-import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -101,7 +98,10 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                 .filter(ServiceUse::fallsBack)
                 .forEach(use -> lines.add("Evenkeel's clients and HAProxy search " + use.other() + ". Other clients of "
                         + use.service() + " fail, and so do writes that are not queued"));
-        served.forEach(use -> use.doubts().ifPresent(lines::add));
+        // If the gate catch-up blocks, its line already says what is missing.
+        served.stream()
+                .filter(use -> !use.equals(stuck) || use.decision().filter(KnownDecision::lacksData).isEmpty())
+                .forEach(use -> use.doubts().ifPresent(lines::add));
         lines.add(reason());
         boolean fallsBack = served.stream().allMatch(ServiceUse::fallsBack);
         return AlertText.of(texts.title(names(served) + " down" + (fallsBack ? ", but searches can fall back" : "")),
@@ -133,11 +133,11 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
     /** It suggests no switch if load may be the cause, because the load would follow. */
     private FailoverTexts staying(SearchQuality searches) {
         var use = served().getFirst();
-        boolean helps = use.otherState() == ClusterState.HEALTHY
+        boolean helps = use.allowsSwitch() && use.otherState() == ClusterState.HEALTHY
                 && 2 * searches.errorPercent() > searches.failedPercent() + searches.slowPercent();
         return new FailoverTexts(false, "Traffic stays on " + cluster.cluster(),
                 List.of("Traffic moves only if you have set failOverAtPercent, and errors reach it. " + use.other()
-                        + " is " + use.otherState() + (helps ? ", so you can switch to it" : "")),
+                        + " is " + use.otherState() + (helps ? ", and no gate refuses a switch to it" : "")),
                 List.of(helps ? new Remedy.Switch(use.service(), use.other()) : why()));
     }
 
@@ -237,34 +237,6 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                             UNANSWERED ->
                         "Check the agents";
                 }, reason());
-    }
-
-    /**
-     * @param works whether the primary is healthy, so that traffic can go back
-     * @param definitionsDiffer whether an index has another definition there, even if that blocks no switch
-     */
-    static AlertText unprotected(ServiceUse use, ClusterId primary, boolean works, boolean isReplicated,
-            DataVerdict data, boolean definitionsDiffer) {
-        String still = use.service() + " runs on " + use.other() + " and cannot fail over again. ";
-        if (!works) {
-            return AlertText.of(still + primary + " is not healthy yet");
-        }
-        var why = new Remedy.Explain(Subject.of(use.service()));
-        var back = new Remedy.Switch(use.service(), primary);
-        String copy = "First copy the new data from " + use.other() + " to " + primary;
-        return switch (data) {
-            case DataVerdict.NotChecked _ -> AlertText.of(still + primary + " works: move traffic back", why,
-                    copy + " (data not checked). Then run: " + CommandLine.of(back));
-            // Without the lag: it varies with each reading, and each new text is published.
-            case DataVerdict.CaughtUp _ -> AlertText.of(
-                    use.service() + " runs on " + use.other() + ". " + primary
-                            + (definitionsDiffer ? " has the data, but its definitions differ" : " has caught up"),
-                    back);
-            case DataVerdict.Behind _ -> AlertText.of(still + primary + " works, but has not caught up", why,
-                    isReplicated ? "Evenkeel copies the new data back. Its progress: evenkeel status" : copy);
-            case DataVerdict.Unknown(var detail) ->
-                AlertText.of(still + primary + " works, but may lack data", why, detail);
-        };
     }
 
     /** Empty if there is none. */

@@ -78,24 +78,33 @@ final class DataAlerts {
     /** In an outage and after a failover, other alerts say what the data lacks. */
     private void checkLag(Service service, Duration delay, ClusterId active) {
         var name = AlertName.STANDBY_BEHIND;
-        var verdict = state.comparisons().judge(service, service.standby(), step.now());
+        var survivor = state.comparisons().judgeSurvivor(service, service.standby(), step.now());
+        var verdict =
+                survivor.allowsMove() ? state.comparisons().judge(service, service.standby(), step.now()) : survivor;
         if (!active.equals(service.primary())) {
-            resolve(name, service.id(), service.id() + " runs on " + active + " now");
+            resolve(name, service.id(), service.id() + " runs on " + active + " now, so this alert no longer applies");
         } else if (verdict.allowsMove()) {
             resolve(name, service.id(), verdict.detail());
         } else if (works(service.primary()) && works(service.standby())) {
             String why = verdict instanceof DataVerdict.Behind
                     ? service.standby() + " is behind"
                     : "its data cannot be compared";
-            var survivor = state.comparisons().judgeSurvivor(service, service.standby(), step.now(), step.now());
             reportAfter(delay, name, Severity.WARN, service.id(),
-                    AlertText.of(
-                            service.id() + (survivor.allowsMove() ? " would refuse a switch" : " would not fail over")
-                                    + ", because " + why,
+                    AlertText.of(service.id() + describeEffect(service) + ", because " + why,
                             new Remedy.CheckFailover(service.id()), verdict.detail()));
         } else {
             state.begun().remove(subject(name, service.id()));
         }
+    }
+
+    private String describeEffect(Service service) {
+        var gates = state.readiness(service.id());
+        if (gates.flatMap(each -> each.findFailoverBlock(GateName.CATCH_UP)).isPresent()) {
+            return " would not fail over";
+        }
+        return gates.filter(each -> each.refusesSwitch(GateName.CATCH_UP)).isPresent()
+                ? " would refuse a switch"
+                : " needs attention";
     }
 
     private void checkDefinitions(Service service, ClusterId inactive) {
@@ -108,7 +117,7 @@ final class DataAlerts {
                 .filter(found -> !isOnItsWay(service, inactive, found))
                 .toList();
         if (lasting.isEmpty()) {
-            resolve(name, service.id(), "both clusters have the same definitions");
+            resolve(name, service.id(), "no lasting difference of the definitions is known");
             return;
         }
         boolean breaks = state.comparisons().doubts(service, inactive).describeBrokenSearches().isPresent()
@@ -116,8 +125,8 @@ final class DataAlerts {
         String title = breaks
                 ? inactive + " would break searches of " + service.id() + ": "
                 : "The clusters of " + service.id() + " may answer differently: ";
-        var effect = Stream
-                .of("Searches do not fall back, and a switch is refused. A failover from a dead cluster still works")
+        var effect = Stream.of(
+                "Searches do not fall back, and a switch is refused. This does not block a failover from a dead cluster")
                 .filter(_ -> breaks);
         var differences = lasting.stream().map(found -> found.describe(service.primary(), service.standby()));
         reportAfter(service.replicated().isEmpty() ? Duration.ZERO : RECOMPARED_WITHIN, name,
@@ -179,13 +188,14 @@ final class DataAlerts {
         if (written.isPresent()) {
             reportAfter(WRITTEN_FOR, name, Severity.PAGE, service.id(),
                     AlertText.of(
-                            "Clients of " + service.id() + " have written to " + old + ", although " + active
-                                    + " is active",
+                            old + " has writes of " + service.id() + " that did not come from " + active
+                                    + ", which is active",
                             new Remedy.Rewind(service.id()), written.get(),
                             "Replication does not overwrite these writes",
                             "Check where Route 53 leads, and restart the clients that keep old connections"));
         } else if (indices.isEmpty()) {
-            resolve(name, service.id(), active + " has the newest writes of " + old);
+            resolve(name, service.id(), old + " is not known to get writes any more. This does not show that " + active
+                    + " has the earlier ones");
         } else {
             reportAfter(direct.interval().multipliedBy(2), name, Severity.PAGE, service.id(),
                     AlertText.of(
@@ -210,17 +220,28 @@ final class DataAlerts {
         var active = service.other(inactive);
         var stopped = findReplication(service, inactive, ReplicationReading.State.STOPPED)
                 .map(problem -> AlertText.of("Replication of " + service.id() + " into " + inactive + " is stopped",
-                        new Remedy.Rewind(service.id()), problem,
-                        "No traffic moves to " + inactive + " until a person acts"));
+                        new Remedy.Rewind(service.id()), problem, "It does not continue until an operator acts"))
+                .or(() -> findReplication(service, inactive, ReplicationReading.State.REFUSED).map(problem -> AlertText
+                        .of("Replication of " + service.id() + " into " + inactive + " cannot continue with an index",
+                                new Remedy.CheckFailover(service.id()), problem,
+                                "Remove that cause, or exclude the index from the service. A rewind does not help")));
         var lost = findReplication(service, inactive, ReplicationReading.State.SOURCE_LOST).map(problem -> AlertText.of(
                 active + " has lost data of " + service.id() + ", so replication is stopped",
                 new Remedy.CheckFailover(service.id()), problem, inactive + " may have the only good copy. To use it: "
-                        + CommandLine.of(new Remedy.Switch(service.id(), inactive, GateName.CATCH_UP))));
+                        + CommandLine.of(state.switchDespiteData(service.id(), inactive))));
         stopped.or(() -> lost)
                 .ifPresentOrElse(
                         text -> reportAfter(Duration.ZERO, name, lost.isPresent() ? Severity.PAGE : Severity.WARN,
                                 service.id(), text),
-                        () -> resolve(name, service.id(), "replication into " + inactive + " is not stopped"));
+                        () -> resolve(name, service.id(), describeReplication(service, inactive)));
+    }
+
+    /** The alert also stops applying when replication reverses, or when a more urgent state hides the stop. */
+    private String describeReplication(Service service, ClusterId inactive) {
+        return "this alert no longer applies" + state.comparisons()
+                .replication(service, inactive)
+                .map(known -> ". The replication into " + inactive + " is " + known.reading().state())
+                .orElse("");
     }
 
     /** The number grows during a rewind, and each new number would be a notification. */
@@ -228,7 +249,7 @@ final class DataAlerts {
         var name = AlertName.UNREPLICATED_WRITES;
         long saved = state.comparisons().countUnreplicated(service);
         if (saved == 0) {
-            resolve(name, service.id(), "each saved write is applied or discarded");
+            resolve(name, service.id(), "no saved write is left");
         } else if (findReplication(service, inactive, ReplicationReading.State.REWINDING).isEmpty()) {
             reportAfter(Duration.ZERO, name, Severity.WARN, service.id(),
                     AlertText.of(
@@ -259,6 +280,14 @@ final class DataAlerts {
 
     void resolve(AlertName name, ServiceId service, String line) {
         state.begun().remove(subject(name, service));
+        step.resolve(subject(name, service), line);
+    }
+
+    /** Resolves the alert, but the time of its cause keeps running. */
+    void suspend(AlertName name, ServiceId service, String line) {
+        if (!state.begun().contains(subject(name, service))) {
+            state.begun().put(subject(name, service), step.now());
+        }
         step.resolve(subject(name, service), line);
     }
 

@@ -77,6 +77,7 @@ record FailoverTexts(boolean isMoving, String sentence, String shortSentence, Li
             lines.add("The command ends the " + first.gate() + ". Evenkeel then waits for the failover delay,"
                     + " and moves traffic to " + use.other());
         }
+        lasting.stream().filter(block -> block.gate() == GateName.CATCH_UP).map(GateAnswer::detail).forEach(lines::add);
         if (!hasMoved(first)) {
             lasting.stream()
                     .skip(1)
@@ -105,6 +106,8 @@ record FailoverTexts(boolean isMoving, String sentence, String shortSentence, Li
                     + (use.otherState() == ClusterState.HEALTHY
                             ? "not healthy for long enough"
                             : use.otherState().toString());
+            // Its detail does not fit into a title, and has numbers that change.
+            case CATCH_UP -> use.other() + " may lack data";
             case FAIL_OVER_COOL_DOWN -> "the last failover was too recent";
             case APPROVAL -> "it waits for your approval";
             case ARMED ->

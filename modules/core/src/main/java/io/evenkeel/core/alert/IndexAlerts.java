@@ -5,7 +5,6 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.state.Comparisons;
-import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
@@ -45,7 +44,8 @@ final class IndexAlerts {
         var loss = comparisons.describeOwnLoss(service, active).filter(_ -> service.direct() != null);
         boolean isLost = lasts("loss", loss.isPresent() && alerts.works(active));
         if (outage.isEmpty() && loss.isEmpty()) {
-            alerts.resolve(name, service.id(), active + " can search the indices of " + service.id());
+            alerts.resolve(name, service.id(),
+                    "no search of the indices of " + service.id() + " is known to fail on " + active);
         } else if (alerts.works(active) && (outage.isPresent() || isLost)) {
             String title = loss.map(what -> service.id() + " lacks data on " + active + ": " + what)
                     .orElse("Searches of " + service.id() + " fail: " + active + " cannot search one of its indices");
@@ -54,7 +54,7 @@ final class IndexAlerts {
                     AlertText.of(title, new Remedy.CheckFailover(service.id()), outage.orElse(""),
                             "Searches fail or find too little. Evenkeel does not move traffic for this",
                             "Repair " + active + ". Or, if " + inactive + " has the data: "
-                                    + CommandLine.of(new Remedy.Switch(service.id(), inactive))));
+                                    + CommandLine.of(state.switchDespiteData(service.id(), inactive))));
         }
     }
 
@@ -82,15 +82,11 @@ final class IndexAlerts {
     }
 
     private AlertText readOnly(String refusal) {
-        var known = state.clusters().get(inactive.value());
+
         String title = "Writes of " + service.id() + " fail: " + active + " refuses them";
-        boolean canSwitch = known != null && known.state() == ClusterState.HEALTHY
-                && comparisons.describeReadOnly(service, inactive)
-                        .or(() -> comparisons.checks().describeFailure(service, inactive))
-                        .isEmpty()
-                && comparisons.doubts(service, inactive)
-                        .strictly(comparisons.judge(service, inactive, step.now()))
-                        .allowsMove();
+        boolean canSwitch = state.allowsSwitch(service.id()) && comparisons.describeReadOnly(service, inactive)
+                .or(() -> comparisons.checks().describeFailure(service, inactive))
+                .isEmpty();
         return canSwitch
                 ? AlertText.of(title + ". You can switch to " + inactive, new Remedy.Switch(service.id(), inactive),
                         refusal)

@@ -54,6 +54,11 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
                 .allMatch(block -> block.gate() == GateName.VOTES || block.gate() == GateName.WITNESS);
     }
 
+    /** Whether the gate catch-up blocks. */
+    boolean lacksData() {
+        return blocks.stream().anyMatch(block -> block.gate() == GateName.CATCH_UP);
+    }
+
     /** Blocks that time alone does not end, or not soon. */
     List<GateAnswer> lasting() {
         return blocks.stream().filter(GateAnswer::blocks).toList();

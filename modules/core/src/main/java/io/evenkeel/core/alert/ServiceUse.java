@@ -14,10 +14,11 @@ import java.util.Optional;
  * @param isProved whether a search through its name has worked since traffic moved, and the other cluster can search
  *     the indices of the service
  * @param fallsBack whether the other cluster has the mark, and has no outage
+ * @param allowsSwitch whether no gate refuses a planned switch to the inactive cluster
  * @param decision on the failover away from this cluster
  * @param readOnly why the other cluster refuses writes
  * @param doubts what is wrong in the other cluster, or that nothing checks its data
  */
 record ServiceUse(ServiceId service, ClusterId other, ClusterState otherState, boolean isServed, boolean hasFailedOver,
-        boolean isProved, boolean fallsBack, Optional<KnownDecision> decision, Optional<String> readOnly,
-        Optional<String> doubts) {}
+        boolean isProved, boolean fallsBack, boolean allowsSwitch, Optional<KnownDecision> decision,
+        Optional<String> readOnly, Optional<String> doubts) {}

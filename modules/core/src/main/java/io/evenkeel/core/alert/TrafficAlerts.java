@@ -42,7 +42,8 @@ final class TrafficAlerts {
     void on(TrafficCheck check) {
         String subject = check.service() + "/readiness";
         if (check.problems().isEmpty()) {
-            step.resolve(subject, "A failover of " + check.service() + " is possible again");
+            step.resolve(subject,
+                    "The checks of the DNS records and the standby of " + check.service() + " pass again");
         } else {
             step.report(new Problem(subject, new IncidentId(subject, step.now()).toString(), Severity.WARN,
                     Labels.of(AlertName.FAILOVER_NOT_READY, Labels.SERVICE, check.service().value()),

@@ -3,6 +3,7 @@ package io.evenkeel.core.decision;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.decision.event.Stop;
+import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
@@ -36,6 +37,9 @@ import java.util.List;
  */
 public final class DecisionRules {
 
+    /** Time alone changes nothing urgent in the data of a service. */
+    private static final int TICKS_APART = 5;
+
     private DecisionRules() {}
 
     /**
@@ -55,10 +59,38 @@ public final class DecisionRules {
                 new Operations(step).publishRequests();
                 new SteeringRules(step).update();
                 new PermitRules(step).update();
-                MarkRules.update(step, input);
+                judgeData(step, input);
             }
         });
         return step.outputs();
+    }
+
+    /** Updates the fallback aliases and the readiness of each service whose data may be judged differently now. */
+    private static void judgeData(DecisionStep step, DecisionInput input) {
+        for (var service : step.policy().services()) {
+            var known = step.state().services().get(service.id().value());
+            if (known != null && (concerns(input, service, step.now()) || known.status().readiness() == null)) {
+                var active = known.status().active();
+                step.state()
+                        .put(known.with(MarkRules.decide(step, service, active))
+                                .withReadiness(ReadinessRules.decide(step, service, active)));
+            }
+        }
+    }
+
+    /** Judging the data of every service at every input would make DECISION slow. */
+    private static boolean concerns(DecisionInput input, DecisionPolicy.Service service, Instant now) {
+        return switch (input) {
+            case DecisionInput.DataCompared compared -> compared.comparison().service().equals(service.id());
+            case DecisionInput.QueueRead(var reading) -> reading.service().equals(service.id());
+            case DecisionInput.DefinitionsRead(var reading) -> reading.service().equals(service.id());
+            case DecisionInput.ReplicationRead(var reading) -> reading.service().equals(service.id());
+            case DecisionInput.Ticked() -> now.getEpochSecond() % TICKS_APART == 0;
+            case DecisionInput.NodeChanged _,
+                    DecisionInput.FactsRead _,
+                    DecisionInput.MarkRead _ -> false;
+            case DecisionInput _ -> input.about().map(service::uses).orElse(true);
+        };
     }
 
     private static void apply(DecisionStep step, DecisionInput input) {

@@ -12,8 +12,6 @@ import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.health.event.ClusterTransition;
-import io.evenkeel.core.health.event.Vote;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,10 +57,12 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
         var active = state.activeOrPrimary(service);
         var cluster = state.cluster(active);
         var open = state.failover(service.id(), active);
-        var failed =
-                failed(cluster, state.clock().gaps(active).before(now, policy.failover(service).after()), policy, now);
+        var failed = AssumedFailure.of(cluster,
+                state.clock().gaps(active).before(now, policy.failover(service).after()), policy, now);
         String incident = open.map(Fault::incident).orElseGet(() -> IncidentId.of(failed).toString());
         var copy = state.copy();
+        // Only the failover delay is assumed to have passed. The cluster has taken writes until now.
+        copy.comparisons().noteOutage(AssumedFailure.of(cluster, now, policy, now));
         // Clears the newest verdict, so that a failure that was decided already is decided and published again.
         open.ifPresent(fault -> copy.put(fault.undecided()));
         var decision = DecisionRules.apply(copy, policy, new DecisionInput.ClusterChanged(failed), now)
@@ -115,14 +115,4 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
         return output instanceof DecisionOutput.Decided(ActionVerdict verdict) ? Stream.of(verdict) : Stream.empty();
     }
 
-    private static ClusterTransition failed(ClusterSituation cluster, Instant since, DecisionPolicy policy,
-            Instant now) {
-        var votes = cluster.expectedVantages()
-                .stream()
-                .map(vantage -> new Vote(vantage.name(), vantage.zone(), Vote.State.CONFIRMED_DOWN, 1))
-                .toList();
-        return new ClusterTransition(cluster.cluster(), cluster.state(), ClusterState.FAILED, now,
-                cluster.version() + 1, cluster.version(), since, "assumed", cluster.voters(), votes, List.of(),
-                policy.revision());
-    }
 }

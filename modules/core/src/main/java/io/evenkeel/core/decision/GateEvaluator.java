@@ -62,7 +62,8 @@ final class GateEvaluator {
                                 voters(fault.cluster()), step.now()));
             case FAIL_OVER -> step.policy()
                     .service(fault.name())
-                    .map(service -> new GateContext.Failover(step.state(), step.policy(), fault, service, step.now()));
+                    .map(service -> new GateContext.Failover(step.state(), step.policy(), fault, service,
+                            step.state().cluster(fault.cluster()), step.now()));
 
         };
     }

@@ -9,6 +9,7 @@ import io.evenkeel.core.decision.state.Comparisons;
 import io.evenkeel.core.decision.state.DataVerdict;
 import io.evenkeel.core.decision.state.KnownQueue;
 import io.evenkeel.core.decision.state.MarkHistory;
+import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.time.Durations;
 import java.time.Duration;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * LEAVE   failovers are not armed, everything is held, or a rule has failed
  * SET     otherwise
  * </pre>
+ *
+ * The gate catch-up counts as it does for a failover from a FAILED cluster. So a flaw that would not block that
+ * failover removes no alias, except for broken searches and overdue deletes.
  */
 final class MarkRules {
 
@@ -39,8 +43,6 @@ final class MarkRules {
     private static final Duration KEPT_AFTER_MOVE = Duration.ofMinutes(10);
     /** A lag beyond {@code maxLag} removes nothing for this long after a check has passed. */
     private static final Duration SHORT_LAG = Duration.ofMinutes(1);
-    /** Time alone changes nothing urgent. */
-    private static final int TICKS_APART = 5;
 
     private final Service service;
     private final ClusterId cluster;
@@ -54,45 +56,39 @@ final class MarkRules {
         this.cluster = cluster;
         move = new GateContext.OrderedSwitch(step.state(), step.policy(), service, service.other(cluster), step.now());
         comparisons = step.state().comparisons();
-        data = Gates.data(move);
+        data = judge(service, step.now());
         checkedAt = comparisons.checkedAt(service, cluster);
     }
 
-    static void update(DecisionStep step, DecisionInput input) {
-        for (var service : step.policy().services()) {
-            var known = step.state().services().get(service.id().value());
-            if (known != null && (concerns(input, service, step.now()) || known.status().marks().isEmpty())) {
-                var marks = Stream.of(service.primary(), service.standby())
-                        .map(cluster -> new MarkRules(step, service, cluster).decide(known.status().active()))
-                        .toList();
-                step.state().put(known.with(marks));
-            }
-        }
+    /** One for each cluster of the service. */
+    static List<Mark> decide(DecisionStep step, Service service, ClusterId active) {
+        return Stream.of(service.primary(), service.standby())
+                .map(cluster -> new MarkRules(step, service, cluster).decide(active))
+                .toList();
     }
 
-    /** Judging the data of every service at every input would make DECISION slow. */
-    private static boolean concerns(DecisionInput input, Service service, Instant now) {
-        return switch (input) {
-            case DecisionInput.DataCompared compared -> compared.comparison().service().equals(service.id());
-            case DecisionInput.QueueRead(var reading) -> reading.service().equals(service.id());
-            case DecisionInput.DefinitionsRead(var reading) -> reading.service().equals(service.id());
-            case DecisionInput.ReplicationRead(var reading) -> reading.service().equals(service.id());
-            case DecisionInput.Ticked() -> now.getEpochSecond() % TICKS_APART == 0;
-            case DecisionInput.NodeChanged _,
-                    DecisionInput.FactsRead _,
-                    DecisionInput.MarkRead _ -> false;
-            case DecisionInput _ -> input.about().map(service::uses).orElse(true);
-        };
+    /**
+     * As for a failover. But searches also fall back while the active cluster is healthy, and must not find documents
+     * that were deleted long ago.
+     */
+    private DataVerdict judge(Service judged, Instant at) {
+        var verdict = comparisons.judgeSurvivor(judged, cluster, at);
+        return verdict.allowsMove() && move.source().state() == ClusterState.HEALTHY
+                ? comparisons.doubts(judged, cluster)
+                        .describeOverdueDeletes(at)
+                        .<DataVerdict>map(DataVerdict.Behind::new)
+                        .orElse(verdict)
+                : verdict;
     }
 
     private Mark decide(ClusterId active) {
         String key = service.id() + "/" + cluster;
         var before = Objects.requireNonNullElse(move.state().markHistories().get(key), MarkHistory.NONE);
         var activeSince = cluster.equals(active) ? Objects.requireNonNullElse(before.activeSince(), move.now()) : null;
-        var passedAt = data instanceof DataVerdict.CaughtUp ? checkedAt.orElseThrow() : before.passedAt();
+        var passedAt = data instanceof DataVerdict.CaughtUp ? checkedAt.orElse(before.passedAt()) : before.passedAt();
         var doubt = outage().or(() -> comparisons.describeLoss(service, cluster))
                 .or(() -> activeSince == null
-                        ? comparisons.doubts(service, cluster).describeDamage().or(() -> lastingLag(passedAt))
+                        ? comparisons.doubts(service, cluster).describeDamage(move.now()).or(() -> lastingLag(passedAt))
                         : longActive(activeSince))
                 .or(() -> Optional.ofNullable(before.doubtedAt()).flatMap(this::unproven));
         var doubtedAt = doubt.isEmpty() ? null : Objects.requireNonNullElse(before.doubtedAt(), move.now());
@@ -125,9 +121,7 @@ final class MarkRules {
     }
 
     private Optional<String> lag(Service judged, Instant at) {
-        return Optional.of(comparisons.judge(judged, cluster, at))
-                .filter(DataVerdict.Behind.class::isInstance)
-                .map(DataVerdict::detail);
+        return Optional.of(judge(judged, at)).filter(DataVerdict.Behind.class::isInstance).map(DataVerdict::detail);
     }
 
     /** Queues fill while no comparison succeeds. This leaves no doubt, because only a comparison would end it. */
@@ -177,7 +171,9 @@ final class MarkRules {
         if (move.clusters().stream().anyMatch(each -> move.state().isolations().contains(each.value()))) {
             return Optional.of("a rule of Evenkeel has failed");
         }
-        return hold(StandingOrder.Hold::coversEverything).or(this::blockingGate);
+        return hold(StandingOrder.Hold::coversEverything).or(this::blockingGate)
+                .or(() -> Optional.of("the data of " + cluster + " was never compared")
+                        .filter(_ -> checkedAt.isEmpty()));
     }
 
     private Optional<String> hold(Predicate<StandingOrder.Hold> kind) {

@@ -4,7 +4,9 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
+import io.evenkeel.core.decision.operation.OperationCause;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.state.KnownReplication;
 import io.evenkeel.core.decision.state.LastMove;
 import io.evenkeel.core.decision.state.WriteBlock;
 import io.evenkeel.core.health.event.ClusterState;
@@ -78,9 +80,16 @@ final class PermitRules {
     private boolean hasOnlyGotTrafficEarly(GateContext.OrderedSwitch move) {
         var comparisons = step.state().comparisons();
         var service = move.service();
-        return comparisons.describeLoss(service, move.to())
-                .or(() -> comparisons.describeOwnLoss(service, move.to()))
-                .isEmpty()
+        boolean isAdopted = new SwitchRules(step).of(service.id())
+                .filter(own -> !(own.cause() instanceof OperationCause.Observed))
+                .isEmpty();
+        // After a move by Evenkeel, a rewind would repeat the deletes of another program in the old cluster.
+        boolean mayBeWrittenByApplications = isAdopted
+                || comparisons.replication(service, move.to()).filter(KnownReplication::lacksDocuments).isEmpty();
+        return mayBeWrittenByApplications
+                && comparisons.describeLoss(service, move.to())
+                        .or(() -> comparisons.describeOwnLoss(service, move.to()))
+                        .isEmpty()
                 && comparisons.replication(service, move.to())
                         .filter(known -> service.replicated()
                                 .stream()

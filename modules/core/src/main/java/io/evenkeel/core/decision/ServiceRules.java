@@ -6,6 +6,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.operation.Operation.Switch;
 import io.evenkeel.core.decision.operation.OperationCause;
@@ -83,8 +84,11 @@ final class ServiceRules {
     }
 
     /** Route 53 leads to the other cluster now. Only a failover starts the cool-down. */
-    void complete(Switch move, String reason) {
-        var known = known(move.command().service());
+    void complete(Switch move, TrafficMove moved, String reason) {
+        var known = known(move.command().service()).withMove(moved);
+        step.policy()
+                .service(move.command().subject())
+                .ifPresent(service -> step.state().comparisons().noteMove(service, move.command().from(), moved));
         publish(next(known, move.command().to(), new ServicePhase.Stable(), move.cause().incident(), reason),
                 move.cause() instanceof OperationCause.ByFault
                         ? known.failedOver(step.now(), isCoolingDown(known))
@@ -113,12 +117,12 @@ final class ServiceRules {
                 status.version(), incident, reason);
     }
 
-    /** @param past has the cool-down that continues; null for none */
+    /** @param past has the cool-down and the last move, which stay; null for none */
     private void publish(FailoverTransition transition, @Nullable ServiceSituation past) {
         var primary =
                 step.policy().service(transition.service().value()).map(Service::primary).orElse(transition.active());
         var status = new ServiceStatus(transition.service(), transition.active(), transition.phase(), since(transition),
-                transition.version());
+                transition.version()).withMove(past == null ? null : past.status().move());
         step.state()
                 .put(new ServiceSituation(status, primary, past == null ? null : past.lastFailoverAt(),
                         past != null && past.coolDownWaived(), transition.incident()));

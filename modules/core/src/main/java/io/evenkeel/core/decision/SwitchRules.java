@@ -6,6 +6,7 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.operation.Operation.Switch;
 import io.evenkeel.core.decision.operation.OperationCause;
@@ -85,7 +86,7 @@ final class SwitchRules {
         boolean ordered = move.cause() instanceof OperationCause.ByOrder;
         boolean calling = move.step() == OperationStep.MOVING_TRAFFIC;
         if (status.isEffective()) {
-            proceed(move, outcome.detail());
+            proceed(move, outcome);
         } else if (move.step() == OperationStep.UNBLOCKING_TARGET
                 && step.state().cluster(move.command().from()).state() == ClusterState.FAILED) {
             // A cluster that only serves searches is better than a dead one. The clean-up keeps trying, and pages.
@@ -117,7 +118,7 @@ final class SwitchRules {
         }
     }
 
-    private void proceed(Switch move, String result) {
+    private void proceed(Switch move, ActionOutcome outcome) {
         switch (move.step()) {
             case UNBLOCKING_TARGET -> {
                 step.state().writeBlocks().remove(WriteBlock.key(move.command().service(), move.command().to()));
@@ -131,9 +132,20 @@ final class SwitchRules {
             }
             case BLOCKING_WRITES -> step.begin(move, OperationStep.CATCHING_UP, move.progress().deadline());
             case CATCHING_UP -> moveTraffic(move);
-            case MOVING_TRAFFIC -> awaitClients(move, result);
+            case MOVING_TRAFFIC -> awaitClients(move, describeMove(move, outcome), outcome.detail());
             default -> throw new IllegalStateException("a switch requests nothing in " + move.step());
         }
+    }
+
+    /**
+     * The old cluster lags from the first request that may have changed Route 53. Its outcome can arrive much later.
+     */
+    private TrafficMove describeMove(Switch move, ActionOutcome outcome) {
+        if (!move.blocksWrites()) {
+            return new TrafficMove(step.now(), false);
+        }
+        boolean isFirstRequest = move.progress().finding() == null;
+        return new TrafficMove(isFirstRequest ? outcome.request().issuedAt() : move.progress().startedAt(), true);
     }
 
     private void moveTraffic(Switch move) {
@@ -178,8 +190,8 @@ final class SwitchRules {
     }
 
     /** Route 53 leads to the other cluster now. */
-    void awaitClients(Switch move, String reason) {
-        new ServiceRules(step).complete(move, reason);
+    void awaitClients(Switch move, TrafficMove moved, String reason) {
+        new ServiceRules(step).complete(move, moved, reason);
         var next = move.with(move.progress().at(OperationStep.AWAITING_CLIENTS, step.now().plus(REACHED_WITHIN)));
         step.state().put(next);
         step.report(next, OperationProgress.Status.IN_PROGRESS, next.step().text() + " to " + move.command().to());

@@ -5,6 +5,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.operation.Operation.Switch;
 import io.evenkeel.core.decision.operation.OperationCause;
 import io.evenkeel.core.decision.operation.Progress;
@@ -83,7 +84,8 @@ final class TrafficChecks {
         switches.forget(status.service(), "somebody has moved traffic to " + to);
         String incident = new IncidentId(status.service().value(), step.now()).toString();
         var command = new Command.FailOver(status.service(), status.active(), to, status.version());
-        switches.awaitClients(external(incident, command), "Route 53 leads to " + to);
+        switches.awaitClients(external(incident, command), new TrafficMove(step.now(), false),
+                "Route 53 leads to " + to);
     }
 
     /** Evenkeel does not argue with a person about Route 53, even if the person is wrong. */

@@ -1,6 +1,9 @@
 package io.evenkeel.core.facts;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.time.Durations;
+import io.evenkeel.core.time.Gaps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,7 +33,7 @@ public record IndexData(String name, boolean exists, Documents all, Documents du
         return new IndexData(name, false, Documents.NONE, Documents.NONE, null);
     }
 
-    boolean hasLessThan(IndexData earlier) {
+    public boolean hasLessThan(IndexData earlier) {
         return all.count() < earlier.all.count() || endsBefore(earlier);
     }
 
@@ -74,32 +77,50 @@ public record IndexData(String name, boolean exists, Documents all, Documents du
                 : Optional.empty();
     }
 
-    /** As {@link #describeLoss}, but the first documents of an empty index may still be on their way. */
+    /** As {@link #describeLoss}, but an index without due documents is no loss. Its first ones may be on their way. */
     public Optional<String> describeLossOfDue(IndexData source) {
-        return describeLoss(source).filter(_ -> !exists || source.due.count() > 0);
+        return describeLoss(source).filter(_ -> source.due.count() > 0);
     }
 
-    /** Whether this copy is within {@code maxLag}, apart from the few missing documents that a failover tolerates. */
-    public boolean hasNearlyAllOf(IndexData source, Duration maxLag) {
-        long tolerated = QueueReading.Comparison.tolerated(source.due.count());
-        var filled = new Documents(Math.max(all.count(), source.due.count()), all.newest());
-        return describeLoss(source).isEmpty() && all.count() >= source.due.count() - tolerated
-                && new IndexData(name, exists, filled, due, newestUncopied).describeLag(source, maxLag).isEmpty();
+    /**
+     * If this copy lacks writes that are older than {@code maxLag}, the period in which the source took them. A few
+     * missing documents among the older ones do not count.
+     */
+    public Optional<Gaps.Gap> findOverdue(IndexData source, Duration maxLag, Instant readAt) {
+        var newest = all.newest();
+        if (newest == null) {
+            return Optional.empty();
+        }
+        if (all.isOlderThan(source.due, Duration.ZERO)) {
+            // Only of a single missing write is the time known. Others may be as old as the newest one here.
+            boolean lacksOne = all.count() == source.due.count() - 1;
+            return Optional.of(new Gaps.Gap(lacksOne ? requireNonNull(source.due.newest()) : newest, readAt));
+        }
+        return Optional.ofNullable(source.all.newest())
+                .filter(_ -> lacksUpdates(source, maxLag))
+                .map(there -> new Gaps.Gap(newest, there));
+    }
+
+    /**
+     * The first insert after a quiet hour opens a gap of an hour, so the gap counts only for updates. A document that
+     * is updated all the time never becomes due.
+     */
+    private boolean lacksUpdates(IndexData source, Duration maxLag) {
+        return all.isOlderThan(source.all, maxLag) && all.count() > source.due.count();
     }
 
     /** Says how far this copy is behind, if it lacks more than the writes of the last {@code maxLag}. */
     public Optional<String> describeLag(IndexData source, Duration maxLag) {
-        var newest = all.newest();
-        var newestThere = source.all.newest();
-        var gap = newest == null || newestThere == null ? Duration.ZERO : Duration.between(newest, newestThere);
         boolean lacksDueWrites = all.count() < source.due.count() || all.isOlderThan(source.due, Duration.ZERO);
-        // The first insert after a quiet hour opens a gap of an hour, so the gap counts only for updates. A document
-        // that is updated all the time never becomes due.
-        boolean lacksUpdates = all.isOlderThan(source.all, maxLag) && all.count() > source.due.count();
-        String amount = name + " has " + all.count() + " of " + source.all.count() + " documents"
-                + (gap.toSeconds() > 0
-                        ? ", and its newest is " + Durations.text(Duration.ofSeconds(gap.toSeconds())) + " older"
-                        : "");
-        return describeLoss(source).or(() -> lacksDueWrites || lacksUpdates ? Optional.of(amount) : Optional.empty());
+        return describeLoss(source).or(() -> lacksDueWrites || lacksUpdates(source, maxLag)
+                ? Optional.of(describeAmount(source))
+                : Optional.empty());
+    }
+
+    /** Such as {@code orders has 5 of 9 documents, and its newest is 3m older}. */
+    public String describeAmount(IndexData source) {
+        long seconds = lagBehind(source).orElse(Duration.ZERO).toSeconds();
+        return name + " has " + all.count() + " of " + source.all.count() + " documents"
+                + (seconds > 0 ? ", and its newest is " + Durations.text(Duration.ofSeconds(seconds)) + " older" : "");
     }
 }

@@ -40,13 +40,8 @@ public record QueueReading(ServiceId service, ClusterId cluster, String index, D
     public record Comparison(Coverage coverage, long wrong, long lacking, @Nullable Instant comparedAt,
             @Nullable Instant equalAt) {
 
-        /** How many of these documents a cluster may lack, because that is better than an outage: 1 %, or one. */
-        public static long tolerated(long documents) {
-            return Math.max(1, documents / 100);
-        }
-
         public boolean isComplete() {
-            return lacking <= tolerated(coverage.covered());
+            return Tolerance.accepts(lacking, coverage.covered());
         }
 
         public boolean isNearlyEqual() {

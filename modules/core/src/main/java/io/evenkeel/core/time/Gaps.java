@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Periods that do not count as waiting time. In a gap, Kafka or Evenkeel was down, or a clock jumped ahead. The records
@@ -17,6 +18,10 @@ public record Gaps(List<Gap> periods) {
 
     public Gaps {
         periods = periods.stream().sorted(Comparator.comparing(Gap::from)).toList();
+    }
+
+    public Gaps plus(List<Gap> more) {
+        return new Gaps(Stream.concat(periods.stream(), more.stream()).toList());
     }
 
     /** The time that counts from the start to the end. Zero if the end is not later. */

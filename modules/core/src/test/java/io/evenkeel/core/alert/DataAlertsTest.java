@@ -3,11 +3,14 @@ package io.evenkeel.core.alert;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionWorld;
+import io.evenkeel.core.decision.event.Readiness;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
@@ -25,9 +28,18 @@ import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.core.facts.ReplicatedData.Cause;
+import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.SearchQuality;
+import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.testing.SampleReadings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,6 +49,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class DataAlertsTest {
 
@@ -45,6 +59,7 @@ class DataAlertsTest {
             DirectIndices.of(new DirectIndex("orders", "at", DecisionPolicy.MAX_LAG)));
 
     private static final IndexCheck FINE = new IndexCheck(PRIMARY, null, null);
+    private static final Readiness.Block BEHIND = new Readiness.Block(GateName.CATCH_UP, "standby is behind");
     private static final String BLOCK = "orders has index.blocks.write";
 
     private final AlertState state = new AlertState(_ -> 0);
@@ -57,6 +72,121 @@ class DataAlertsTest {
         cluster(PRIMARY, ClusterState.HEALTHY);
         cluster(STANDBY, ClusterState.HEALTHY);
         moveTo(PRIMARY);
+    }
+
+    @Test
+    void aServiceThatCannotFailOverForHalfAnHourPagesUntilTheGatesPass() {
+        tickFor(29 * 60);
+        assertThat(named(AlertName.SERVICE_UNPROTECTED)).isEmpty();
+
+        tickFor(60);
+        tickFor(60);
+        moveTo(PRIMARY, new Readiness(List.of(), List.of()));
+        tickFor(1);
+
+        assertThat(named(AlertName.SERVICE_UNPROTECTED)).extracting(Alert::severity, Alert::status)
+                .containsExactly(tuple(Alert.Severity.PAGE, Alert.Status.FIRING),
+                        tuple(Alert.Severity.PAGE, Alert.Status.RESOLVED));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HOLD", "ARMED"})
+    void aServiceThatIsHeldOrInDryRunDoesNotPageForThat(GateName gate) {
+        moveTo(PRIMARY, new Readiness(List.of(BEHIND, new Readiness.Block(gate, "by alex")), List.of()));
+        tickFor(3_600);
+
+        assertThat(named(AlertName.SERVICE_UNPROTECTED)).isEmpty();
+    }
+
+    @Test
+    void anInitialSyncPagesOnlyWhenItMakesNoProgress() {
+        replicate(STANDBY, ReplicationReading.State.COPYING, null, 0);
+        for (int minute = 0; minute < 60; minute++) {
+            apply(new DecisionInput.ReplicationRead(SampleReadings.of(STANDBY, ReplicationReading.State.COPYING, null,
+                    ReplicatedData.unusable(Cause.INITIAL_SYNC, now).withProgressAt(now), now)));
+            tickFor(60);
+        }
+        assertThat(named(AlertName.SERVICE_UNPROTECTED)).isEmpty();
+
+        tickFor(5 * 60);
+        assertThat(named(AlertName.SERVICE_UNPROTECTED)).extracting(Alert::severity)
+                .containsExactly(Alert.Severity.PAGE);
+    }
+
+    @Test
+    void theWayBackIsAdvisedAndProtectionIsClaimedOnlyIfTheGatesAgree() {
+        var recovering = new Readiness.Block(GateName.STANDBY, "primary has been HEALTHY for 5 s");
+        moveTo(STANDBY, new Readiness(List.of(), List.of(recovering)));
+        compareForAMinute(9, 9, null);
+        assertThat(named(AlertName.SERVICE_UNPROTECTED).getLast().command()).isNull();
+
+        moveTo(PRIMARY);
+        assertThat(named(AlertName.SERVICE_UNPROTECTED).getLast().lines())
+                .containsExactly("search runs on primary again. It cannot fail over yet: standby is behind");
+    }
+
+    @Test
+    void aReportFromBeforeTheMoveDoesNotAccuseClientsOfWritingToTheOldCluster() {
+        var old = SampleReadings.behind(Duration.ZERO, now);
+        replicate(PRIMARY, ReplicationReading.State.WRITTEN, "another program has written", 0);
+        tickFor(3_600);
+        moveTo(STANDBY);
+        apply(new DecisionInput.ReplicationRead(
+                SampleReadings.of(PRIMARY, ReplicationReading.State.WRITTEN, "written", old, now)));
+        tickFor(90);
+
+        assertThat(named(AlertName.WRITES_SPLIT)).isEmpty();
+    }
+
+    private void failSomeSearches() {
+        apply(new DecisionInput.ClusterChanged(new ClusterTransition(PRIMARY, ClusterState.HEALTHY,
+                ClusterState.DEGRADED, ClusterCause.SEARCHES, now, 2, 1, now, "", Voters.of(3, 3), List.of(), List.of(),
+                "r1", null, new SearchQuality(SearchQuality.Finding.FAILING, 34, 34, 0, 10, true, List.of()))));
+    }
+
+    @Test
+    void aShareOfFailedSearchesDoesNotPageWhileTheClusterMayBeDying() {
+        apply(new DecisionInput.NodeChanged(DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, now, 2)));
+        failSomeSearches();
+        tickFor(10);
+        assertThat(named(AlertName.SEARCHES_FAILING)).extracting(Alert::severity).containsOnly(Alert.Severity.WARN);
+
+        tickFor(10);
+        assertThat(named(AlertName.SEARCHES_FAILING).getLast().severity()).isEqualTo(Alert.Severity.PAGE);
+    }
+
+    @Test
+    void failingSearchesAdviseASwitchOnlyIfTheGatesAllowIt() {
+        failSomeSearches();
+        tickFor(10);
+        assertThat(named(AlertName.SEARCHES_FAILING).getLast().command()).startsWith("evenkeel switch");
+
+        moveTo(PRIMARY, new Readiness(List.of(), List.of(BEHIND)));
+        assertThat(named(AlertName.SEARCHES_FAILING).getLast().command()).startsWith("evenkeel why");
+    }
+
+    @Test
+    void aRefusedIndexIsNotSentToARewind() {
+        replicate(STANDBY, ReplicationReading.State.REFUSED, "orders: its _source is filtered", 0);
+        tickFor(10);
+
+        assertThat(named(AlertName.REPLICATION_STOPPED).getLast().command()).startsWith("evenkeel can-failover");
+    }
+
+    @Test
+    void thePageOfAFailoverNamesStrayDocumentsAndPendingDeletes() {
+        replicate(STANDBY, ReplicationReading.State.COPYING, null, 0);
+        var data = new ReplicatedData(now,
+                List.of(new ReplicatedData.Lag("orders", now.minusSeconds(2), now.minusSeconds(300), List.of())),
+                List.of(new Flaw(Cause.FOREIGN_WRITES, "orders", 0, 900)), null);
+        apply(new DecisionInput.ReplicationRead(
+                SampleReadings.of(STANDBY, ReplicationReading.State.WRITTEN, "written", data, now)));
+        cluster(PRIMARY, ClusterState.FAILED);
+        tickFor(60);
+
+        assertThat(named(AlertName.CLUSTER_FAILED).getLast().lines())
+                .contains("standby may lack the last 2 s of direct writes,"
+                        + " and the last 300 s of deletes; another program has written to standby/orders");
     }
 
     @Test
@@ -100,7 +230,8 @@ class DataAlertsTest {
         service = new Service(SEARCH.id(), PRIMARY, STANDBY,
                 DirectIndices.of(DirectIndex.replicated("orders", DecisionPolicy.MAX_LAG)));
         apply(new DecisionInput.ReplicationRead(
-                new ReplicationReading(SEARCH.id(), into, replication, Duration.ofMillis(2_400), problem, 0, saved)));
+                SampleReadings.of(into, replication, problem, SampleReadings.behind(Duration.ofMillis(2_400), now), now)
+                        .withUnreplicated(saved)));
     }
 
     @Test
@@ -124,7 +255,7 @@ class DataAlertsTest {
         assertThat(named(AlertName.WRITES_SPLIT)).extracting(Alert::severity).containsExactly(Alert.Severity.PAGE);
 
         replicate(STANDBY, ReplicationReading.State.COPYING, null, 1_200);
-        apply(new DecisionInput.ReplicationRead(ReplicationReading.failed(SEARCH.id(), STANDBY, "no answer")));
+        apply(new DecisionInput.ReplicationRead(ReplicationReading.failed(SEARCH.id(), STANDBY, "no answer", now)));
         tickFor(10);
         assertThat(named(AlertName.WRITES_SPLIT).getLast().fires()).isFalse();
         assertThat(named(AlertName.UNREPLICATED_WRITES)).extracting(Alert::title)
@@ -366,7 +497,8 @@ class DataAlertsTest {
         var blocked = new IndexCheck(STANDBY, null, BLOCK);
         check(blocked);
         cluster(PRIMARY, ClusterState.FAILED);
-        moveTo(STANDBY);
+        moveTo(STANDBY,
+                new Readiness(List.of(BEHIND), List.of(new Readiness.Block(GateName.STANDBY, "primary is FAILED"))));
         checkName(STANDBY, true);
         check(blocked);
         check(blocked);
@@ -375,6 +507,7 @@ class DataAlertsTest {
         assertThat(named(AlertName.INDEX_READ_ONLY).getLast().command()).doesNotContain("switch");
 
         cluster(PRIMARY, ClusterState.HEALTHY);
+        moveTo(STANDBY);
         check(blocked);
 
         assertThat(named(AlertName.INDEX_READ_ONLY).getLast().severity()).isEqualTo(Alert.Severity.PAGE);
@@ -502,8 +635,14 @@ class DataAlertsTest {
         apply(new DecisionInput.ClusterChanged(DecisionWorld.transition(cluster, ClusterState.UNKNOWN, to, now, 1)));
     }
 
+    /** The gates allow a switch, but no failover. */
     private void moveTo(ClusterId active) {
-        apply(new AlertInput.ServiceMoved(new ServiceStatus(SEARCH.id(), active, new ServicePhase.Stable(), now, 1)));
+        moveTo(active, new Readiness(List.of(BEHIND), List.of()));
+    }
+
+    private void moveTo(ClusterId active, Readiness gates) {
+        apply(new AlertInput.ServiceMoved(
+                new ServiceStatus(SEARCH.id(), active, new ServicePhase.Stable(), now, 1).withReadiness(gates)));
     }
 
     private void apply(DecisionInput input) {

@@ -278,6 +278,30 @@ class DataGatesTest {
     }
 
     @Test
+    void aStandbyThatLosesHalfOfItsDocumentsAfterTheLastComparisonBlocks() {
+        compare(side(PRIMARY, 900), side(STANDBY, 900)).later(1);
+        compare(side(STANDBY, 450));
+
+        assertFailoverIsBlocked("450 of 900");
+    }
+
+    @Test
+    void aStandbyThatCatchesUpAfterTheDeathOfThePrimaryGetsTheTraffic() {
+        compare(side(PRIMARY, 900), side(STANDBY, 450)).cluster(PRIMARY, ClusterState.FAILED).later(600);
+        compare(side(STANDBY, 900));
+
+        assertThat(world.requests).hasSize(1);
+    }
+
+    @Test
+    void aNameThatNoClusterHasBlocks() {
+        compare(new Side(PRIMARY, List.of(IndexData.missing("orders")), List.of()),
+                new Side(STANDBY, List.of(IndexData.missing("orders")), List.of()));
+
+        assertFailoverIsBlocked("no cluster has orders");
+    }
+
+    @Test
     void trafficFailsOverToAFollowerButDoesNotReturnToOne() {
         compare(side(PRIMARY, 9), side(STANDBY, 9, "orders"));
         failPrimary();
@@ -290,5 +314,32 @@ class DataGatesTest {
         assertThat(answer(GateName.CATCH_UP).detail()).startsWith("primary is behind standby");
         assertThat(answer(GateName.FOLLOWER).isYes()).isFalse();
         assertThat(answer(GateName.FOLLOWER).detail()).contains("_ccr/unfollow");
+    }
+
+    /** Each document is updated more often than {@code maxLag}, as prices are. So none of them is ever due. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStandbyThatHasHadNothingOfABusyIndexForTenMinutesGetsNoTraffic(boolean exists) {
+        var copy = new IndexData("orders", exists, Documents.NONE, Documents.NONE, null);
+        for (int round = 0; round < 20; round++) {
+            var busy = new IndexData("orders", true, new Documents(1_000, world.now), Documents.NONE, null);
+            compare(new Side(PRIMARY, List.of(busy), List.of()), new Side(STANDBY, List.of(copy), List.of())).later(30);
+        }
+
+        assertFailoverIsBlocked("orders");
+    }
+
+    @Test
+    void oneWriteToAQuietIndexJustBeforeAnOutageIsNoLagOfAnHour() {
+        world.later(3_600);
+        compare(side(PRIMARY, 900), side(STANDBY, 900)).later(5);
+        var written = new Documents(901, world.now);
+        world.later(1).cluster(PRIMARY, ClusterState.QUORUM_LOST).later(150).cluster(PRIMARY, ClusterState.DEGRADED);
+        compare(new Side(PRIMARY, List.of(new IndexData("orders", true, written, written, null)), List.of()),
+                side(STANDBY, 900)).later(1);
+
+        failPrimary();
+
+        assertThat(world.requests).as(answer(GateName.CATCH_UP).detail()).hasSize(1);
     }
 }

@@ -84,9 +84,10 @@ class QueueGatesTest {
     }
 
     @Test
-    void aComparisonFromMoreThanAnHourAgoExcusesNoSurplus() {
+    void aSurplusStopsNoFailoverHoweverOldItsComparisonIs() {
         readSurplus(world.now.minusSeconds(3700));
-        assertStays(PRIMARY, "15 of 300 documents differ");
+
+        assertThat(world.cluster(PRIMARY, ClusterState.FAILED).requests).hasSize(1);
     }
 
     @Test
@@ -238,10 +239,12 @@ class QueueGatesTest {
     }
 
     @Test
-    void aFewWrongDocumentsStopAFailback() {
+    void aFailedStandbyIsLeftByTheSameRuleAsAFailedPrimary() {
         runOnStandby();
-        readWrong(PRIMARY, 3);
-        assertStays(STANDBY, "3 of 300 documents differ");
+        readWrong(PRIMARY, 4);
+        assertStays(STANDBY, "4 of 300 documents differ");
+
+        assertThat(readWrong(PRIMARY, 3).requested()).endsWith("move search from standby to primary");
     }
 
     @Test

@@ -5,12 +5,16 @@ import static io.evenkeel.core.decision.DecisionWorld.SERVICE;
 import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.ActionOutcome;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.RewindPermit.Mode;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
@@ -18,17 +22,25 @@ import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.state.DataVerdict;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.core.facts.ReplicatedData.Cause;
+import io.evenkeel.core.facts.ReplicatedData.Flaw;
+import io.evenkeel.core.facts.ReplicatedData.Lag;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ReplicationReading.State;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.testing.SampleReadings;
+import io.evenkeel.core.time.Gaps;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The gate, the mark and the permit of a service with {@code filledBy: replication}. */
 class ReplicatedServiceTest {
@@ -52,10 +64,45 @@ class ReplicatedServiceTest {
                         List.of(side(PRIMARY, 900), side(STANDBY, 500)), null), world.now));
     }
 
-    private void read(State state, int lagSeconds, long rejected) {
+    private void read(State state, int lagSeconds, Flaw... flaws) {
         compare();
-        world.apply(new DecisionInput.ReplicationRead(new ReplicationReading(SERVICE, STANDBY, state,
-                Duration.ofSeconds(lagSeconds), "its problem", rejected, 0)));
+        read(STANDBY, state, SampleReadings.behind(Duration.ofSeconds(lagSeconds), world.now, flaws));
+    }
+
+    private void read(ClusterId cluster, State state, ReplicatedData data) {
+        world.apply(
+                new DecisionInput.ReplicationRead(SampleReadings.of(cluster, state, "its problem", data, world.now)));
+    }
+
+    private void readLag(Instant writesAsOf, Instant deletesAsOf, Gaps.Gap... pauses) {
+        read(STANDBY, State.COPYING, new ReplicatedData(world.now,
+                List.of(new Lag("orders", writesAsOf, deletesAsOf, List.of(pauses))), List.of(), null));
+    }
+
+    private Mark.Wish aliasOf(ClusterId cluster) {
+        return status().mark(cluster).orElseThrow().wish();
+    }
+
+    /** Lets the cluster fail, and returns what the gate catch-up says when the failover delay has passed. */
+    private GateAnswer catchUpAfterDeathOf(ClusterId cluster) {
+        world.cluster(cluster, ClusterState.FAILED).later(100);
+        return world.verdicts()
+                .getLast()
+                .gates()
+                .stream()
+                .filter(answer -> answer.gate() == GateName.CATCH_UP)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void assertFailsOver() {
+        var answer = catchUpAfterDeathOf(PRIMARY);
+        assertThat(world.requested()).as(answer.detail()).containsExactly("move search from primary to standby");
+    }
+
+    private void assertStays(String reason) {
+        assertThat(catchUpAfterDeathOf(PRIMARY).detail()).contains(reason);
+        assertThat(world.requests).isEmpty();
     }
 
     private DataVerdict verdict() {
@@ -82,32 +129,180 @@ class ReplicatedServiceTest {
         compare();
         assertThat(verdict()).isInstanceOf(DataVerdict.Unknown.class);
 
-        read(State.COPYING, 2, 0);
+        read(State.COPYING, 2);
         assertThat(verdict().detail())
                 .isEqualTo("standby has the indices; the replication into standby is 2 s behind, 120 s allowed");
         assertThat(status().mark(STANDBY).orElseThrow().wish()).isEqualTo(Mark.Wish.SET);
 
         world.later(120)
-                .apply(new DecisionInput.ReplicationRead(ReplicationReading.failed(SERVICE, STANDBY, "no answer")));
+                .apply(new DecisionInput.ReplicationRead(
+                        ReplicationReading.failed(SERVICE, STANDBY, "no answer", world.now)));
         compare();
         assertThat(verdict()).isEqualTo(
                 new DataVerdict.Behind("the replication into standby is 123 s behind, 120 s allowed: no answer"));
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"REWINDING", "STOPPED", "WRITTEN"})
-    void aClusterThatMayHaveOtherDataLosesItsMarkAtOnceAndGetsNoFailover(State state) {
-        read(State.COPYING, 0, 0);
-        read(state, 0, 0);
+    @EnumSource(names = {"REFUSED", "STOPPED", "WRITTEN"})
+    void aLabelRefusesASwitchButNeitherBlocksAFailoverNorRemovesTheAlias(State state) {
+        read(State.COPYING, 0);
+        read(state, 16, new Flaw(Cause.FOREIGN_WRITES, "orders", 0, 500));
 
-        assertThat(status().mark(STANDBY).orElseThrow().wish()).isEqualTo(Mark.Wish.REMOVE);
-        assertThat(world.state.comparisons().judgeSurvivor(SEARCH, STANDBY, world.now, world.now))
-                .isInstanceOf(DataVerdict.Behind.class);
+        assertThat(aliasOf(STANDBY)).isEqualTo(Mark.Wish.SET);
+        assertThat(status().readiness().allowsFailover()).isTrue();
+        assertThat(status().readiness().refusesSwitch(GateName.CATCH_UP)).isTrue();
+        assertFailsOver();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INITIAL_SYNC, 0, is in its initial sync", "NEEDS_REWIND, 0, is not rewound yet",
+            "HISTORY_CHANGED, 0, was restored", "NOT_COPIED, 0, has no copy of orders", "DELETED, 0, was deleted",
+            "CLOSED, 0, is closed", "FOREIGN_WRITES, 11, lacks 11 of", "REJECTED, 11, has rejected 11 of"})
+    void missingDataRemovesTheAliasAtOnceAndBlocksAFailoverWhateverTheLabelIs(Cause cause, long missing,
+            String reason) {
+        read(State.COPYING, 0);
+        read(State.COPYING, 0, new Flaw(cause, "orders", missing, 1_000));
+
+        assertThat(aliasOf(STANDBY)).isEqualTo(Mark.Wish.REMOVE);
+        assertStays(reason);
+    }
+
+    @Test
+    void onePercentMayBeMissing() {
+        read(State.WRITTEN, 0, new Flaw(Cause.FOREIGN_WRITES, "orders", 10, 1_000));
+
+        assertFailsOver();
+    }
+
+    @Test
+    void anUnknownAmountBlocks() {
+        read(State.COPYING, 0, new Flaw(Cause.UNKNOWN, "orders"));
+
+        assertStays("standby/orders cannot be checked");
+    }
+
+    @Test
+    void timeWithoutAMasterIsNoLag() {
+        read(State.COPYING, 1);
+        world.cluster(PRIMARY, ClusterState.QUORUM_LOST).later(150);
+
+        assertFailsOver();
+    }
+
+    @Test
+    void aLagFromBeforeTheOutageRemains() {
+        read(State.COPYING, 1);
+        world.later(600).cluster(PRIMARY, ClusterState.QUORUM_LOST).later(150);
+
+        assertStays("is 601 s behind");
+    }
+
+    @Test
+    void theTimeBetweenTwoCrashesCounts() {
+        read(State.COPYING, 1);
+        for (int crash = 0; crash < 4; crash++) {
+            world.cluster(PRIMARY, ClusterState.FAILED).later(60).cluster(PRIMARY, ClusterState.DEGRADED).later(30);
+        }
+
+        assertStays("is 121 s behind");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "121, false"})
+    void theTimeInWhichAShardWasLostIsNoLagAndIsNotSubtractedTwice(int earlierLag, boolean passes) {
+        read(State.COPYING, 0);
+        var lostAt = world.now;
+        world.cluster(PRIMARY, ClusterState.QUORUM_LOST).later(300).cluster(PRIMARY, ClusterState.DEGRADED).later(300);
+        readLag(lostAt.minusSeconds(earlierLag), lostAt.minusSeconds(earlierLag), new Gaps.Gap(lostAt, world.now));
+
+        assertThat(catchUpAfterDeathOf(PRIMARY).isYes()).isEqualTo(passes);
+    }
+
+    @Test
+    void overdueDeletesRemoveTheAliasWhileTheSourceIsHealthyButBlockNoFailover() {
+        var deletesAsOf = world.now;
+        for (int round = 0; round < 20; round++) {
+            world.later(9);
+            compare();
+            readLag(world.now, deletesAsOf);
+        }
+
+        assertThat(aliasOf(STANDBY)).isEqualTo(Mark.Wish.REMOVE);
+        assertFailsOver();
+    }
+
+    private void compareStandby(int count, String history) {
+        var side = new DataComparison.Side(STANDBY, side(STANDBY, count).indices(), List.of(), false, history);
+        world.later(1)
+                .apply(new DecisionInput.DataCompared(
+                        new DataComparison(SERVICE, Duration.ZERO, List.of(side(PRIMARY, 900), side), null),
+                        world.now));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"900, same, true", "450, same, false", "900, restored, false"})
+    void theAgentsNoticeWhatHappensToTheStandbyWhileNoWriterChecksIt(int documents, String history, boolean passes) {
+        read(State.COPYING, 0);
+        compareStandby(900, "same");
+        world.later(60);
+        compareStandby(documents, history);
+
+        assertThat(catchUpAfterDeathOf(PRIMARY).isYes()).isEqualTo(passes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"same, true", "restored, false"})
+    void aStandbyThatReturnsWithoutAWriterMustHaveKeptItsShards(String history, boolean passes) {
+        read(State.COPYING, 0);
+        compareStandby(900, "same");
+        world.later(1).cluster(STANDBY, ClusterState.FAILED).later(5).cluster(STANDBY, ClusterState.HEALTHY);
+        compareStandby(900, history);
+
+        assertThat(catchUpAfterDeathOf(PRIMARY).isYes()).isEqualTo(passes);
+    }
+
+    @Test
+    void canFailoverAssumesThatThePrimaryHasTakenWritesUntilNow() {
+        read(State.COPYING, 150);
+
+        assertThat(FailoverCheck.of(world.state, world.policy, SEARCH, world.now).decision().decidedBy())
+                .contains(GateName.CATCH_UP);
+    }
+
+    private void switchToTheStandby() {
+        read(State.COPYING, 1);
+        world.switchTo("search", STANDBY.value());
+        world.proceedTo(OperationStep.AWAITING_CLIENTS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"21, true", "121, false"})
+    void afterAPlannedSwitchTheOldClusterIsCompleteUpToTheMove(int seconds, boolean passes) {
+        var longAgo = world.now.minusSeconds(3_600);
+        switchToTheStandby();
+        world.later(seconds);
+        read(PRIMARY, State.WRITTEN, SampleReadings.behind(Duration.ZERO, longAgo));
+
+        assertThat(status().move().isVerified()).isTrue();
+        assertThat(catchUpAfterDeathOf(STANDBY).isYes()).isEqualTo(passes);
+        assertThat(world.requested().getLast().startsWith("remove")).as("%s", world.requested()).isEqualTo(passes);
+    }
+
+    @Test
+    void afterAnyOtherMoveAnEarlierReportDoesNotMakeTheOldClusterUsable() {
+        read(State.COPYING, 1);
+        var beforeTheMove = SampleReadings.behind(Duration.ZERO, world.now);
+        route53LeadsToTheStandby();
+        read(PRIMARY, State.WRITTEN, beforeTheMove);
+
+        assertThat(world.state.comparisons().replication(SEARCH, PRIMARY).orElseThrow().reading().state())
+                .isEqualTo(State.REWINDING);
+        assertThat(catchUpAfterDeathOf(STANDBY).detail()).contains("primary is not rewound yet");
     }
 
     @Test
     void theFirstDocumentsOfAnIndexTakeNoMarkAway() {
-        read(State.COPYING, 1, 0);
+        read(State.COPYING, 1);
         var young = new IndexData("orders", true, new IndexData.Documents(9, null), IndexData.Documents.NONE, null);
 
         world.later(1)
@@ -121,7 +316,7 @@ class ReplicatedServiceTest {
 
     @Test
     void theStandbyOfAPrimaryThatHasLostDataKeepsItsMarkAndMayTakeOver() {
-        read(State.SOURCE_LOST, 2, 0);
+        read(State.SOURCE_LOST, 2);
 
         assertThat(status().mark(STANDBY).orElseThrow().wish()).isEqualTo(Mark.Wish.SET);
         assertThat(verdict().allowsMove()).isTrue();
@@ -129,7 +324,7 @@ class ReplicatedServiceTest {
 
     @Test
     void aRejectedDocumentStopsASwitchButNoFailover() {
-        read(State.COPYING, 0, 1);
+        read(State.COPYING, 0, new Flaw(Cause.REJECTED, "orders", 1, 900));
         var doubts = world.state.comparisons().doubts(SEARCH, STANDBY);
 
         assertThat(doubts.cautiously(verdict()).allowsMove()).isTrue();
@@ -139,7 +334,7 @@ class ReplicatedServiceTest {
     @Test
     void aRewindStartsByItselfOnlyIfItIsArmedAndNothingStopsIt() {
         assertPermit(Mode.MANUAL, "has not seen the traffic move");
-        read(State.COPYING, 1, 0);
+        read(State.COPYING, 1);
         route53LeadsToTheStandby();
         assertThat(status().rewind()).isEqualTo(RewindPermit.AUTOMATIC);
 
@@ -155,9 +350,9 @@ class ReplicatedServiceTest {
 
     @Test
     void aStandbyThatGotTheTrafficWhileItWasBehindNeverRewindsThePrimaryByItself() {
-        read(State.COPYING, 500, 0);
+        read(State.COPYING, 500);
         route53LeadsToTheStandby();
-        read(State.COPYING, 0, 0);
+        read(State.COPYING, 0);
 
         assertPermit(Mode.MANUAL, "when the traffic moved, the replication into standby is 501 s behind");
     }
@@ -165,7 +360,7 @@ class ReplicatedServiceTest {
     @ParameterizedTest
     @CsvSource({"20, AUTOMATIC", "500, MANUAL"})
     void writesThatRoute53HasJustSentToTheStandbyAreNoDoubt(int lagSeconds, Mode expected) {
-        read(State.WRITTEN, lagSeconds, 0);
+        read(State.WRITTEN, lagSeconds);
 
         route53LeadsToTheStandby();
 
@@ -174,10 +369,53 @@ class ReplicatedServiceTest {
 
     @Test
     void afterAPlannedSwitchTheCopyingBackWaitsForTheUnblock() {
-        read(State.COPYING, 1, 0);
-        world.switchTo("search", STANDBY.value());
-        world.proceedTo(OperationStep.AWAITING_CLIENTS);
+        switchToTheStandby();
 
         assertPermit(Mode.STOPPED, "evenkeel switch search --unblock");
+    }
+
+    /** The rewind would take the foreign deletes for deletes of the application, and repeat them in the primary. */
+    @Test
+    void aStandbyThatLackedDocumentsAtAFailoverNeverRewindsThePrimaryByItself() {
+        read(State.WRITTEN, 16, new Flaw(Cause.FOREIGN_WRITES, "orders", 10_000, 1_000_000));
+        assertFailsOver();
+
+        world.answer(ActionOutcome.Status.SUCCEEDED).cluster(PRIMARY, ClusterState.HEALTHY);
+
+        assertThat(status().active()).isEqualTo(STANDBY);
+        assertThat(status().rewind().mode()).isEqualTo(Mode.MANUAL);
+    }
+
+    @Test
+    void theTimeInWhichKafkaHasDelayedTheOutcomeOfASwitchCountsAsLag() {
+        read(State.COPYING, 1);
+        world.switchTo("search", STANDBY.value());
+        world.proceedTo(OperationStep.MOVING_TRAFFIC);
+        // Route 53 was changed at once, so the standby takes writes during these ten minutes.
+        world.now = world.now.plusSeconds(600);
+        world.answer(ActionOutcome.Status.SUCCEEDED);
+
+        assertThat(status().active()).isEqualTo(STANDBY);
+        var answer = catchUpAfterDeathOf(STANDBY);
+        assertThat(answer.isYes()).as(answer.detail()).isFalse();
+    }
+
+    /** A cluster has no report after its state was deleted, or after an entry was added to the service. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClusterThatHasLostItsReportIsUnknownAlsoIfItOnceHadTheTraffic(boolean hasHadTraffic) {
+        var comparisons = world.state.comparisons();
+        if (hasHadTraffic) {
+            comparisons.noteMove(SEARCH, STANDBY, new TrafficMove(world.now, false));
+        }
+        world.later(86_400);
+        read(State.COPYING, 1);
+        assertThat(comparisons.judgeSurvivor(SEARCH, STANDBY, world.now).allowsMove()).isTrue();
+
+        world.later(5)
+                .apply(new DecisionInput.ReplicationRead(new ReplicationReading(SERVICE, STANDBY, State.COPYING, null,
+                        "no 'evenkeel writer' has started to copy", 0, 0, null, world.now)));
+
+        assertStays("cannot be checked");
     }
 }

@@ -20,7 +20,6 @@ import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.DecisionOutput;
 import io.evenkeel.core.decision.DecisionRules;
 import io.evenkeel.core.decision.DecisionWorld;
-import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
@@ -114,11 +113,12 @@ final class NightWorld {
                     requests.add(request);
                     report(request, ActionOutcome.Status.STARTED, "");
                 }
-                case DecisionOutput.ServiceChanged(var move) ->
-                    alert(new AlertInput.ServiceMoved(ServiceStatus.of(move)));
-
+                case DecisionOutput.ServiceChanged _ -> {
+                    // ALERT reads the states of the services instead.
+                }
             }
         }
+        decisions.services().values().forEach(service -> alert(new AlertInput.ServiceMoved(service.status())));
     }
 
     private void alert(AlertInput input) {

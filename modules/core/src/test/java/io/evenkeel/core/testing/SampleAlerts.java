@@ -29,6 +29,7 @@ import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.Readiness;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
@@ -383,7 +384,8 @@ public final class SampleAlerts {
     private SampleAlerts blind() {
         return on(new AlertInput.ServiceMoved(
                 new ServiceStatus(new ServiceId("search"), PRIMARY, new ServicePhase.Stable(), T0, 1,
-                        new Steering(Steering.Mode.BLIND, true, "Evenkeel cannot judge primary"), List.of(), null)));
+                        new Steering(Steering.Mode.BLIND, true, "Evenkeel cannot judge primary"), List.of(), null, null,
+                        null)));
     }
 
     private SampleAlerts report(ProblemReported problem) {
@@ -432,8 +434,8 @@ public final class SampleAlerts {
                 DirectIndices.of(DirectIndex.replicated("orders", DecisionPolicy.MAX_LAG)));
         policy = new AlertPolicy(List.of(service), Set.of("pager"));
         return onPrimary()
-                .on(new DecisionInput.ReplicationRead(
-                        new ReplicationReading(service.id(), service.standby(), replication, null, problem, 0, saved)))
+                .on(new DecisionInput.ReplicationRead(new ReplicationReading(service.id(), service.standby(),
+                        replication, null, problem, 0, saved, null, now)))
                 .pass(Duration.ZERO);
     }
 
@@ -457,11 +459,15 @@ public final class SampleAlerts {
 
     private SampleAlerts onPrimary() {
         return on(new AlertInput.ServiceMoved(
-                new ServiceStatus(new ServiceId("search"), PRIMARY, new ServicePhase.Stable(), T0, 1)));
+                new ServiceStatus(new ServiceId("search"), PRIMARY, new ServicePhase.Stable(), T0, 1).withReadiness(
+                        new Readiness(List.of(new Readiness.Block(GateName.CATCH_UP, "standby is behind")),
+                                List.of()))));
     }
 
     private SampleAlerts onStandby() {
-        return onPrimary().on(new AlertInput.ServiceMoved(new ServiceStatus(new ServiceId("search"),
-                new ClusterId("standby"), new ServicePhase.Stable(), T0, 2)));
+        var blocks = List.of(new Readiness.Block(GateName.STANDBY, "primary is FAILED"));
+        return onPrimary().on(new AlertInput.ServiceMoved(
+                new ServiceStatus(new ServiceId("search"), new ClusterId("standby"), new ServicePhase.Stable(), T0, 2)
+                        .withReadiness(new Readiness(blocks, blocks))));
     }
 }

@@ -2,6 +2,7 @@ package io.evenkeel.elasticsearch.index;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.Answer;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,7 +29,16 @@ public record IndexStats(String uuid, SortedMap<Integer, ShardStats> primaries) 
      */
     public static Map<String, IndexStats> read(ClusterClient cluster, String path, boolean skipsUnavailable)
             throws ClusterException {
-        var answer = cluster.get(path + PATH + "&ignore_unavailable=" + skipsUnavailable);
+        return read(cluster.get(path + PATH + "&ignore_unavailable=" + skipsUnavailable));
+    }
+
+    /** As {@link #read}, but with the closed indices. Their shards still know their sequence numbers. */
+    public static Map<String, IndexStats> readWithClosed(ClusterClient cluster, String path) throws ClusterException {
+        return read(
+                cluster.get(path + PATH + "&ignore_unavailable=true&forbid_closed_indices=false&expand_wildcards=all"));
+    }
+
+    private static Map<String, IndexStats> read(Answer answer) throws ClusterException {
         return answer.isIndexNotFound() ? Map.of() : parse(answer.orThrow());
     }
 

@@ -28,10 +28,16 @@ public final class MultiGet {
         return new MultiGet(index, false, "_source=false", Set.of());
     }
 
+    /** Also reads the {@code _source} of an index that has no vectors. */
+    public static MultiGet withSource(IndexClient index) {
+        return new MultiGet(index, true, "_source=true", Set.of());
+    }
+
     /** Also reads the whole {@code _source}, including its vectors. */
     public static MultiGet withSource(IndexClient index, Storage storage) {
-        return new MultiGet(index, true, storage.hidesVectors() ? "_source_exclude_vectors=false" : "_source=true",
-                Set.of());
+        return storage.hidesVectors()
+                ? new MultiGet(index, true, "_source_exclude_vectors=false", Set.of())
+                : withSource(index);
     }
 
     /** Reads only the shard copies on the node with this id. */

@@ -11,12 +11,17 @@ import io.evenkeel.core.facts.IndexCheck;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.time.Gaps;
 import io.evenkeel.events.avro.ComparedIndex;
 import io.evenkeel.events.avro.ComparedSide;
+import io.evenkeel.events.avro.CopyFlaw;
 import io.evenkeel.events.avro.DifferentDefinition;
 import io.evenkeel.events.avro.QueueBacklog;
 import io.evenkeel.events.avro.QueueComparison;
+import io.evenkeel.events.avro.ReplicationLag;
+import io.evenkeel.events.avro.WritePause;
 import java.util.Arrays;
 
 /** Comparisons of the data of two clusters, and readings of queued indices, replication and definitions. */
@@ -111,10 +116,46 @@ final class ComparisonCodec {
         var lag = reading.lag();
         return new io.evenkeel.events.avro.ReplicationReading(reading.service().value(), reading.cluster().value(),
                 reading.state().name(), lag == null ? null : AvroValues.micros(lag), reading.problem(),
-                reading.rejected(), reading.unreplicated());
+                reading.rejected(), reading.unreplicated(), reading.data() == null ? null : encode(reading.data()),
+                AvroValues.micros(reading.readAt()));
     }
 
-    /** A state of a newer version lets no traffic move. */
+    private static io.evenkeel.events.avro.ReplicatedData encode(ReplicatedData data) {
+        var lags = data.lags()
+                .stream()
+                .map(lag -> new ReplicationLag(lag.entry(), AvroValues.micros(lag.writesAsOf()),
+                        AvroValues.micros(lag.deletesAsOf()),
+                        lag.pauses()
+                                .stream()
+                                .map(pause -> new WritePause(AvroValues.micros(pause.from()),
+                                        AvroValues.micros(pause.to())))
+                                .toList()));
+        var flaws = data.flaws()
+                .stream()
+                .map(flaw -> new CopyFlaw(flaw.cause().name(), flaw.index(), flaw.missing(), flaw.documents()));
+        return new io.evenkeel.events.avro.ReplicatedData(AvroValues.micros(data.checkedAt()), lags.toList(),
+                flaws.toList(), AvroValues.microsOrNull(data.progressAt()));
+    }
+
+    private static ReplicatedData decode(io.evenkeel.events.avro.ReplicatedData avro) {
+        var lags = avro.getLags()
+                .stream()
+                .map(lag -> new ReplicatedData.Lag(lag.getEntry(), AvroValues.instant(lag.getWritesAsOfMicros()),
+                        AvroValues.instant(lag.getDeletesAsOfMicros()),
+                        lag.getPauses()
+                                .stream()
+                                .map(pause -> new Gaps.Gap(AvroValues.instant(pause.getFromMicros()),
+                                        AvroValues.instant(pause.getToMicros())))
+                                .toList()));
+        var flaws = avro.getFlaws()
+                .stream()
+                .map(flaw -> new ReplicatedData.Flaw(ReplicatedData.Cause.parse(flaw.getCause()),
+                        AvroValues.cutOrNull(flaw.getIndex()), flaw.getMissing(), flaw.getDocuments()));
+        return new ReplicatedData(AvroValues.instant(avro.getCheckedAtMicros()), lags.toList(), flaws.toList(),
+                AvroValues.instantOrNull(avro.getProgressAtMicros()));
+    }
+
+    /** A state of a newer version allows no planned switch. */
     static ReplicationReading decode(io.evenkeel.events.avro.ReplicationReading avro) {
         var state = Arrays.stream(ReplicationReading.State.values())
                 .filter(each -> each.name().equals(avro.getState()))
@@ -122,7 +163,8 @@ final class ComparisonCodec {
         return new ReplicationReading(new ServiceId(avro.getService()), new ClusterId(avro.getCluster()),
                 state.orElse(ReplicationReading.State.STOPPED),
                 avro.getLagMicros() == null ? null : AvroValues.duration(avro.getLagMicros()),
-                AvroValues.cutOrNull(avro.getProblem()), avro.getRejected(), avro.getUnreplicated());
+                AvroValues.cutOrNull(avro.getProblem()), avro.getRejected(), avro.getUnreplicated(),
+                avro.getData() == null ? null : decode(avro.getData()), AvroValues.instant(avro.getReadAtMicros()));
     }
 
     static io.evenkeel.events.avro.DefinitionReading encode(DefinitionReading reading) {

@@ -1,17 +1,22 @@
 package io.evenkeel.events.codec;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.Readiness;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
+import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.MetricHistory;
 import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.events.avro.BlockingGate;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Failover transitions, the states of services, and where their traffic goes. */
@@ -40,6 +45,8 @@ final class FailoverCodec {
 
     static io.evenkeel.events.avro.ServiceStatus encode(ServiceStatus status) {
         var rewind = status.rewind();
+        var move = status.move();
+        var readiness = status.readiness();
         return io.evenkeel.events.avro.ServiceStatus.newBuilder()
                 .setService(status.service().value())
                 .setActive(status.active().value())
@@ -52,15 +59,39 @@ final class FailoverCodec {
                 .setMarks(status.marks().stream().map(FailoverCodec::encode).toList())
                 .setRewind(rewind == null ? null : rewind.mode().name())
                 .setRewindReason(rewind == null ? null : rewind.reason())
+                .setMovedAtMicros(move == null ? null : AvroValues.micros(move.at()))
+                .setMoveVerified(move != null && move.isVerified())
+                .setReadiness(readiness == null
+                        ? null
+                        : new io.evenkeel.events.avro.Readiness(encode(readiness.failover()),
+                                encode(readiness.planned())))
                 .build();
     }
 
     static ServiceStatus decode(io.evenkeel.events.avro.ServiceStatus avro) {
+        var readiness = avro.getReadiness();
         return new ServiceStatus(new ServiceId(avro.getService()), new ClusterId(avro.getActive()),
                 phase(avro.getSwitchingTo()), AvroValues.instant(avro.getSinceMicros()), avro.getVersion(),
                 new Steering(mode(avro.getSteering()), avro.getDecidedBy().equals("route53"), avro.getReason()),
                 avro.getMarks().stream().map(FailoverCodec::decode).toList(),
-                avro.getRewind() == null ? null : rewind(avro));
+                avro.getRewind() == null ? null : rewind(avro),
+                avro.getMovedAtMicros() == null
+                        ? null
+                        : new TrafficMove(AvroValues.instant(avro.getMovedAtMicros()), avro.getMoveVerified()),
+                readiness == null
+                        ? null
+                        : new Readiness(decode(readiness.getFailover()), decode(readiness.getPlanned())));
+    }
+
+    private static List<BlockingGate> encode(List<Readiness.Block> blocks) {
+        return blocks.stream().map(block -> new BlockingGate(block.gate().label(), block.detail())).toList();
+    }
+
+    private static List<Readiness.Block> decode(List<BlockingGate> blocks) {
+        return blocks.stream()
+                .map(block -> new Readiness.Block(GateName.parse(block.getGate()).orElse(GateName.UNKNOWN),
+                        block.getDetail()))
+                .toList();
     }
 
     /** A mode of a newer version starts no rewind. */

@@ -24,12 +24,14 @@ import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.Readiness;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
 import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.decision.event.StopCause;
+import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
@@ -43,6 +45,7 @@ import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.MetricHistory;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.ScalingInstance;
@@ -81,6 +84,7 @@ import io.evenkeel.core.probe.Proof;
 import io.evenkeel.core.probe.SearchProgress;
 import io.evenkeel.core.probe.SearchSample;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.time.Gaps;
 import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.events.Tick;
 import java.time.Duration;
@@ -217,7 +221,9 @@ public final class SampleEvents {
                                 new Steering(Steering.Mode.BLIND, true, "no agent reports"),
                                 List.of(Mark.remove(CLUSTER, "primary is FAILED"),
                                         new Mark(new ClusterId("standby"), Mark.Wish.SET, "it has the data", T0)),
-                                new RewindPermit(RewindPermit.Mode.MANUAL, "dry run")),
+                                new RewindPermit(RewindPermit.Mode.MANUAL, "dry run"), new TrafficMove(T0, true),
+                                new Readiness(List.of(new Readiness.Block(GateName.CATCH_UP, "behind")),
+                                        List.of(new Readiness.Block(GateName.HOLD, "held")))),
                         new MarkReading(new ServiceId("search"), CLUSTER, true, "the login is refused"),
                         new MarkReading(new ServiceId("search"), CLUSTER, null, "no answer"),
                         new ActionVerdict("inc-1", NODE.toString(), Action.REPLACE_INSTANCE, Verdict.DRY_RUN,
@@ -270,15 +276,23 @@ public final class SampleEvents {
                                         List.of(new IndexData("orders", true, new IndexData.Documents(9, T0),
                                                 new IndexData.Documents(7, T0.minusSeconds(1)), T0.minusSeconds(2))),
                                         List.of("orders"), true, "a history")),
-                                "primary: no answer",
-                                List.of(new IndexCheck(CLUSTER, "orders: HTTP 500", "orders has index.blocks.write"))),
+                                "primary: no answer", List
+                                        .of(new IndexCheck(CLUSTER, "orders: HTTP 500",
+                                                "orders has index.blocks.write"))),
                         new QueueReading(new ServiceId("search"), CLUSTER, "products", Duration.ofMillis(7),
                                 new QueueReading.Backlog(9, T0, 2), true, "the index has a new history",
                                 new QueueReading.Comparison(new Coverage(5_000, 7, 3_000L), 3, 2, T0.plusSeconds(1),
                                         T0)),
                         new ReplicationReading(new ServiceId("search"), CLUSTER, ReplicationReading.State.WRITTEN,
-                                Duration.ofMillis(700), "written", 2, 3),
-                        ReplicationReading.failed(new ServiceId("search"), CLUSTER, "no answer"),
+                                Duration.ofMillis(700), "written", 2, 3,
+                                new ReplicatedData(T0,
+                                        List.of(new ReplicatedData.Lag("shop-*", T0, T0.minusSeconds(3),
+                                                List.of(new Gaps.Gap(T0, T0.plusSeconds(1))))),
+                                        List.of(new ReplicatedData.Flaw(ReplicatedData.Cause.REJECTED, "shop-1", 2,
+                                                900)),
+                                        T0),
+                                T0),
+                        ReplicationReading.failed(new ServiceId("search"), CLUSTER, "no answer", T0),
                         new DefinitionReading(new ServiceId("search"),
                                 List.of(new DefinitionDifference("shop-*", "shop-1: aliases.shop", "{}", null, true),
                                         new DefinitionDifference(null, "scripts.rank", null, "{}", false)),

@@ -13,6 +13,8 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.TrafficMove;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.events.Topics;
@@ -142,8 +144,30 @@ final class ShopService implements AutoCloseable {
     }
 
     void moveTo(ClusterId active, RewindPermit.Mode mode) {
-        status = status(active, new RewindPermit(mode, mode == RewindPermit.Mode.AUTOMATIC ? null : HOLD));
-        publisher.send(topics.serviceStates(), status).toCompletableFuture().join();
+        publish(status(active, permit(mode)));
+    }
+
+    /** Publishes a move that Evenkeel has seen, which a planned switch may have verified. */
+    void moveTo(ClusterId active, RewindPermit.Mode mode, TrafficMove move) {
+        publish(status(active, permit(mode)).withMove(move));
+    }
+
+    /** Changes the permit, but not the move. */
+    void permitRewind(RewindPermit.Mode mode) {
+        publish(status.with(permit(mode)));
+    }
+
+    private static RewindPermit permit(RewindPermit.Mode mode) {
+        return new RewindPermit(mode, mode == RewindPermit.Mode.AUTOMATIC ? null : HOLD);
+    }
+
+    private void publish(ServiceStatus next) {
+        status = next;
+        publisher.send(topics.serviceStates(), next).toCompletableFuture().join();
+    }
+
+    DecisionPolicy.Service policy() {
+        return service.service();
     }
 
     ChildProcess startWriter() {

@@ -136,9 +136,14 @@ public record IndexReader(ProbeHttp http, String url) {
             request.put("sort", Map.of(timeField, Map.of("order", "desc", "unmapped_type", "date")));
             request.put("docvalue_fields", List.of(Map.of("field", timeField, "format", "epoch_millis")));
         }
-        var response = send(index.name(),
-                "_search?allow_partial_search_results=true&source_content_type=application/json&source="
-                        + encode(request));
+        String search = "_search?allow_partial_search_results=true&source_content_type=application/json&source="
+                + encode(request);
+        var response = send(index.name(), search);
+        if (isClosed(response)) {
+            // A pattern leaves out closed indices by itself. This is no default, because it also hides a missing
+            // privilege.
+            response = send(index.name(), search + "&ignore_unavailable=true");
+        }
         if (hasNoShard(response)) {
             return new Hits(true, true, 0, new LinkedHashMap<>());
         }
@@ -159,6 +164,11 @@ public record IndexReader(ProbeHttp http, String url) {
         boolean partial =
                 result.at("/_shards/successful").asInt(shards) < shards || result.at("/_shards/failed").asInt() > 0;
         return new Hits(shards > 0, partial, result.at("/hits/total/value").asLong(), times);
+    }
+
+    private static boolean isClosed(ProbeResponse response) {
+        return response instanceof ProbeResponse.Response(int status, String body) && status == 400
+                && Json.tree(body).at("/error/type").asText().equals("index_closed_exception");
     }
 
     /** Without any shard, a search fails although it allows partial results. */

@@ -41,6 +41,8 @@ public final class Cluster {
                     "settings.index.uuid", "settings.index.creation_date", "settings.index.number_of_shards",
                     "settings.index.hidden", "settings.index.blocks.metadata")
             .collect(Collectors.joining(",metadata.indices.*.", "metadata.indices.*.", ""));
+    private static final String ROUTING =
+            "routing_table.indices.*.shards.*.primary,routing_table.indices.*.shards.*.state";
     private static final String PIPELINES =
             "metadata.indices.*.settings.index.*_pipeline,metadata.indices.*.settings.index.search";
     /**
@@ -191,6 +193,42 @@ public final class Cluster {
         return found;
     }
 
+    /** The same, also for closed indices. */
+    public Map<String, Map<Integer, ShardStats>> readStatsWithClosed(Collection<IndexMetadata> indices)
+            throws ClusterException {
+        var found = new HashMap<String, Map<Integer, ShardStats>>();
+        for (String path : paths(indices.stream().map(IndexMetadata::name).toList())) {
+            IndexStats.readWithClosed(client, path)
+                    .values()
+                    .forEach(index -> found.put(index.uuid(), index.primaries()));
+        }
+        return found;
+    }
+
+    /**
+     * The shards that the cluster reports as having no active primary, by the name of their index. Missing statistics
+     * do not prove that: a node may only have been slow.
+     */
+    public Map<String, Set<Integer>> readUnassigned(Collection<String> indices) throws ClusterException {
+        var found = new HashMap<String, Set<Integer>>();
+        for (String path : paths(indices)) {
+            readState(STATE + ",routing_table" + path + "?ignore_unavailable=true&" + STATE_FIELDS + "," + ROUTING)
+                    .at("/routing_table/indices")
+                    .forEachEntry((name, index) -> found.put(name,
+                            index.path("shards")
+                                    .propertyStream()
+                                    .filter(shard -> shard.getValue().valueStream().noneMatch(Cluster::isActivePrimary))
+                                    .map(shard -> Integer.valueOf(shard.getKey()))
+                                    .collect(Collectors.toSet())));
+        }
+        return found;
+    }
+
+    private static boolean isActivePrimary(JsonNode copy) {
+        return copy.path("primary").asBoolean()
+                && Set.of("STARTED", "RELOCATING").contains(copy.path("state").asText());
+    }
+
     /** The active primaries of one index, by the number of the shard. */
     public Map<Integer, ShardStats> readActive(IndexMetadata index) throws ClusterException {
         return readStats(List.of(index)).getOrDefault(index.uuid(), Map.of());
@@ -201,9 +239,15 @@ public final class Cluster {
         return require(readActive(index), shard);
     }
 
-    /** @throws ClusterException unless every shard has an active primary */
+    /**
+     * Also for a closed index.
+     *
+     * @throws ClusterException unless every shard has an active primary
+     */
     public List<ShardStats> readStats(IndexMetadata index) throws ClusterException {
-        var active = readActive(index);
+        var active = index.isOpen()
+                ? readActive(index)
+                : readStatsWithClosed(List.of(index)).getOrDefault(index.uuid(), Map.of());
         var all = new ArrayList<ShardStats>();
         for (int shard = 0; shard < index.shards(); shard++) {
             all.add(require(active, shard));

@@ -5,6 +5,9 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.IndexClient;
+import io.evenkeel.elasticsearch.index.MultiGet;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
@@ -13,10 +16,15 @@ import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.Report;
 import io.evenkeel.replication.rules.Selection;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /** The hidden index of the target that has the registry and the positions. Thread-safe. */
@@ -31,6 +39,9 @@ public final class StateStore {
     private static final String SETTINGS = """
             {"index.hidden": true, "number_of_shards": 1, "auto_expand_replicas": "0-1",
              "index.translog.durability": "request"}""";
+
+    /** A position with many claims has about 1 MB. */
+    private static final int POSITIONS_AT_ONCE = 8;
 
     /** A value, and the version that a write must still find. */
     public record Stored<T>(T value, Write.Unchanged version) {}
@@ -115,13 +126,46 @@ public final class StateStore {
     /** Null if there is none. Returns {@code known} itself if it is still current. */
     public @Nullable Stored<Position> readPosition(String copyUuid, int shard, @Nullable Stored<Position> known)
             throws ClusterException {
-        return read(copyUuid + "-" + shard, Position.class, known);
+        return read(positionId(copyUuid, shard), Position.class, known);
+    }
+
+    public static String positionId(String copyUuid, int shard) {
+        return copyUuid + "-" + shard;
+    }
+
+    /**
+     * Reads many positions with few requests, and leaves out those that do not exist.
+     *
+     * @param ids see {@link #positionId}
+     * @param known the result of an earlier call. Only the positions that have changed since are transferred
+     */
+    public Map<String, Stored<Position>> readPositions(List<String> ids, Map<String, Stored<Position>> known)
+            throws ClusterException {
+        var index = new IndexClient(cluster, Registry.INDEX, false);
+        var positions = new HashMap<String, Stored<Position>>();
+        var changed = new ArrayList<DocumentId>();
+        MultiGet.withoutSource(index)
+                .get(ids.stream().map(id -> new DocumentId(id, null)).toList())
+                .forEach((id, found) -> {
+                    var stored = known.get(id.id());
+                    if (stored != null && stored.version().equals(version(found))) {
+                        positions.put(id.id(), stored);
+                    } else {
+                        changed.add(id);
+                    }
+                });
+        for (var part : changed.stream().gather(Gatherers.windowFixed(POSITIONS_AT_ONCE)).toList()) {
+            for (var found : MultiGet.withSource(index).get(part).entrySet()) {
+                positions.put(found.getKey().id(), parse(found.getKey().id(), Position.class, found.getValue()));
+            }
+        }
+        return positions;
     }
 
     /** Null if the stored one is no longer {@code expected}. */
     public @Nullable Stored<Position> writePosition(String copyUuid, int shard, Position position,
             @Nullable Stored<Position> expected) throws ClusterException {
-        return write(copyUuid + "-" + shard, position, expected);
+        return write(positionId(copyUuid, shard), position, expected);
     }
 
     /** Null if no writer has copied these entries of the service into this cluster. */
@@ -151,7 +195,7 @@ public final class StateStore {
 
     public void deletePositions(IndexMetadata copy) throws ClusterException {
         for (int shard = 0; shard < copy.shards(); shard++) {
-            var _ = cluster.send("DELETE", pathOf(copy.uuid() + "-" + shard), "");
+            var _ = cluster.send("DELETE", pathOf(positionId(copy.uuid(), shard)), "");
         }
     }
 
@@ -164,9 +208,13 @@ public final class StateStore {
         if (known != null) {
             return known.version().equals(version) ? known : read(id, type, null);
         }
-        byte[] source = Searchable.hit(answer.body()).source();
+        return parse(id, type, answer.body());
+    }
+
+    private <T> Stored<T> parse(String id, Class<T> type, JsonNode document) throws ClusterException {
+        byte[] source = Searchable.hit(document).source();
         return new Stored<>(StoredJson.read(source, type, id + " of " + Registry.INDEX + " in " + cluster.name()),
-                version);
+                version(document));
     }
 
     private <T> @Nullable Stored<T> write(String id, T value, @Nullable Stored<T> expected) throws ClusterException {

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.cluster;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -8,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Owners;
 import io.evenkeel.replication.rules.Position;
@@ -24,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * During an upgrade or a rollback, two versions share these documents. So a reader ignores unknown fields, and reads an
- * unknown {@link FailureCode} as {@code UNKNOWN}. A missing field is an error unless it is nullable, because a guessed
- * value could destroy data.
+ * unknown {@link FailureCode} or cause of a flaw as {@code UNKNOWN}. A missing field is an error unless it is nullable,
+ * because a guessed value could destroy data.
  */
 public final class StoredJson {
 
@@ -35,6 +37,7 @@ public final class StoredJson {
 
     private static final ObjectMapper JSON = JsonMapper.builder()
             .addModule(new JavaTimeModule())
+            .addMixIn(ReplicatedData.Cause.class, CauseDefault.class)
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
@@ -42,6 +45,12 @@ public final class StoredJson {
             .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
             .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
             .build();
+
+    /** The module of {@link ReplicatedData.Cause} has no annotations of Jackson. */
+    private enum CauseDefault {
+        @JsonEnumDefaultValue
+        UNKNOWN
+    }
 
     private StoredJson() {}
 

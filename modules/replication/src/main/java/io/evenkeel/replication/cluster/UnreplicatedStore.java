@@ -1,5 +1,7 @@
 package io.evenkeel.replication.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
@@ -9,17 +11,19 @@ import io.evenkeel.elasticsearch.client.Answer;
 import io.evenkeel.elasticsearch.index.ShardResponses;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Hit;
+import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.SeqNoRange;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /** The hidden index in which a cluster keeps its unreplicated writes. They do not expire. */
 public record UnreplicatedStore(Cluster cluster) {
 
     /** As text, a larger document would not fit into an answer. */
-    public static final int LARGEST_DOCUMENT = 20 << 20;
+    private static final int LARGEST_DOCUMENT = 20 << 20;
 
     private static final String PATH = Cluster.path(Registry.UNREPLICATED);
     private static final String MAPPING = """
@@ -30,6 +34,21 @@ public record UnreplicatedStore(Cluster cluster) {
     public interface Visitor {
         /** @param stored the document that has the write, for {@link #remove} */
         void visit(Hit stored, UnreplicatedWrite write) throws ClusterException, InterruptedException;
+    }
+
+    /** False if the document is too large, or is not JSON in UTF-8. */
+    public static boolean canSave(Hit document) {
+        return document.source() != null && document.source().length <= LARGEST_DOCUMENT;
+    }
+
+    /**
+     * The same for each version of a document, so a new attempt overwrites what an aborted one has saved.
+     *
+     * @param fork the sequence number up to which the shard was copied
+     */
+    public static String key(IndexMetadata index, int shard, long fork, Hit document) {
+        return UUID.nameUUIDFromBytes((index.uuid() + "/" + shard + "/" + fork + "/" + document.id()).getBytes(UTF_8))
+                .toString();
     }
 
     /** @param writes by a key that is the same if a rewind is repeated */

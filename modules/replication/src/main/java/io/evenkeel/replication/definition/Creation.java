@@ -124,8 +124,7 @@ public record Creation(Clusters clusters, Consumer<String> events) {
         if (!answer.errorType().equals("resource_already_exists_exception")) {
             // The name may still be an alias, which is about to move.
             if (answer.status() == 400 && !answer.errorType().equals("invalid_index_name_exception")) {
-                throw FailureCode.UNSUPPORTED_INDEX.exception("the target cannot create it: " + answer.error()
-                        + ". Give the target the version, the plugins and the files of the source");
+                throw explainRefusal(answer);
             }
             answer.orThrow();
         }
@@ -137,6 +136,18 @@ public record Creation(Clusters clusters, Consumer<String> events) {
             throw otherData();
         }
         return copy;
+    }
+
+    private static ClusterException explainRefusal(Answer answer) {
+        String error = "the target cannot create it: " + answer.error();
+        // Both engines report their shard limit only in the reason.
+        if (answer.error().contains("shards open")) {
+            return FailureCode.BLOCKED
+                    .exception(error + ". Delete indices there, or raise cluster.max_shards_per_node");
+        }
+        return FailureCode.UNSUPPORTED_INDEX.exception(answer.errorType().equals("validation_exception")
+                ? error
+                : error + ". Check that the target has the version, the plugins and the files of the source");
     }
 
     private Answer createWithoutTemplates(String name, String body) throws ClusterException {

@@ -2,7 +2,10 @@ package io.evenkeel.replication.rewind;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.ReplicatedData.Cause;
+import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
@@ -16,11 +19,19 @@ import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Link;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.RewindRules;
+import io.evenkeel.replication.rules.UnreplicatedWrite;
+import io.evenkeel.replication.shard.CopyDamage;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +60,13 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         return !readStops().isEmpty() || (own != null && own.isTurned());
     }
 
+    /** Whether a copy may have documents that the source lacks. A stop over its definition does not mean that. */
+    boolean mayHaveOwnData() throws ClusterException {
+        var harmless = Set.of(FailureCode.DEFINITION_CONFLICT, FailureCode.TOO_MANY_REJECTED);
+        return (own != null && own.isTurned())
+                || readStops().stream().anyMatch(stop -> !harmless.contains(stop.code()));
+    }
+
     /** This version cannot judge whether a rewind resolves a stop that only a newer version knows. */
     Optional<String> findUnknownStop() throws ClusterException {
         return readStops().stream()
@@ -65,8 +83,96 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         return stops;
     }
 
+    /**
+     * The positions from which replication can continue at once, if the old cluster has nothing that was not copied.
+     * This needs no search, so it also works for closed indices.
+     */
+    Optional<List<Position>> findUnchanged() throws ClusterException {
+        if (back == null || source == null) {
+            return Optional.empty();
+        }
+        var inTarget = clusters.target().readStats(target);
+        var inSource = clusters.source().readStats(source);
+        var positions = new ArrayList<Position>();
+        for (int shard = 0; shard < target.shards(); shard++) {
+            var fork = readFork(shard);
+            if (fork == null || !fork.value().isComplete(inTarget.get(shard))
+                    || !fork.value().target().isKeptBy(inSource.get(shard))) {
+                return Optional.empty();
+            }
+            positions.add(fork.value().reversed(source.primaryTerms().get(shard)));
+        }
+        return Optional.of(positions);
+    }
+
+    /** What the old cluster has lost since a planned switch found it fully copied. */
+    Optional<Flaw> findFlaw() throws ClusterException, InterruptedException {
+        if (source == null) {
+            return Optional.empty();
+        }
+        if (source.isOpen() && !target.isOpen()) {
+            return Optional.of(new Flaw(Cause.CLOSED, target.name()));
+        }
+        var positions = new TreeMap<Integer, Position>();
+        for (int shard = 0; shard < target.shards(); shard++) {
+            var fork = readFork(shard);
+            if (fork == null) {
+                return Optional.of(new Flaw(Cause.UNKNOWN, target.name()));
+            }
+            positions.put(shard, fork.value().reversed(0));
+        }
+        var stats = clusters.target().readStatsWithClosed(List.of(target)).getOrDefault(target.uuid(), Map.of());
+        return CopyDamage.find(target, positions, stats, (shard, now, position) -> CopyDamage.countLost(clusters,
+                new Primary(clusters.target(), target, shard, now), position.target()));
+    }
+
+    /** The aliases that the old cluster has added, removed or defined differently, and that the rewind undoes. */
+    Optional<UnreplicatedWrite> findAliasChange() throws ClusterException {
+        if (back == null || source == null) {
+            return Optional.empty();
+        }
+        var added = target.aliases()
+                .stream()
+                .filter(alias -> !back.aliases().contains(alias) && !source.aliases().contains(alias));
+        var removed = back.aliases()
+                .stream()
+                .filter(alias -> !target.aliases().contains(alias) && source.aliases().contains(alias));
+        String changes = Stream
+                .of(added.map("added the alias "::concat), removed.map("removed the alias "::concat),
+                        findRedefined(source).map("another filter or routing for the alias "::concat))
+                .flatMap(part -> part)
+                .sorted()
+                .collect(Collectors.joining(", and "));
+        return Optional
+                .of(UnreplicatedWrite.ofIndex(service, target.name(), clusters.clock().instant(),
+                        "the old cluster had " + changes + ". The rewind has undone that"))
+                .filter(_ -> !changes.isEmpty());
+    }
+
+    /** Which cluster has changed them is not known. The write index is left out, because each rollover changes it. */
+    private Stream<String> findRedefined(IndexMetadata other) throws ClusterException {
+        if (Collections.disjoint(target.aliases(), other.aliases())) {
+            return Stream.empty();
+        }
+        var here = clusters.target()
+                .readAliases(List.of(target.name()))
+                .getOrDefault(target.name(), MissingNode.getInstance());
+        var there = clusters.source()
+                .readAliases(List.of(other.name()))
+                .getOrDefault(other.name(), MissingNode.getInstance());
+        return target.aliases()
+                .stream()
+                .filter(alias -> here.has(alias) && there.has(alias))
+                .filter(alias -> Stream.of("filter", "index_routing", "search_routing")
+                        .anyMatch(part -> !here.path(alias).path(part).equals(there.path(alias).path(part))));
+    }
+
     /** Why the two indices have no common history that could be continued. */
     Optional<String> findLoss() throws ClusterException {
+        if (isClosed()) {
+            // Only an unchanged index gets here, and its histories were checked for that.
+            return Optional.empty();
+        }
         for (int shard = 0; shard < target.shards(); shard++) {
             var stored = readFork(shard);
             if (stored == null) {
@@ -88,15 +194,25 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         return Optional.empty();
     }
 
+    boolean isClosed() {
+        return !target.isOpen() || (source != null && !source.isOpen());
+    }
+
     private static Optional<String> describeLoss(Primary shard) {
         return Optional.of(shard.cluster().client().name() + " was restored, or has lost writes");
     }
 
     /** Changes nothing. Call it only if there is no {@linkplain #findLoss loss}. */
-    long countUnreplicated() throws ClusterException, InterruptedException {
+    long countUnreplicated(Limits.Work proceed) throws ClusterException, InterruptedException {
+        if (findUnchanged().isPresent()) {
+            return 0;
+        }
         var count = new AtomicLong();
         for (int shard = 0; shard < target.shards(); shard++) {
-            var _ = open(shard).run(writes -> count.addAndGet(writes.size()));
+            var _ = open(shard).run(writes -> {
+                proceed.run();
+                count.addAndGet(writes.size());
+            });
         }
         return count.get();
     }
@@ -156,12 +272,13 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         var saved = new AtomicLong();
         var positions = new ArrayList<Position>();
         var replaced = new ArrayList<StateStore.@Nullable Stored<Position>>();
+        var unchanged = findUnchanged();
         for (int shard = 0; shard < target.shards(); shard++) {
             replaced.add(clusters.store().readPosition(target.uuid(), shard, null));
             // Otherwise a process that wakes up late would take the copies of a finished rewind for unreplicated
             // writes.
             replaceLink(clusters.store(), expected, expected);
-            positions.add(open(shard).run(writes -> {
+            positions.add(unchanged.isPresent() ? unchanged.get().get(shard) : open(shard).run(writes -> {
                 proceed.run();
                 new UnreplicatedStore(clusters.target()).save(writes);
                 saved.addAndGet(writes.size());

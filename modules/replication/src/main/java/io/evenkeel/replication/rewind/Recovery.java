@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Recovery {
 
+    private static final String CHANGED = "the active cluster has another version of the document, which may be newer";
+
     public enum Mode {
         LIST,
         /** Applies those that are PENDING. */
@@ -40,9 +42,9 @@ public final class Recovery {
 
     /**
      * @param state after the call
-     * @param error why the active cluster has rejected it, or why it is ignored; otherwise null
+     * @param reason why it is a CONFLICT, or why the active cluster has rejected it; otherwise null
      */
-    public record Judged(UnreplicatedWrite write, UnreplicatedWrite.State state, @Nullable String error) {}
+    public record Judged(UnreplicatedWrite write, UnreplicatedWrite.State state, @Nullable String reason) {}
 
     private final ServiceId service;
     private final Selection selection;
@@ -83,13 +85,22 @@ public final class Recovery {
         if (!Selection.isIndexName(write.index())) {
             return ignore(write);
         }
+        if (write.note() != null) {
+            return conflict(write, write.note());
+        }
         var catalog = active.readCatalog(Set.of(write.index()));
         var known = (other.equals(active) ? catalog : other.readCatalog(Set.of(write.index()))).find(write.index(),
                 write.otherIndex());
         var index = catalog.indices().get(write.index());
-        if (known == null || index == null || !known.isOpen() || !index.isOpen()
-                || !index.aliases().containsAll(write.aliases())) {
-            return new Judged(write, UnreplicatedWrite.State.CONFLICT, null);
+        if (known == null || index == null) {
+            return conflict(write, "its index was deleted or created again after the traffic had moved");
+        }
+        if (!known.isOpen() || !index.isOpen()) {
+            return conflict(write, "its index is closed. Open it, and run this command again");
+        }
+        var moved = write.aliases().stream().filter(alias -> !index.aliases().contains(alias)).sorted().findFirst();
+        if (moved.isPresent()) {
+            return conflict(write, "in the active cluster, the alias " + moved.get() + " does not lead to its index");
         }
         if (selection.findPattern(index).isEmpty() || selection.findRefusal(index).isPresent()) {
             return ignore(write);
@@ -97,6 +108,9 @@ public final class Recovery {
         var inActive = get(active, index, write);
         var state = write.judge(other.equals(active) ? inActive : get(other, known, write), inActive,
                 readStorage(active, index).digesterWith(readStorage(other, known)));
+        if (state == UnreplicatedWrite.State.CONFLICT) {
+            return conflict(write, inActive == null ? "the active cluster has deleted the document since" : CHANGED);
+        }
         boolean applies = (state == UnreplicatedWrite.State.PENDING && (mode == Mode.APPLY || mode == Mode.CREATE))
                 || (state == UnreplicatedWrite.State.MISSING && mode == Mode.CREATE);
         return applies ? apply(write, index, inActive, state) : new Judged(write, state, null);
@@ -104,8 +118,11 @@ public final class Recovery {
 
     /** Whoever can write the hidden index could otherwise change any document with the privileges of this command. */
     private Judged ignore(UnreplicatedWrite write) {
-        return new Judged(write, UnreplicatedWrite.State.CONFLICT,
-                "ignored, because " + service + " does not replicate this index");
+        return conflict(write, "ignored, because " + service + " does not replicate this index");
+    }
+
+    private static Judged conflict(UnreplicatedWrite write, String reason) {
+        return new Judged(write, UnreplicatedWrite.State.CONFLICT, reason);
     }
 
     private Judged apply(UnreplicatedWrite write, IndexMetadata index, @Nullable Hit replaced,
@@ -123,7 +140,7 @@ public final class Recovery {
                 if (answer.body().findPath("status").asInt() != 409) {
                     throw deferred.exception();
                 }
-                yield new Judged(write, UnreplicatedWrite.State.CONFLICT, null);
+                yield conflict(write, CHANGED);
             }
         };
     }

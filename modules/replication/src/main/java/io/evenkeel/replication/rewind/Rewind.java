@@ -1,6 +1,11 @@
 package io.evenkeel.replication.rewind;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.core.facts.ReplicatedData.Cause;
+import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.elasticsearch.ClusterException;
@@ -16,17 +21,21 @@ import io.evenkeel.replication.definition.TemporaryTemplates;
 import io.evenkeel.replication.rules.Expiry;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.Link;
 import io.evenkeel.replication.rules.Report;
 import io.evenkeel.replication.rules.RewindRules;
 import io.evenkeel.replication.rules.RewindStep;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -47,8 +56,10 @@ public final class Rewind {
 
     private final List<RewindPlan.Entry> entries = new ArrayList<>();
     private final List<String> refills = new ArrayList<>();
-    /** The indices that it may hide without a person, who must hear of them. By their UUIDs. */
-    private final Map<String, UnreplicatedWrite> hidden = new HashMap<>();
+    /** The changes of whole indices that it undoes, by a key that is the same if the rewind is repeated. */
+    private final Map<String, UnreplicatedWrite> changes = new HashMap<>();
+    /** The hidden indices that were never copied, and why they are hidden. */
+    private final Map<HiddenIndex, String> uncopied = new LinkedHashMap<>();
     private final List<IndexRewind> rewinds = new ArrayList<>();
 
     /**
@@ -70,6 +81,11 @@ public final class Rewind {
         return rules.isTurning();
     }
 
+    /** The UUIDs of the two cluster states that it has read. */
+    public List<String> clusterStates() {
+        return List.of(rules.forward().source().stateUuid(), rules.forward().target().stateUuid());
+    }
+
     /** By the UUID of each selected index of the target, how many sequence numbers it has used. */
     public Map<String, Long> readWrites() throws ClusterException {
         var target = rules.forward().target().indices();
@@ -89,12 +105,50 @@ public final class Rewind {
                         index -> index.getValue().values().stream().mapToLong(shard -> shard.maxSeqNo() + 1).sum()));
     }
 
+    /** Whether the target has the same indices, aliases and sequence numbers as when it was last copied completely. */
+    public boolean isUnchanged() throws ClusterException {
+        for (var each : decide().entrySet()) {
+            var turn = findTurn(each.getKey(), each.getValue());
+            boolean isUnchanged = turn.isEmpty()
+                    ? each.getValue() instanceof RewindStep.Forget
+                    : turn.get().findAliasChange().isEmpty() && turn.get().findUnchanged().isPresent();
+            if (!isUnchanged) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** What the target has lost since a planned switch found it fully copied. It changes nothing. */
+    public List<Flaw> findFlaws() throws ClusterException, InterruptedException {
+        var flaws = new ArrayList<Flaw>();
+        for (var each : rules.decide().entrySet()) {
+            var turn = findTurn(each.getKey(), each.getValue());
+            if (turn.isPresent()) {
+                turn.get().findFlaw().ifPresent(flaws::add);
+            } else if (each.getValue() instanceof RewindStep.Refill refill && rules.findBack(each.getKey()) != null
+                    && rules.forward().source().indices().containsKey(each.getKey())) {
+                flaws.add(new Flaw(refill.target() == null ? Cause.DELETED : Cause.HISTORY_CHANGED, each.getKey()));
+            }
+        }
+        return flaws;
+    }
+
+    private Optional<IndexRewind> findTurn(String name, RewindStep step) {
+        return step instanceof RewindStep.Turn(var back, var source, var target)
+                ? Optional.of(new IndexRewind(clusters, service, source, target, back,
+                        rules.forward().registry().links().get(name)))
+                : Optional.empty();
+    }
+
     /**
      * Changes nothing. If the target has unreplicated deletes, it reads all ids of their shards.
      *
      * @param refill the indices to fill again even if they could be rewound
+     * @param proceed runs after each page of documents, and throws if the rewind must end
      */
-    public RewindPlan plan(Collection<String> refill, Progress progress) throws ClusterException, InterruptedException {
+    public RewindPlan plan(Collection<String> refill, Progress progress, Limits.Work proceed)
+            throws ClusterException, InterruptedException {
         var steps = decide();
         int done = 0;
         for (var each : steps.entrySet()) {
@@ -104,7 +158,8 @@ public final class Rewind {
                     refill.contains(name)
                             ? new RewindStep.Refill(rules.forward().target().indices().get(name), "--refill names it",
                                     false)
-                            : each.getValue());
+                            : each.getValue(),
+                    proceed);
         }
         progress.report("comparing indices", done, steps.size());
         return new RewindPlan(List.copyOf(entries));
@@ -116,7 +171,7 @@ public final class Rewind {
         for (var step : steps.entrySet()) {
             for (var catalog : List.of(rules.forward().source(), rules.forward().target())) {
                 var index = catalog.indices().get(step.getKey());
-                if (index != null && !index.isOpen() && !(step.getValue() instanceof RewindStep.Forget)) {
+                if (index != null && !index.isOpen() && needsSearch(step.getKey(), step.getValue())) {
                     var cluster = catalog.equals(rules.forward().source()) ? clusters.source() : clusters.target();
                     throw FailureCode.REWIND_IMPOSSIBLE.exception(
                             index.name() + " is closed in " + cluster.client().name() + ". Open it, or delete it");
@@ -126,18 +181,22 @@ public final class Rewind {
         return steps;
     }
 
-    private void plan(String name, RewindStep step) throws ClusterException, InterruptedException {
+    private boolean needsSearch(String name, RewindStep step) throws ClusterException {
+        var turn = findTurn(name, step);
+        return turn.isPresent() ? turn.get().findUnchanged().isEmpty() : !(step instanceof RewindStep.Forget);
+    }
+
+    private void plan(String name, RewindStep step, Limits.Work proceed) throws ClusterException, InterruptedException {
         switch (step) {
-            case RewindStep.Turn(var back, var source, var target) -> add(
-                    new IndexRewind(clusters, service, source, target, back,
-                            rules.forward().registry().links().get(name)),
+            case RewindStep.Turn(_, var source, var target) -> add(findTurn(name, step).orElseThrow(),
                     source != null || hasSuccessor(target)
                             ? null
-                            : "the active cluster has deleted it, and has no complete successor");
+                            : "the active cluster has deleted it, and has no complete successor",
+                    proceed);
             case RewindStep.Resume(var link, var source, var target) -> {
                 var rewind = new IndexRewind(clusters, service, source, target, null, link);
                 if (rewind.isStopped()) {
-                    add(rewind, link.isTurned() ? null : "another program has written to the copy");
+                    add(rewind, link.isTurned() ? null : "another program has written to the copy", proceed);
                 }
             }
             case RewindStep.Refill refill -> add(name, refill);
@@ -158,15 +217,19 @@ public final class Rewind {
     }
 
     /** @param doubt why a person must confirm it */
-    private void add(IndexRewind rewind, @Nullable String doubt) throws ClusterException, InterruptedException {
+    private void add(IndexRewind rewind, @Nullable String doubt, Limits.Work proceed)
+            throws ClusterException, InterruptedException {
         String name = rewind.target().name();
         var loss = rewind.findLoss();
         if (loss.isPresent()) {
             add(name, new RewindStep.Refill(rewind.target(), loss.get(), false));
         } else {
             rewinds.add(rewind);
+            rewind.findAliasChange()
+                    .ifPresent(change -> changes.put(
+                            rewind.target().uuid() + "-aliases-" + requireNonNull(change.note()).hashCode(), change));
             String reason = rewind.findUnknownStop().orElse(doubt);
-            entries.add(new RewindPlan.Entry(name, RewindPlan.Action.REWIND, rewind.countUnreplicated(), reason,
+            entries.add(new RewindPlan.Entry(name, RewindPlan.Action.REWIND, rewind.countUnreplicated(proceed), reason,
                     reason != null));
         }
     }
@@ -177,13 +240,42 @@ public final class Rewind {
                 && isCopyable(clusters.target(), source == null ? refill.target() : null)) {
             long documents = refill.target() == null ? 0 : clusters.target().count(name);
             refills.add(name);
-            if (refill.isExpected() && refill.target() != null && documents > 0) {
-                hidden.put(refill.target().uuid(),
-                        UnreplicatedWrite.ofIndex(service, refill.target(), documents, clusters.clock().instant()));
-            }
+            listRefill(name, refill, source, documents);
             entries.add(new RewindPlan.Entry(name, RewindPlan.Action.REFILL, documents, refill.reason(),
                     !refill.isExpected() && documents > 0));
         }
+    }
+
+    /** Prepares the entries for what a refill hides or undoes. */
+    private void listRefill(String name, RewindStep.Refill refill, @Nullable IndexMetadata source, long documents)
+            throws ClusterException {
+        var own = rules.forward().registry().links().get(name);
+        var back = rules.findBack(name);
+        var target = refill.target();
+        if (target == null) {
+            // Without a link, the old cluster has never had the index.
+            var link = back == null ? own : back;
+            if (source != null && link != null && link.targetUuid() != null) {
+                changes.put(link.sourceUuid() + "-deleted", UnreplicatedWrite.ofIndex(service, name,
+                        clusters.clock().instant(),
+                        "the old cluster had deleted or lost this index. The rewind copies it again from the active one"));
+            }
+        } else if (documents > 0 && !isMereCopy(source, target, own)) {
+            var hidden = new HiddenIndex(clusters, service, target, documents, source);
+            if (own == null && (back == null || back.targetUuid() == null)) {
+                uncopied.put(hidden, refill.reason());
+            } else {
+                changes.putAll(hidden.describe(refill.reason()));
+            }
+        }
+    }
+
+    /** Whether the index has nothing but documents that the source has too. */
+    private boolean isMereCopy(@Nullable IndexMetadata source, IndexMetadata target, @Nullable Link own)
+            throws ClusterException {
+        return source != null && own != null && source.uuid().equals(own.sourceUuid())
+                && target.uuid().equals(own.targetUuid())
+                && !new IndexRewind(clusters, service, source, target, null, own).mayHaveOwnData();
     }
 
     /** An index that replication refuses is left as it is. */
@@ -194,14 +286,17 @@ public final class Rewind {
     /**
      * Carries out the {@link #plan}. The refills come first, because only the links of a turn explain them.
      *
+     * @param report replaces the last one of the target, which may no longer hold. Usually {@link #saving}
      * @param proceed throws if the rewind must end
      */
-    public void run(Limits.Work proceed) throws ClusterException, InterruptedException {
-        // Its last report may be from the time before it had the traffic.
-        clusters.store()
-                .writeReport(service, rules.forward().selection(), Report.waiting(clusters.clock().instant(),
-                        ReplicationReading.State.REWINDING, "the unreplicated writes are being saved"));
-        new UnreplicatedStore(clusters.target()).save(hidden);
+    public void run(Report report, Limits.Work proceed) throws ClusterException, InterruptedException {
+        clusters.store().writeReport(service, rules.forward().selection(), report);
+        for (var each : uncopied.entrySet()) {
+            if (!each.getKey().saveDocuments(proceed)) {
+                changes.putAll(each.getKey().describe(each.getValue()));
+            }
+        }
+        new UnreplicatedStore(clusters.target()).save(changes);
         // A writer may have died while it created a copy in the cluster that is active now.
         new TemporaryTemplates(clusters.source()).removeLeftovers(rules.forward().selection()::includes,
                 clusters.clock().instant());
@@ -220,6 +315,12 @@ public final class Rewind {
         for (String name : rules.decide().keySet()) {
             forgetBack(name);
         }
+    }
+
+    /** The report of a target whose writes are being saved. It cannot take over until they are undone. */
+    public static Report saving(Instant now) {
+        return Report.waiting(now, ReplicationReading.State.REWINDING, "the unreplicated writes are being saved")
+                .with(ReplicatedData.unusable(Cause.NEEDS_REWIND, now));
     }
 
     private void forgetBack(String name) throws ClusterException {

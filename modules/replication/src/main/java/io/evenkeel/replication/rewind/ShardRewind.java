@@ -1,6 +1,5 @@
 package io.evenkeel.replication.rewind;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ServiceId;
@@ -23,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +134,7 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
     private void addIfUnreplicated(Hit hit, @Nullable Hit other, Map<String, UnreplicatedWrite> writes)
             throws ClusterException {
         byte[] document = hit.source();
-        if (document == null || document.length > UnreplicatedStore.LARGEST_DOCUMENT) {
+        if (!UnreplicatedStore.canSave(hit)) {
             throw FailureCode.REWIND_IMPOSSIBLE.exception("document " + hit.id() + " of " + target.index().name()
                     + " is too large to save, or is not JSON in UTF-8. Save a copy, then delete it in "
                     + clusters.target().client().name());
@@ -163,13 +161,10 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
                 : null;
         return new UnreplicatedWrite(service.value(), target.index().name(), target.index().aliases(), hit.id(),
                 hit.routing(), document, source == null ? null : source.index().uuid(), base, other == null,
-                clusters.clock().instant());
+                clusters.clock().instant(), null);
     }
 
-    /** The same for each version of a document, so a new attempt overwrites what an aborted one has saved. */
     private String key(Hit hit) {
-        String name = target.index().uuid() + "/" + target.number() + "/" + fork.position().target().ownUpTo() + "/"
-                + hit.id();
-        return UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).toString();
+        return UnreplicatedStore.key(target.index(), target.number(), fork.position().target().ownUpTo(), hit);
     }
 }

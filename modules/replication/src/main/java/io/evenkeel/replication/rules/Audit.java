@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -26,8 +25,12 @@ public final class Audit {
 
     /** Call it for each document above {@code ownUpTo}. Returns whether a claim explains it. */
     public boolean accept(String id, long digest) {
-        written.add(id);
-        return claims.getOrDefault(id, List.of()).stream().anyMatch(claim -> Objects.equals(claim.digest(), digest));
+        boolean isClaimed =
+                claims.getOrDefault(id, List.of()).stream().anyMatch(claim -> Objects.equals(claim.digest(), digest));
+        if (isClaimed) {
+            written.add(id);
+        }
+        return isClaimed;
     }
 
     public boolean hasSeen(String id) {
@@ -47,17 +50,28 @@ public final class Audit {
      * @param end the highest sequence number of the shard
      */
     public Optional<Position.Target> conclude(long unchanged, Map<String, Long> seqNos, long end) {
-        Predicate<Claim> isOutdated = claim -> !Objects.equals(seqNos.get(claim.id()), claim.replaces());
+        return countLost(unchanged, seqNos) > 0
+                ? Optional.empty()
+                : Optional.of(new Position.Target(before.history(), end, unchanged + written.size(),
+                        before.claims().without(claim -> isOutdated(claim, seqNos))));
+    }
+
+    /**
+     * How many of our documents another program has deleted or overwritten. It is enough to {@link #accept} the
+     * {@link #replacedIds} before. The parameters are those of {@link #conclude}.
+     */
+    public long countLost(long unchanged, Map<String, Long> seqNos) {
         long explained = before.claims()
                 .stream()
-                .filter(claim -> claim.replaces() != null && isOutdated.test(claim))
+                .filter(claim -> claim.replaces() != null && isOutdated(claim, seqNos))
                 .filter(claim -> claim.digest() == null || written.contains(claim.id()))
                 .map(Claim::id)
                 .distinct()
                 .count();
-        return before.documents() - unchanged > explained
-                ? Optional.empty()
-                : Optional.of(new Position.Target(before.history(), end, unchanged + written.size(),
-                        before.claims().without(isOutdated)));
+        return Math.max(0, before.documents() - unchanged - explained);
+    }
+
+    private static boolean isOutdated(Claim claim, Map<String, Long> seqNos) {
+        return !Objects.equals(seqNos.get(claim.id()), claim.replaces());
     }
 }

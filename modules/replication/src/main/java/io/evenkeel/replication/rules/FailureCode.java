@@ -80,6 +80,11 @@ public enum FailureCode {
         return effect;
     }
 
+    /** Whether the source no longer has what was copied, so that the copy may be the only good one. */
+    public boolean isLossOfSource() {
+        return this == SOURCE_LOST_WRITES || this == SOURCE_REPLACED;
+    }
+
     public Failure because(String message) {
         return new Failure(this, message);
     }

@@ -58,6 +58,21 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
                 .anyMatch(index -> selection.findPattern(index).isPresent());
     }
 
+    /** Returns the registry in which each link knows the aliases on which its two indices agree now. */
+    public Registry rememberAliases(Registry stored) {
+        var next = stored;
+        for (String name : names()) {
+            var link = next.links().get(name);
+            var original = link == null ? null : source.find(name, link.sourceUuid());
+            var copy = link == null ? null : target.find(name, link.targetUuid());
+            if (link != null && original != null && copy != null && !link.isTurned()
+                    && original.aliases().equals(copy.aliases()) && !copy.aliases().equals(link.aliases())) {
+                next = next.replaceLink(name, link, link.withAliases(copy.aliases()));
+            }
+        }
+        return next;
+    }
+
     /** The stored links that claim an index outside the selection. Those whose index is gone are left out. */
     public List<String> findIgnored() {
         return registry.links()

@@ -165,7 +165,7 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
         if (!rejected.isEmpty()) {
             return Optional.of("replication has rejected " + Counts.exact(rejected.size(), "document"));
         }
-        return explains(inSource, term, inTarget) && outdated.isEmpty() && source.completeUpTo() == inSource.maxSeqNo()
+        return explains(inSource, term, inTarget) && isComplete(inSource)
                 ? Optional.empty()
                 : Optional.of("writes or deletes are not copied yet");
     }
@@ -255,6 +255,23 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
                 new Target(source.history(), source.copiedUpTo(), 0, Claims.NONE), Map.of(), List.of(), null, REVERSED);
     }
 
+    /** Whether the target had got everything that this source shard has. The source then needs no rewind. */
+    public boolean isComplete(ShardStats inSource) {
+        return rejected.isEmpty() && outdated.isEmpty() && !awaitsUndo() && source.isKeptBy(inSource)
+                && source.completeUpTo() == inSource.maxSeqNo();
+    }
+
+    /**
+     * The position from which the other direction continues at once, if this one {@link #isComplete}.
+     *
+     * @param term of the primary of the new source
+     */
+    public Position reversed(long term) {
+        return new Position(Source.at(target.history(), term, target.ownUpTo()),
+                new Target(source.history(), source.completeUpTo(), target.documents(), Claims.NONE), Map.of(),
+                List.of(), null, null);
+    }
+
     /**
      * Makes all writes of the target our own, because the unreplicated ones are saved. A read up to the end of the
      * source and a search for deletes then check the result.
@@ -277,6 +294,15 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
     /** Whether the target may still have writes that a rewind has saved. */
     public boolean awaitsUndo() {
         return rewoundAt != null && source.completeUpTo() < rewoundAt;
+    }
+
+    /** Whether the target may have writes that the source lacks, because a rewind has not undone them yet. */
+    public boolean needsRewind() {
+        return awaitsUndo() || !outdated.isEmpty() || isStoppedBy(FailureCode.REVERSED);
+    }
+
+    public boolean isStoppedBy(FailureCode code) {
+        return stopped != null && stopped.code() == code;
     }
 
     /** Whether a rewind may forget further ids. */

@@ -4,11 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.text.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param completeAsOf the target has each write and delete from before this time; null until it has caught up, and
  *     while an index is stopped for another reason than writes to it
  * @param hasCaughtUp whether it has been complete once since it became the target
+ * @param data what the target lacks, which decides a failover; null if that is not known
+ * @param closedInBoth the closed copies whose source is closed too. A writer that cannot reach the source needs them
  */
 public record Report(Instant at, ReplicationReading.State state, @Nullable Instant completeAsOf, boolean hasCaughtUp,
-        @Nullable String problem, long rejected) {
+        @Nullable String problem, long rejected, @Nullable ReplicatedData data, Set<String> closedInBoth) {
 
     /** Longer than a takeover by another writer. */
     private static final Duration SILENT_AFTER = Duration.ofSeconds(30);
@@ -29,11 +33,30 @@ public record Report(Instant at, ReplicationReading.State state, @Nullable Insta
     public Report {
         requireNonNull(at);
         requireNonNull(state);
+        closedInBoth = Set.copyOf(closedInBoth);
+    }
+
+    /** Without the results of a check of the target. */
+    public Report(Instant at, ReplicationReading.State state, @Nullable Instant completeAsOf, boolean hasCaughtUp,
+            @Nullable String problem, long rejected) {
+        this(at, state, completeAsOf, hasCaughtUp, problem, rejected, null, Set.of());
     }
 
     /** For a target that has not caught up, and into which nothing is copied now. */
     public static Report waiting(Instant at, ReplicationReading.State state, String problem) {
         return new Report(at, state, null, false, problem, 0);
+    }
+
+    public Report withProblem(String next) {
+        return new Report(at, state, completeAsOf, hasCaughtUp, next, rejected, data, closedInBoth);
+    }
+
+    public Report with(@Nullable ReplicatedData next) {
+        return new Report(at, state, completeAsOf, hasCaughtUp, problem, rejected, next, closedInBoth);
+    }
+
+    public Report withClosedInBoth(Set<String> next) {
+        return new Report(at, state, completeAsOf, hasCaughtUp, problem, rejected, data, next);
     }
 
     public ReplicationReading toReading(ServiceId service, ClusterId cluster, long unreplicated, Instant now) {
@@ -42,6 +65,6 @@ public record Report(Instant at, ReplicationReading.State state, @Nullable Insta
         String silence = "no 'evenkeel writer' has reported since " + Times.minute(at, now);
         return new ReplicationReading(service, cluster, state, lag.orElse(null),
                 at.plus(SILENT_AFTER).isAfter(now) ? problem : problem == null ? silence : problem + "; " + silence,
-                rejected, unreplicated);
+                rejected, unreplicated, data, now);
     }
 }

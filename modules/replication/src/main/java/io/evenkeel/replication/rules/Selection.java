@@ -58,7 +58,7 @@ public record Selection(List<String> expressions, Set<String> queued) {
     }
 
     /** Whether a stored link says that it belongs to this selection. Stored state alone proves nothing. */
-    boolean claims(String name, Link link) {
+    public boolean claims(String name, Link link) {
         return parsed().anyMatch(pattern -> pattern.inclusion().equals(link.selectedBy()) && !pattern.excludes(name));
     }
 

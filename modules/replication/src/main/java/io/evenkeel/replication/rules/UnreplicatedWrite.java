@@ -1,10 +1,8 @@
 package io.evenkeel.replication.rules;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.index.Digester;
@@ -21,11 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param otherIndex the UUID of the index in the other cluster; null if that had deleted it
  * @param base the version of the document there, from before this write; null if it had none, or had changed it
  * @param wasAbsent whether the other cluster had no such document
+ * @param note for operators, if this entry is about a whole index; otherwise null
  */
 @SuppressWarnings("ArrayRecordComponent") // They are never compared.
 public record UnreplicatedWrite(String service, String index, Set<String> aliases, String id, @Nullable String routing,
         @JsonProperty(required = true) byte @Nullable [] source, @Nullable String otherIndex,
-        Write.@Nullable Unchanged base, boolean wasAbsent, Instant savedAt) {
+        Write.@Nullable Unchanged base, boolean wasAbsent, Instant savedAt, @Nullable String note) {
 
     public UnreplicatedWrite {
         requireNonNull(service);
@@ -35,12 +34,9 @@ public record UnreplicatedWrite(String service, String index, Set<String> aliase
         requireNonNull(savedAt);
     }
 
-    /** Stands for all documents of an index that a rewind hides. */
-    public static UnreplicatedWrite ofIndex(ServiceId service, IndexMetadata index, long documents, Instant now) {
-        String keptAs = new RetiredCopy(index.name(), index.uuid(), now, null, false).keptAs();
-        var description = JsonNodeFactory.instance.objectNode().put("keptAs", keptAs).put("documents", documents);
-        return new UnreplicatedWrite(service.value(), index.name(), index.aliases(), "*", null,
-                description.toString().getBytes(UTF_8), null, null, true, now);
+    /** A change of a whole index, which only an operator can make again: its creation, its deletion or its aliases. */
+    public static UnreplicatedWrite ofIndex(ServiceId service, String index, Instant now, String note) {
+        return new UnreplicatedWrite(service.value(), index, Set.of(), "*", null, null, null, null, true, now, note);
     }
 
     public enum State {

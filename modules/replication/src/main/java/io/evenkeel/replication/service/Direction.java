@@ -1,23 +1,26 @@
 package io.evenkeel.replication.service;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.RewindPermit;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.TrafficMove;
+import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicationReading;
-import io.evenkeel.core.time.Durations;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
-import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rules.Failure;
-import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.Report;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,46 +29,55 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replication of a service from one of its clusters: a rewind if the other one needs it, and then the copying. For
- * one thread.
+ * The replication of a service from one of its clusters: a {@link Reversal} if the other one needs it, and then the
+ * copying. For one thread.
  */
 final class Direction implements AutoCloseable {
-
     private static final Logger LOG = LoggerFactory.getLogger(Direction.class);
+    /** With many shards, the checks of the target take a quarter of the time. */
+    private static final int REST_PER_CHECK = 3;
+    private static final Duration LONGEST_REST = Duration.ofSeconds(5);
 
     private final ReplicatedService service;
     private final ClusterId active;
+    private final @Nullable TrafficMove move;
     private final Supplier<RewindPermit> permit;
-    private final Duration quiet;
     private final InstantSource clock;
     private final Clusters clusters;
-
+    private final Reversal reversal;
+    private final TargetCheck target;
     private volatile @Nullable Replicator replicator;
     private List<String> warnings = List.of();
     private Reporter reporter = new Reporter(null);
-    private @Nullable Map<String, Long> writes;
-    private Deadline quietAt;
-    private boolean wasWritten;
-    /** Why a person must confirm the plan. Making it again would read all ids. */
-    private @Nullable String doubt;
+    private boolean hasReported;
+    /** Null until the first report, and during a reversal. */
+    private @Nullable Inventory inventory;
+    private @Nullable SourceView source;
+    private @Nullable ReplicatedData data;
+    private @Nullable String checkFailure;
+    private Deadline nextCheck = Deadline.after(Duration.ZERO);
 
     /**
      * @param permit the newest one
      * @param quiet for how long the other cluster must have got no write before it is rewound
      */
-    Direction(ReplicatedService service, ClusterId active, Supplier<RewindPermit> permit, Duration quiet,
+    Direction(ReplicatedService service, ServiceStatus status, Supplier<RewindPermit> permit, Duration quiet,
             InstantSource clock) {
         this.service = service;
-        this.active = active;
         this.permit = permit;
-        this.quiet = quiet;
         this.clock = clock;
+        active = status.active();
+        move = status.move();
         clusters = service.from(active, clock);
-        quietAt = Deadline.after(quiet);
+        target = new TargetCheck(clusters, service.selection());
+        reversal = new Reversal(permit,
+                move != null && move.isVerified() ? ReplicatedData.leftBy(move, service.service()) : null, quiet, clock,
+                this::store);
     }
 
-    ClusterId active() {
-        return active;
+    /** Whether the traffic has not moved since this direction began. */
+    boolean follows(ServiceStatus status) {
+        return status.active().equals(active) && Objects.equals(status.move(), move);
     }
 
     /** Empty during a rewind. Any thread may call it. */
@@ -76,12 +88,15 @@ final class Direction implements AutoCloseable {
     /** Does what is due, and stores the report. */
     void advance() throws ClusterException, InterruptedException {
         var earlier = readReport();
+        if (earlier == null) {
+            forgetInventory();
+        }
         if (earlier == null || (!earlier.hasCaughtUp() && permit.get().mode() == RewindPermit.Mode.STOPPED)
                 || hasMissedTurn(earlier)) {
             close();
         }
         var running = replicator;
-        store(running == null ? start(earlier) : reporter.report(running.status(), clock.instant()));
+        store(running == null ? start(earlier) : report(running, earlier));
         if (running != null) {
             logNew(running.status().warnings());
         }
@@ -97,10 +112,14 @@ final class Direction implements AutoCloseable {
         warnings = current;
     }
 
-    /** A target that is away may return as another cluster, which must not be filled before a person accepts it. */
+    /**
+     * Null also if the report is from before the target has had the traffic. A target that is away may return as
+     * another cluster, which must not be filled before an operator accepts it.
+     */
     private @Nullable Report readReport() throws ClusterException {
         try {
-            return clusters.store().readReport(service.id(), service.selection());
+            var report = clusters.store().readReport(service.id(), service.selection());
+            return report != null && !hasReported && move != null && report.at().isBefore(move.at()) ? null : report;
         } catch (ClusterException failed) {
             close();
             throw failed;
@@ -122,102 +141,104 @@ final class Direction implements AutoCloseable {
     }
 
     private void store(Report report) throws ClusterException {
-        clusters.store().writeReport(service.id(), service.selection(), report);
+        clusters.store()
+                .writeReport(service.id(), service.selection(),
+                        inventory == null ? report : report.withClosedInBoth(inventory.closedInBoth()));
+        hasReported = true;
     }
 
-    private Report start(@Nullable Report earlier) throws InterruptedException {
+    private Report start(@Nullable Report earlier) throws ClusterException, InterruptedException {
         var known = Objects.requireNonNullElseGet(earlier,
-                () -> waiting(ReplicationReading.State.COPYING, "replication is starting"));
+                () -> Report.waiting(clock.instant(), ReplicationReading.State.COPYING, "replication is starting"));
+        boolean isTurning = false;
         try {
             var rewind = readRewind();
-            if (rewind.isTurning()) {
-                known = waiting(ReplicationReading.State.REWINDING, "the rewind is starting");
-                return rewind(rewind);
+            isTurning = rewind.isTurning();
+            if (isTurning) {
+                forgetInventory();
+                return reversal.advance(rewind);
             }
             return follow(known);
         } catch (ClusterException failed) {
-            return new Report(clock.instant(),
-                    Failure.of(failed).effect() == Effect.REFUSE ? ReplicationReading.State.STOPPED : known.state(),
-                    known.completeAsOf(), known.hasCaughtUp(), failed.getMessage(), known.rejected());
+            var state = Failure.of(failed).effect() == Effect.REFUSE
+                    ? ReplicationReading.State.REFUSED
+                    : isTurning ? ReplicationReading.State.REWINDING : known.state();
+            var report = new Report(clock.instant(), state, isTurning ? null : known.completeAsOf(),
+                    !isTurning && known.hasCaughtUp(), failed.getMessage(), known.rejected());
+            return report.with(isTurning ? findDataInReversal() : checkData(known));
         }
     }
 
-    private Report follow(Report earlier) throws ClusterException {
+    /**
+     * A step of the reversal may have stored a report before it failed. Only a verified switch leaves a usable cluster.
+     */
+    private @Nullable ReplicatedData findDataInReversal() throws ClusterException {
+        var stored = readReport();
+        return move != null && move.isVerified()
+                ? Optional.ofNullable(stored).map(Report::data).orElse(null)
+                : ReplicatedData.unusable(Cause.NEEDS_REWIND, clock.instant());
+    }
+
+    private Report follow(Report earlier) throws ClusterException, InterruptedException {
         reporter = new Reporter(earlier);
         var now = permit.get();
         if (!earlier.hasCaughtUp() && now.mode() == RewindPermit.Mode.STOPPED) {
-            return waiting(ReplicationReading.State.COPYING, String.valueOf(now.reason()));
+            return Report.waiting(clock.instant(), ReplicationReading.State.COPYING, String.valueOf(now.reason()))
+                    .with(Objects.requireNonNullElseGet(checkData(earlier),
+                            () -> ReplicatedData.unusable(Cause.INITIAL_SYNC, clock.instant())));
         }
         clusters.store().addOwner(service.id(), service.selection());
-        replicator = service.replicator(active, clock, this::log);
+        var started = service.replicator(active, clock, this::log);
+        replicator = started;
         try {
-            replicator.start();
-            return reporter.report(replicator.status(), clock.instant());
+            started.start();
         } catch (ClusterException failed) {
             close();
             throw failed;
         }
+        return report(started, earlier);
     }
 
-    private Report rewind(Rewind rewind) throws ClusterException, InterruptedException {
-        noteWrites(rewind.readWrites());
-        var now = permit.get();
-        if (!quietAt.hasPassed() && wasWritten) {
-            return waiting(ReplicationReading.State.WRITTEN, "the inactive cluster still gets writes");
+    private Report report(Replicator running, @Nullable Report earlier) throws InterruptedException {
+        var checked = checkData(earlier);
+        var report = reporter.report(running.status(), requireNonNull(inventory).closedAndComplete(), clock.instant())
+                .with(checked);
+        if (move != null && !move.isVerified() && !report.hasCaughtUp()
+                && report.state() == ReplicationReading.State.WRITTEN) {
+            // The traffic came back before replication had reversed, so these are no stray writes.
+            return report.with(ReplicatedData.unusable(Cause.NEEDS_REWIND, clock.instant()));
         }
-        if (now.mode() == RewindPermit.Mode.STOPPED) {
-            return waiting(ReplicationReading.State.REWINDING, String.valueOf(now.reason()));
-        }
-        if (!quietAt.hasPassed()) {
-            return waiting(ReplicationReading.State.REWINDING,
-                    "the rewind starts after " + Durations.text(quiet) + " without writes to the inactive cluster");
-        }
-        String reason = now.mode() == RewindPermit.Mode.MANUAL ? now.reason() : doubt;
-        if (reason == null) {
-            store(waiting(ReplicationReading.State.REWINDING, "the unreplicated writes are being counted"));
-            doubt = plan(rewind);
-            reason = doubt;
-        }
-        if (reason != null) {
-            return waiting(ReplicationReading.State.STOPPED, "a person must confirm the rewind. Reason: " + reason);
-        }
-        if (!rewind.readWrites().equals(writes)) {
-            return waiting(ReplicationReading.State.WRITTEN, "the inactive cluster still gets writes");
-        }
-        rewind.run(this::requirePermit);
-        return waiting(ReplicationReading.State.REWINDING, "the unreplicated writes are saved");
+        return checkFailure == null ? report : report.withProblem("failed to check the copies: " + checkFailure);
     }
 
-    /** Null if it may run by itself. */
-    private static @Nullable String plan(Rewind rewind) throws ClusterException, InterruptedException {
-        try {
-            return rewind.plan(List.of(), Progress.NONE).findDoubt().orElse(null);
-        } catch (ClusterException failed) {
-            if (Failure.of(failed).effect() != Effect.REFUSE) {
-                throw failed;
+    /** If the target cannot be checked, the last result stays, and its lag grows. */
+    private @Nullable ReplicatedData checkData(@Nullable Report earlier) throws InterruptedException {
+        if (inventory == null) {
+            data = earlier == null ? null : earlier.data();
+            inventory = new Inventory(service.selection().patterns(), earlier);
+        }
+        if (nextCheck.hasPassed()) {
+            Optional.ofNullable(replicator)
+                    .flatMap(Replicator::lastPoll)
+                    .filter(poll -> source == null || !poll.at().equals(source.at()))
+                    .ifPresent(poll -> source = SourceView.read(clusters.source(), poll));
+            var began = clock.instant();
+            try {
+                data = inventory.update(source, target.read(), began);
+                checkFailure = null;
+            } catch (ClusterException failed) {
+                checkFailure = failed.getMessage();
             }
-            return failed.getMessage();
+            nextCheck = Deadline.after(Collections
+                    .min(List.of(LONGEST_REST, Duration.between(began, clock.instant()).multipliedBy(REST_PER_CHECK))));
         }
+        return data;
     }
 
-    private void noteWrites(Map<String, Long> seen) {
-        if (!seen.equals(writes)) {
-            wasWritten = writes != null && !writes.entrySet().containsAll(seen.entrySet());
-            writes = seen;
-            quietAt = Deadline.after(quiet);
-            doubt = null;
-        }
-    }
-
-    private void requirePermit() throws ClusterException {
-        var now = permit.get();
-        if (now.mode() != RewindPermit.Mode.AUTOMATIC) {
-            throw FailureCode.BLOCKED.exception(String.valueOf(now.reason()));
-        }
-    }
-
-    private Report waiting(ReplicationReading.State state, String problem) {
-        return Report.waiting(clock.instant(), state, problem);
+    private void forgetInventory() {
+        inventory = null;
+        source = null;
+        nextCheck = Deadline.after(Duration.ZERO);
     }
 
     private void log(String event) {

@@ -66,7 +66,7 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, C
                                     "no 'evenkeel writer' has started to copy"))
                     .toReading(id(), cluster, unreplicated, clock.instant());
         } catch (ClusterException failed) {
-            return ReplicationReading.failed(id(), cluster, failed.getMessage());
+            return ReplicationReading.failed(id(), cluster, failed.getMessage(), clock.instant());
         }
     }
 

@@ -41,10 +41,12 @@ final class Reporter {
         hasCaughtUp = earlier != null && earlier.hasCaughtUp();
     }
 
-    Report report(ReplicationStatus status, Instant now) {
+    /** @param closedAndComplete the indices that are closed in the source, and fully copied. They have no lag */
+    Report report(ReplicationStatus status, Set<String> closedAndComplete, Instant now) {
+        var indices = status.indices().stream().filter(index -> !closedAndComplete.contains(index.index())).toList();
         var next = new HashMap<String, Instant>();
         var never = new HashSet<String>();
-        for (var index : status.indices()) {
+        for (var index : indices) {
             findComplete(index).ifPresentOrElse(time -> next.put(index.index(), time), () -> never.add(index.index()));
         }
         known = next;
@@ -54,8 +56,7 @@ final class Reporter {
                 ? next.values().stream().min(Comparator.naturalOrder()).orElse(status.polledAt())
                 : null;
         hasCaughtUp |= complete != null;
-        var worst = status.indices()
-                .stream()
+        var worst = indices.stream()
                 .max(Comparator.comparing(Reporter::state)
                         .thenComparing(index -> index.failure() != null)
                         .thenComparing(index -> describe(index).isPresent()));
@@ -64,7 +65,7 @@ final class Reporter {
                 .or(() -> status.problems().stream().findFirst());
         return new Report(now, worst.map(Reporter::state).orElse(ReplicationReading.State.COPYING), complete,
                 hasCaughtUp, problem.orElse(null),
-                status.indices().stream().mapToLong(index -> index.progress().rejected()).sum());
+                indices.stream().mapToLong(index -> index.progress().rejected()).sum());
     }
 
     private Optional<Instant> findComplete(IndexStatus index) {
@@ -74,7 +75,7 @@ final class Reporter {
                     .filter(Objects::nonNull)
                     .max(Comparator.naturalOrder());
             case SOURCE_LOST, WRITTEN -> Optional.ofNullable(before);
-            case REWINDING, STOPPED, UNKNOWN -> Optional.empty();
+            case REFUSED, REWINDING, STOPPED, UNKNOWN -> Optional.empty();
         };
     }
 
@@ -82,9 +83,9 @@ final class Reporter {
         return switch (index.state()) {
             case STOPPED ->
                 STOPS.getOrDefault(requireNonNull(index.failure()).code(), ReplicationReading.State.STOPPED);
-            case REFUSED -> ReplicationReading.State.STOPPED;
+            case REFUSED -> ReplicationReading.State.REFUSED;
             case FILLING, FOLLOWING, INCOMPLETE, DELETED, WAITING ->
-                index.hasFewRejected() ? ReplicationReading.State.COPYING : ReplicationReading.State.STOPPED;
+                index.hasFewRejected() ? ReplicationReading.State.COPYING : ReplicationReading.State.REFUSED;
         };
     }
 

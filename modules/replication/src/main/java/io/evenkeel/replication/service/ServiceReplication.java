@@ -98,7 +98,7 @@ public final class ServiceReplication implements AutoCloseable {
     private void advance() throws InterruptedException {
         var seen = newest;
         turnTo(ownership.isOwner() && seen != null && service.service().uses(seen.status().active())
-                ? seen.status().active()
+                ? seen.status()
                 : null);
         try {
             if (direction != null) {
@@ -124,13 +124,15 @@ public final class ServiceReplication implements AutoCloseable {
         isFailing = true;
     }
 
-    private void turnTo(@Nullable ClusterId active) {
-        if (direction != null && !direction.active().equals(active)) {
+    /** @param status null to stop */
+    private void turnTo(@Nullable ServiceStatus status) {
+        if (direction != null && (status == null || !direction.follows(status))) {
             direction.close();
             direction = null;
         }
-        if (direction == null && active != null) {
-            direction = new Direction(service, active, () -> permit(active), quiet, clock);
+        if (direction == null && status != null) {
+            var active = status.active();
+            direction = new Direction(service, status, () -> permit(active), quiet, clock);
             LOG.atInfo()
                     .addKeyValue("service", service.id())
                     .addKeyValue("source", active)

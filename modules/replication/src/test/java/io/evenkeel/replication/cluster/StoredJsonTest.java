@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.ReplicationException;
+import io.evenkeel.replication.rules.Report;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -24,7 +26,7 @@ final class StoredJsonTest {
     private static final String LINK = """
             {"selectedBy": "shop*", "sourceCluster": "c", "sourceVersion": 7, "sourceUuid": "s",
              "sourceCreatedAt": "2027-01-01T00:00:00Z", "targetUuid": "t", "targetCreatedAt": null,
-             "soleAliases": ["shop"], "isTurned": true MORE}""";
+             "soleAliases": ["shop"], "aliases": ["shop"], "isTurned": true MORE}""";
 
     /** A document of each type. {@code MORE} ends each record, and stands for the fields of a newer version. */
     private static final Map<String, String> DOCUMENTS = Map.of("position",
@@ -39,12 +41,17 @@ final class StoredJsonTest {
             """
                     {"links": {"shop-2": LINK}, "definitions": {"templates.shop": [1]}, "retired": [
                       {"name": "shop-1", "uuid": "u", "at": "2027-01-01T00:00:00Z", "deleted": LINK, "mayExpire": true MORE}] MORE}""",
-            "report", """
+            "report",
+            """
                     {"at": "2027-01-01T00:00:00Z", "state": "COPYING", "completeAsOf": null, "hasCaughtUp": true,
-                     "problem": null, "rejected": 0 MORE}""", "owners", """
+                     "problem": null, "rejected": 0, "closedInBoth": ["shop-1"], "data": {"checkedAt": "2027-01-01T00:00:00Z", "progressAt": null,
+                     "lags": [{"entry": "shop*", "writesAsOf": "2027-01-01T00:00:00Z", "deletesAsOf": "2027-01-01T00:00:00Z",
+                     "pauses": [{"from": "2027-01-01T00:00:00Z", "to": "2027-01-01T00:00:01Z" MORE}] MORE}],
+                     "flaws": [{"cause": "REJECTED", "index": "shop", "missing": 1, "documents": 9 MORE}] MORE} MORE}""",
+            "owners", """
                     {"patterns": {"search": ["shop*"]} MORE}""", "unreplicated", """
                     {"service": "search", "index": "shop", "aliases": [], "id": "1", "routing": null, "source": "e30=",
-                     "otherIndex": "u", "base": {"seqNo": 1, "primaryTerm": 1 MORE}, "wasAbsent": false,
+                     "otherIndex": "u", "base": {"seqNo": 1, "primaryTerm": 1 MORE}, "wasAbsent": false, "note": null,
                      "savedAt": "2027-01-01T00:00:00Z" MORE}""");
 
     static Set<String> types() {
@@ -73,6 +80,13 @@ final class StoredJsonTest {
 
         assertThat(stop).isEqualTo(FailureCode.UNKNOWN.because("any text"));
         assertThat(stop.effect()).isEqualTo(FailureCode.Effect.STOP);
+    }
+
+    @Test
+    void aFlawWithAnUnknownCauseRemainsAFlaw() throws ReplicationException {
+        var report = read(document("report", "").replace("REJECTED", "ADDED"), Report.class);
+
+        assertThat(report.data().flaws().getFirst().cause()).isEqualTo(ReplicatedData.Cause.UNKNOWN);
     }
 
     @ParameterizedTest

@@ -14,6 +14,8 @@ import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopFixture;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,6 +77,66 @@ final class RewindFaultIT extends ShopFixture {
         replication.rewind();
 
         assertUndoneAndSaved();
+    }
+
+    @Test
+    void theDocumentsOfAnIndexThatBothClustersHaveCreatedAreListedAndCanBeApplied() throws Exception {
+        shop.create("@-today", 2, "");
+        shop.write("@-today", IntStream.range(0, 50), 1);
+        shop.bulk(STANDBY, "@-today", Stream.of("{'index': {'_id': '7'}}\n{'price': 2}"));
+
+        replication.rewind(true);
+        replication.catchUp();
+
+        assertThat(replication.judge(Recovery.Mode.LIST)).hasSize(50);
+        replication.recover(Recovery.Mode.CREATE);
+        assertThat(replication.judge(Recovery.Mode.LIST)).singleElement()
+                .satisfies(left -> assertThat(left.write().id() + ": " + left.reason())
+                        .startsWith("7: the active cluster has another"));
+        assertThat(shop.documents(STANDBY, "@-today")).hasSize(50);
+    }
+
+    @Test
+    void undoneAliasChangesAndIndexDeletionsAreListedButThoseOfTheActiveClusterAreNot() throws Exception {
+        shop.create("@-1", 1, "'aliases': {'@.live': {}}");
+        shop.create("@-2", 1, "");
+        shop.create("@-old", 1, "");
+        replication.catchUp();
+        shop.call(PRIMARY, "POST", "/_aliases",
+                "{'actions': [{'remove': {'index': '@-1', 'alias': '@.live'}}, {'add': {'index': '@-2', 'alias': '@.live'}}]}");
+        shop.bulk(PRIMARY, "@.live", Stream.of("{'index': {'_id': '1'}}\n{}"));
+        shop.call(PRIMARY, "DELETE", "/@-old", "");
+        shop.call(STANDBY, "PUT", "/@/_alias/@.new", "");
+
+        replication.rewind();
+        replication.catchUp();
+
+        assertThat(replication.judge(Recovery.Mode.LIST))
+                .extracting(judged -> (judged.write().index() + " " + judged.reason()).replace(shop.name, "@"))
+                .containsExactlyInAnyOrder(
+                        "@-1 the old cluster had removed the alias @.live. The rewind has undone that",
+                        "@-2 the old cluster had added the alias @.live. The rewind has undone that",
+                        "@-2 in the active cluster, the alias @.live does not lead to its index",
+                        "@-old the old cluster had deleted or lost this index. The rewind copies it again from the active one");
+    }
+
+    @Test
+    void aClosedIndexStopsARewindOnlyIfItHasUnreplicatedWrites() throws Exception {
+        shop.create("@-old", 1, "");
+        shop.write("@-old", IntStream.range(0, 5), 1);
+        replication.catchUp();
+        shop.change(PRIMARY, "1=2");
+        shop.call(PRIMARY, "POST", "/@,@-old/_close", "");
+
+        assertThatThrownBy(replication::rewind).hasMessageStartingWith(shop.name + " is closed");
+        shop.call(PRIMARY, "POST", "/@/_open?wait_for_active_shards=1", "");
+        replication.rewind();
+
+        shop.bulk(STANDBY, "@-old", Stream.of("{'delete': {'_id': '1'}}"));
+        shop.call(PRIMARY, "POST", "/@-old/_open?wait_for_active_shards=1", "");
+        replication.catchUp();
+        shop.assertEqual("@-old");
+        assertThat(replication.recover(Recovery.Mode.LIST)).isEqualTo("1:PENDING");
     }
 
     private void assertUndoneAndSaved() throws ClusterException, InterruptedException {

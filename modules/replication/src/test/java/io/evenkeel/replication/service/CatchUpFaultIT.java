@@ -42,6 +42,21 @@ final class CatchUpFaultIT extends ShopFixture {
     }
 
     @Test
+    void aClosedIndexDelaysASwitchUnlessItIsClosedInTheSourceAndFullyCopied() throws ClusterException {
+        replication.createAndCatchUp(2);
+        shop.call(STANDBY, "POST", "/@/_close", "");
+        assertThat(findMissing()).isPresent();
+
+        shop.call(PRIMARY, "POST", "/@/_close", "");
+        assertThat(findMissing()).isEmpty();
+
+        shop.call(PRIMARY, "POST", "/@/_open?wait_for_active_shards=1", "");
+        shop.change(PRIMARY, "1=2");
+        shop.call(PRIMARY, "POST", "/@/_close", "");
+        assertThat(findMissing()).isPresent();
+    }
+
+    @Test
     void anAliasWithAReservedNameDoesNotDelayASwitch() throws ClusterException {
         shop.create("@", 1, "'aliases': {'.@': {}}");
         replication.catchUp();

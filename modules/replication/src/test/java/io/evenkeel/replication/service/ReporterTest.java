@@ -15,6 +15,7 @@ import io.evenkeel.replication.rules.Report;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +37,7 @@ final class ReporterTest {
     private static Report report(Reporter reporter, int second, IndexStatus... indices) {
         return reporter.report(
                 new ReplicationStatus(at(second), List.of(indices), List.of(), List.of(), List.of(), null, false),
-                at(second));
+                Set.of(), at(second));
     }
 
     @Test
@@ -67,7 +68,7 @@ final class ReporterTest {
         var written = index("b", State.STOPPED, at(1), FailureCode.FOREIGN_WRITE.because("written"));
 
         assertThat(report(new Reporter(null), 2, refused, index("b", State.FOLLOWING, at(1), null))).isEqualTo(
-                new Report(at(2), ReplicationReading.State.STOPPED, null, false, "a: it has a final pipeline", 0));
+                new Report(at(2), ReplicationReading.State.REFUSED, null, false, "a: it has a final pipeline", 0));
         assertThat(report(new Reporter(null), 2, written, refused).state()).isEqualTo(ReplicationReading.State.WRITTEN);
     }
 

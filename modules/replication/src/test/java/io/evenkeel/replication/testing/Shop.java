@@ -122,7 +122,9 @@ public final class Shop implements AutoCloseable {
                 .header("Content-Type", "application/json")
                 .PUT(HttpRequest.BodyPublishers.ofByteArray(document));
         try (var http = NodeLogin.http().build()) {
-            return http.sendAsync(request.build(), HttpResponse.BodyHandlers.discarding()).join().statusCode() < 300;
+            int status = http.sendAsync(request.build(), HttpResponse.BodyHandlers.discarding()).join().statusCode();
+            assertThat(status).as("the primary stores the document, or rejects its content").isIn(200, 201, 400);
+            return status != 400;
         }
     }
 

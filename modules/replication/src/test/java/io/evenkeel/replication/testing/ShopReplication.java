@@ -32,11 +32,13 @@ import io.evenkeel.testkit.process.ChildProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -191,24 +193,37 @@ public final class ShopReplication {
 
     /** Rewinds the source of the shop after a failover to its target, and reverses the direction of the shop. */
     public void rewind() throws ClusterException, InterruptedException {
+        rewind(false);
+    }
+
+    /** @param needsOperator whether the plan is expected to have a doubt */
+    public void rewind(boolean needsOperator) throws ClusterException, InterruptedException {
         try (var active = ReplicatorMain.connect(shop.target, NodeLogin.HEADER, "standby");
                 var old = ReplicatorMain.connect(shop.source, NodeLogin.HEADER, "primary")) {
             var clusters = new Clusters(new Cluster(active), new Cluster(old), 1, InstantSource.system());
             var rewind = new Rewind(clusters, new ServiceId(shop.name), selection(), _ -> {});
-            assertThat(rewind.plan(List.of(), Progress.NONE).findDoubt()).isEmpty();
-            rewind.run(() -> {});
+            assertThat(rewind.plan(List.of(), Progress.NONE, () -> {}).findDoubt().isPresent())
+                    .isEqualTo(needsOperator);
+            rewind.run(Rewind.saving(Instant.now()), () -> {});
         }
         shop.reverse();
     }
 
     /** Returns the writes that a rewind of the primary has saved, such as {@code 1:PENDING a:MISSING}. */
     public String recover(Recovery.Mode mode) throws ClusterException, InterruptedException {
-        var writes = new TreeSet<String>();
+        return judge(mode).stream()
+                .map(judged -> judged.write().id() + ":" + judged.state())
+                .sorted()
+                .collect(Collectors.joining(" "));
+    }
+
+    public List<Recovery.Judged> judge(Recovery.Mode mode) throws ClusterException, InterruptedException {
+        var writes = new ArrayList<Recovery.Judged>();
         try (var standby = connectAsSuperuser(STANDBY); var primary = connectAsSuperuser(PRIMARY)) {
             new Recovery(new ServiceId(shop.name), selection(), new Cluster(standby), new Cluster(primary),
-                    Progress.NONE).run(mode, judged -> writes.add(judged.write().id() + ":" + judged.state()));
+                    Progress.NONE).run(mode, writes::add);
         }
-        return String.join(" ", writes);
+        return writes;
     }
 
     private Selection selection() {

@@ -13,8 +13,10 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.Readiness;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.operation.OperationCause;
@@ -50,6 +52,7 @@ import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.KnownFacts;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -64,6 +67,7 @@ import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.state.Table;
+import io.evenkeel.core.testing.SampleReadings;
 import io.evenkeel.core.time.Gaps;
 import io.evenkeel.topology.state.StateJson;
 import io.evenkeel.topology.state.StoredRows;
@@ -124,7 +128,10 @@ class StoredDecisionStateTest {
                 Map.entry("service",
                         new ServiceSituation(
                                 new ServiceStatus(new ServiceId("search"), CLUSTER,
-                                        new ServicePhase.Switching(new ClusterId("standby")), T0, 5),
+                                        new ServicePhase.Switching(new ClusterId("standby")), T0, 5)
+                                        .withMove(new TrafficMove(T0, true))
+                                        .withReadiness(new Readiness(
+                                                List.of(new Readiness.Block(GateName.HOLD, "held")), List.of())),
                                 CLUSTER, T0, false, "inc-1")),
                 Map.entry("standing-order",
                         new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.everything(),
@@ -152,7 +159,8 @@ class StoredDecisionStateTest {
                         new OneTimeOrder("o-1", new Instruction.Approve("inc-1", "search", 7L), Author.verified("ann"),
                                 "yes", T0, T0.plusSeconds(60))),
                 Map.entry("comparison", reading), Map.entry("complete-comparison", reading),
-                Map.entry("compared-side", reading), Map.entry("away", T0), Map.entry("held-data", side),
+                Map.entry("compared-side", reading), Map.entry("baseline", reading), Map.entry("away", T0),
+                Map.entry("held-data", side),
                 Map.entry("partial-comparison", new Comparisons.PartialReadings(T0, T0, side)),
                 Map.entry("absences", new Absences(List.of(new Gaps.Gap(T0, T0.plusSeconds(9))), T0)),
                 Map.entry("queue",
@@ -165,9 +173,13 @@ class StoredDecisionStateTest {
                                 new DefinitionDifference("products", "products: aliases.shop", "present", null, true),
                                 T0)), T0, "a problem")),
                 Map.entry("replication",
-                        new KnownReplication(new ReplicationReading(MOVE.service(), CLUSTER,
-                                ReplicationReading.State.WRITTEN, Duration.ofSeconds(1), "a problem", 2, 3), T0,
-                                "no answer")),
+                        new KnownReplication(
+                                new ReplicationReading(MOVE.service(), CLUSTER, ReplicationReading.State.WRITTEN,
+                                        Duration.ofSeconds(1), "a problem", 2, 3,
+                                        SampleReadings.behind(Duration.ofSeconds(1), T0,
+                                                new ReplicatedData.Flaw(ReplicatedData.Cause.CLOSED, "orders")),
+                                        T0),
+                                T0, "no answer", T0)),
                 Map.entry("last-move", new LastMove(CLUSTER, "a doubt")), Map.entry("lost", T0),
                 Map.entry("write-block", new WriteBlock(MOVE.service(), CLUSTER, "inc-2")),
                 Map.entry("ended-stop", new EndedStop("primary", T0)),

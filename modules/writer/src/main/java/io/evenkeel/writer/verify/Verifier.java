@@ -1,7 +1,7 @@
 package io.evenkeel.writer.verify;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.Tolerance;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.elasticsearch.compare.Difference;
@@ -143,7 +143,7 @@ public final class Verifier {
     List<Finding> consultRecent(List<Difference> differences, long documents)
             throws ClusterException, InterruptedException {
         var ids = idsOf(differences);
-        boolean areMany = Difference.count(differences) > QueueReading.Comparison.tolerated(documents) / 2;
+        boolean areMany = Difference.count(differences) > Tolerance.of(documents) / 2;
         return ids.isEmpty()
                 ? List.of()
                 : explain(differences, topic.findRecent(ids::contains), areMany ? findRejections(ids) : Map.of());

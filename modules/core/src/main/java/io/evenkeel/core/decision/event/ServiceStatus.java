@@ -15,9 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param since the last change of {@code active} or {@code phase}; for a service with a metric, of {@code active}
  * @param marks one for each of its clusters; empty until the rules have decided on them
  * @param rewind null without replicated indices
+ * @param move to the active cluster; null if Evenkeel has not seen it
+ * @param readiness null until the gates have been evaluated
  */
 public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase phase, Instant since, long version,
-        Steering steering, List<Mark> marks, @Nullable RewindPermit rewind) {
+        Steering steering, List<Mark> marks, @Nullable RewindPermit rewind, @Nullable TrafficMove move,
+        @Nullable Readiness readiness) {
     /** DECISION repeats each state every 10 s. An older one means that DECISION or Kafka is down. */
     public static final Duration MAX_AGE = Duration.ofSeconds(25);
 
@@ -27,7 +30,7 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
     }
 
     public ServiceStatus(ServiceId service, ClusterId active, ServicePhase phase, Instant since, long version) {
-        this(service, active, phase, since, version, Steering.ACTIVE, List.of(), null);
+        this(service, active, phase, since, version, Steering.ACTIVE, List.of(), null, null, null);
     }
 
     public static ServiceStatus of(FailoverTransition transition) {
@@ -36,15 +39,23 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
     }
 
     public ServiceStatus with(Steering next) {
-        return new ServiceStatus(service, active, phase, since, version, next, marks, rewind);
+        return new ServiceStatus(service, active, phase, since, version, next, marks, rewind, move, readiness);
     }
 
     public ServiceStatus with(List<Mark> next) {
-        return new ServiceStatus(service, active, phase, since, version, steering, next, rewind);
+        return new ServiceStatus(service, active, phase, since, version, steering, next, rewind, move, readiness);
     }
 
     public ServiceStatus with(@Nullable RewindPermit next) {
-        return new ServiceStatus(service, active, phase, since, version, steering, marks, next);
+        return new ServiceStatus(service, active, phase, since, version, steering, marks, next, move, readiness);
+    }
+
+    public ServiceStatus withMove(@Nullable TrafficMove next) {
+        return new ServiceStatus(service, active, phase, since, version, steering, marks, rewind, next, readiness);
+    }
+
+    public ServiceStatus withReadiness(Readiness next) {
+        return new ServiceStatus(service, active, phase, since, version, steering, marks, rewind, move, next);
     }
 
     public Optional<Mark> mark(ClusterId cluster) {

@@ -9,22 +9,18 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.Set;
 
 /** Does the cluster that gets the traffic have the data, and does it take writes? */
 final class DataGates {
-
-    private static final Set<ClusterState> OUTAGES =
-            Set.of(ClusterState.FAILED, ClusterState.QUORUM_LOST, ClusterState.OVERLOADED);
 
     private DataGates() {}
 
     static GateAnswer catchUp(GateContext.Move move) {
         var comparisons = move.state().comparisons();
         var doubts = comparisons.doubts(move.service(), move.to());
-        // A person has the time to repair a few documents first. A failover has not.
-        var verdict = leavesFailedPrimary(move)
-                ? comparisons.judgeSurvivor(move.service(), move.to(), writtenUntil(move), move.now())
+        // While the old cluster still serves, an operator has the time to repair a few documents first.
+        var verdict = move.source().state() == ClusterState.FAILED
+                ? comparisons.judgeSurvivor(move.service(), move.to(), move.now())
                 : isFailover(move) ? doubts.cautiously(verdict(move)) : doubts.strictly(verdict(move));
         if (verdict.allowsMove()) {
             return GateAnswer.yes(GateName.CATCH_UP, verdict.detail());
@@ -39,8 +35,8 @@ final class DataGates {
 
     /** A cluster in an outage cannot be read, so the last comparison before the outage still counts. */
     private static Instant writtenUntil(GateContext.Move move) {
-        if (!OUTAGES.contains(move.state().cluster(move.from()).state())) {
-            return move.now();
+        if (move.source().state() != ClusterState.OVERLOADED) {
+            return move.state().comparisons().absentSince(move.from()).orElse(move.now());
         }
         return move.state()
                 .faults()
@@ -65,7 +61,7 @@ final class DataGates {
     }
 
     static boolean leavesFailedPrimary(GateContext.Move move) {
-        return isFailover(move) && move.state().cluster(move.from()).state() == ClusterState.FAILED;
+        return isFailover(move) && move.source().state() == ClusterState.FAILED;
     }
 
     private static boolean isFailover(GateContext.Move move) {

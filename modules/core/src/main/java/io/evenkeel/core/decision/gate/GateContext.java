@@ -100,6 +100,11 @@ public sealed interface GateContext {
 
         ClusterId from();
 
+        /** The cluster that the traffic would leave. */
+        default ClusterSituation source() {
+            return state().cluster(from());
+        }
+
         @Override
         default List<String> armingNames() {
             return List.of(service().id().value(), from().value());
@@ -243,9 +248,17 @@ public sealed interface GateContext {
         }
     }
 
-    /** May this service's traffic leave the cluster that has failed? */
-    record Failover(DecisionState state, DecisionPolicy policy, Fault fault, Service service, Instant now)
-            implements Automatic, Move {
+    /**
+     * May this service's traffic leave the cluster that has failed?
+     *
+     * @param cluster as it is, or as it is assumed to be
+     */
+    record Failover(DecisionState state, DecisionPolicy policy, Fault fault, Service service, ClusterSituation cluster,
+            Instant now) implements Automatic, Move {
+        @Override
+        public ClusterSituation source() {
+            return cluster;
+        }
 
         @Override
         public ClusterId from() {

@@ -77,7 +77,7 @@ public final class Gates {
         return ModeGates.armedForOrder(context).isYes();
     }
 
-    /** What the gate catch-up knows about the cluster that would get the traffic. */
+    /** Whether the cluster that would get the traffic has caught up, by the strict rule of a planned switch. */
     public static DataVerdict data(GateContext.Move move) {
         return DataGates.verdict(move);
     }

@@ -15,15 +15,16 @@ import org.jspecify.annotations.Nullable;
 public record Absences(List<Gaps.Gap> ended, @Nullable Instant since) {
 
     static final Absences NONE = new Absences(List.of(), null);
-    private static final int KEPT = 10;
+    private static final int KEPT = 30;
 
     public Absences {
         ended = List.copyOf(ended.subList(Math.max(0, ended.size() - KEPT), ended.size()));
     }
 
+    /** An absence begins with the first failed probe, because HEALTH needs some time to confirm it. */
     Absences after(ClusterTransition transition) {
         if (transition.to().acceptsNoWrites()) {
-            return since == null ? new Absences(ended, transition.at()) : this;
+            return since == null ? new Absences(ended, transition.firstFailureAt()) : this;
         }
         return since == null ? this : new Absences(upTo(transition.at()).periods(), null);
     }

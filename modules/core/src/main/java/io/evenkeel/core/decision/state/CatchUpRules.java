@@ -12,8 +12,10 @@ import io.evenkeel.core.time.Gaps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +50,7 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
         if (!verdict.allowsMove()) {
             return Optional.empty();
         }
-        if (partial != null && isFresh(complete.at(), partial.first(), UNCOMPARED)
-                && isFresh(partial.last(), upTo, direct.maxAge())) {
+        if (partial != null && hasFollowed(complete, partial)) {
             return Optional.of(compare(partial.seen()::index, own, own));
         }
         return hasKeptUp(complete, own)
@@ -59,27 +60,56 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
     }
 
     /**
-     * Whether the target was 99 % complete in the hour before the source stopped, and is so now.
+     * What the target lacks of the external indices. It is empty if the readings are too old.
      *
      * @param original the newest complete reading of the source. The target may have been down at that time
      */
-    boolean isNearlyComplete(Reading complete, Reading original, Reading own) {
-        return isFresh(complete.at(), upTo, KnownQueue.COMPARISON_COUNTS)
-                && isFresh(original.at(), upTo, direct.maxAge()) && hasNearlyAll(complete, complete)
-                && hasNearlyAll(original, own);
+    List<DataFact> findFacts(Reading complete, Reading original, @Nullable PartialReadings partial, Reading own) {
+        Function<String, IndexData> now = name -> index(own, target, name);
+        if (isFresh(original.at(), upTo, direct.maxAge())) {
+            return findFacts(name -> index(original, source, name), original.at(), now);
+        }
+        // What the target lacked at the last comparison is still missing, unless it has arrived since.
+        var earlier = findFacts(name -> index(original, source, name), original.at(),
+                name -> now.apply(name).hasLessThan(index(complete, target, name))
+                        ? index(complete, target, name)
+                        : now.apply(name));
+        if (partial != null && hasFollowed(complete, partial)) {
+            return Stream.concat(earlier.stream(), findFacts(partial.seen()::index, partial.last(), now).stream())
+                    .toList();
+        }
+        return hasKeptUp(complete, own) ? earlier : List.of();
     }
 
-    private boolean hasNearlyAll(Reading original, Reading copy) {
-        return direct.entries()
-                .stream()
-                .allMatch(entry -> hasNearlyAll(entry, index(original, source, entry.name()),
-                        index(copy, target, entry.name())));
+    private List<DataFact> findFacts(Function<String, IndexData> originals, Instant readAt,
+            Function<String, IndexData> copies) {
+        var facts = new ArrayList<DataFact>();
+        for (var entry : direct.entries().stream().filter(entry -> !entry.isReplicated()).toList()) {
+            var original = originals.apply(entry.name());
+            var copy = copies.apply(entry.name());
+            String behind = target + " is behind " + source + ": "
+                    + copy.describeLoss(original).orElseGet(() -> copy.describeAmount(original));
+            var lag = copy.findOverdue(original, entry.maxLag(), readAt)
+                    .map(period -> absences.between(period.from(), period.to()))
+                    .orElse(entry.maxLag());
+            facts.add(new DataFact.Lag(lag, entry.maxLag(),
+                    lag.compareTo(entry.maxLag()) > 0
+                            ? behind
+                            : target + " is at most " + Durations.text(entry.maxLag()) + " behind " + source));
+            long missing = original.due().count() - copy.all().count();
+            if (missing > 0) {
+                facts.add(new DataFact.Missing(missing, original.due().count(), behind));
+            } else if (copy.all().count() == 0 && original.all().count() > 0) {
+                // Documents that are updated all the time are never due, so these may be old.
+                facts.add(new DataFact.Unknown(behind));
+            }
+        }
+        return facts;
     }
 
-    private static boolean hasNearlyAll(DirectIndex entry, IndexData original, IndexData copy) {
-        return entry.isReplicated()
-                ? copy.describeLossOfDue(original).isEmpty()
-                : copy.hasNearlyAllOf(original, entry.maxLag());
+    /** Whether the remaining shards of the source were read from soon after the complete comparison until its end. */
+    private boolean hasFollowed(Reading complete, PartialReadings partial) {
+        return isFresh(complete.at(), partial.first(), UNCOMPARED) && isFresh(partial.last(), upTo, direct.maxAge());
     }
 
     private boolean isFresh(Instant readAt, Instant at, Duration maxAge) {
@@ -106,7 +136,7 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
             // The target may have lost an index since the source died.
             var now = index(own, target, name);
             (entry.isReplicated()
-                    ? now.describeLossOfDue(original)
+                    ? now.describeLoss(original).filter(_ -> !now.exists() || original.due().count() > 0)
                     : now.describeLoss(original)
                             .or(() -> index(copy, target, name).describeLag(original, entry.maxLag())))
                     .ifPresent(lags::add);

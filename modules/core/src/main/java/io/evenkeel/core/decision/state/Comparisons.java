@@ -3,6 +3,7 @@ package io.evenkeel.core.decision.state;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.DirectIndices;
@@ -11,10 +12,12 @@ import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
+import io.evenkeel.core.time.Gaps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +25,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,11 @@ public final class Comparisons {
     private final Table<Reading> newest;
     private final Table<Reading> complete;
     private final Table<Reading> bySide;
+    /**
+     * By {@code source@cluster}: the first complete reading since a writer last checked the replicated indices there,
+     * or the last one before an outage that no writer has checked.
+     */
+    private final Table<Reading> baseline;
     /** By {@code source@cluster}, until that cluster is read completely again. */
     private final Table<PartialReadings> partial;
     /** By {@code source@cluster}: each index as it was read last, or before it was lost. */
@@ -91,6 +98,7 @@ public final class Comparisons {
         newest = tables.table("comparison", Reading.class);
         complete = tables.table("complete-comparison", Reading.class);
         bySide = tables.table("compared-side", Reading.class);
+        baseline = tables.table("baseline", Reading.class);
         partial = tables.table("partial-comparison", PartialReadings.class);
         held = tables.table("held-data", Side.class);
         lostAt = tables.table("lost", Instant.class);
@@ -135,7 +143,19 @@ public final class Comparisons {
             partial.remove(key);
             bySide.put(key, reading);
             hold(key, side, reading);
+            advanceBaseline(key, side.cluster(), reading);
         }
+    }
+
+    private void advanceBaseline(String key, ClusterId cluster, Reading reading) {
+        var known = baseline.get(key);
+        var away = awayAt.get(cluster.value());
+        Optional.ofNullable(replications.get(reading.comparison().service() + "/" + cluster))
+                .flatMap(KnownReplication::data)
+                .map(ReplicatedData::checkedAt)
+                .filter(checkedAt -> known == null
+                        || (!known.at().isAfter(checkedAt) && (away == null || away.isBefore(checkedAt))))
+                .ifPresent(_ -> baseline.put(key, reading));
     }
 
     /** If both clusters have had much less for an hour, a person has deleted these documents on purpose. */
@@ -184,7 +204,17 @@ public final class Comparisons {
         String key = reading.service() + "/" + reading.cluster();
         var known = replications.get(key);
         replications.put(key,
-                known == null ? new KnownReplication(reading, receivedAt, null) : known.after(reading, receivedAt));
+                known == null
+                        ? new KnownReplication(reading, receivedAt, null, null)
+                        : known.after(reading, receivedAt));
+    }
+
+    /** @param left the cluster that has had the traffic until this move */
+    public void noteMove(Service service, ClusterId left, TrafficMove move) {
+        if (!service.replicated().isEmpty()) {
+            long saved = replication(service, left).map(known -> known.reading().unreplicated()).orElse(0L);
+            replications.put(service.id() + "/" + left, KnownReplication.leftBy(move, service, left, saved));
+        }
     }
 
     /** Into this cluster. Empty if it was never read, or the service has no replicated index. */
@@ -235,30 +265,31 @@ public final class Comparisons {
         return Objects.requireNonNullElse(absences.get(cluster.value()), Absences.NONE);
     }
 
+    /** Since when the cluster takes no writes; empty if it does. */
+    public Optional<Instant> absentSince(ClusterId cluster) {
+        return Optional.ofNullable(absences(cluster).since());
+    }
+
+    /** The periods in which the other cluster took no writes that this one could lack. */
+    Gaps sourceAbsences(Service service, ClusterId target, Instant now) {
+        return absences(service.other(target)).upTo(now);
+    }
+
     /** Judges a cluster while the other one takes writes. */
     public DataVerdict judge(Service service, ClusterId target, Instant now) {
         return judge(service, target, now, now);
     }
 
     /**
-     * Judges whether a cluster has the data of the other one. It tolerates some wrong documents: see {@link Doubts}.
+     * Judges whether a cluster has the data of another one that has not FAILED. It tolerates some wrong documents: see
+     * {@link Doubts}.
      *
      * @param upTo until when the other one took writes: now, or the beginning of its outage
      */
     public DataVerdict judge(Service service, ClusterId target, Instant upTo, Instant now) {
-        return judge(service, target, upTo, now, DirectRules::judge);
-    }
-
-    /** As {@link #judge}, for a failover from a cluster that has FAILED. It accepts more in direct indices. */
-    public DataVerdict judgeSurvivor(Service service, ClusterId target, Instant upTo, Instant now) {
-        return judge(service, target, upTo, now, DirectRules::judgeSurvivor);
-    }
-
-    private DataVerdict judge(Service service, ClusterId target, Instant upTo, Instant now,
-            BiFunction<DirectRules, Instant, DataVerdict> rule) {
         var verdicts = new ArrayList<DataVerdict>();
         if (service.direct() != null) {
-            verdicts.add(median(service, source -> rule.apply(rules(source, service, target), upTo), BEST_FIRST)
+            verdicts.add(median(service, source -> rules(source, service, target).judge(upTo), BEST_FIRST)
                     .orElseGet(() -> new DataVerdict.Unknown("the data of " + target + " was never compared")));
         }
         service.replicated()
@@ -268,14 +299,72 @@ public final class Comparisons {
                 .ifPresent(maxLag -> verdicts.add(replication(service, target).map(known -> known.judge(maxLag, upTo))
                         .orElseGet(() -> new DataVerdict.Unknown(
                                 "the replication into " + target + " was never checked"))));
-        for (var queue : service.queues()) {
-            verdicts.add(queue(target, queue.index())
-                    .map(known -> known.judge(queue, awayAt.get(target.value()), upTo, now))
-                    .orElseGet(() -> new DataVerdict.Unknown(target + "/" + queue.index() + " was never checked")));
+        if (!service.queues().isEmpty()) {
+            verdicts.add(SurvivorRule.judge(queueFacts(service, target, now)));
         }
-        return verdicts.isEmpty()
-                ? new DataVerdict.NotChecked("data not checked, because " + service.id() + " has checkData: false")
-                : DataVerdict.worst(verdicts);
+        return service.checksData() ? DataVerdict.worst(verdicts) : notChecked(service);
+    }
+
+    private static DataVerdict notChecked(Service service) {
+        return new DataVerdict.NotChecked("data not checked, because " + service.id() + " has checkData: false");
+    }
+
+    /** Judges whether a cluster could take over if the other one were FAILED. See {@link SurvivorRule}. */
+    public DataVerdict judgeSurvivor(Service service, ClusterId target, Instant now) {
+        var facts = Stream.of(agentFacts(service, target, now), replicationFacts(service, target, now),
+                queueFacts(service, target, now));
+        return service.checksData() ? SurvivorRule.judge(facts.flatMap(List::stream).toList()) : notChecked(service);
+    }
+
+    /** What a writer has found that rules out a failover, and that is no mere lag. */
+    Optional<String> describeDamage(Service service, ClusterId target, Instant now) {
+        return SurvivorRule.findDamage(queueFacts(service, target, now))
+                .or(() -> SurvivorRule.findDamage(replicationFacts(service, target, now)));
+    }
+
+    private List<DataFact> queueFacts(Service service, ClusterId target, Instant now) {
+        return service.queues()
+                .stream()
+                .map(queue -> queue(target, queue.index())
+                        .map(known -> known.facts(queue, awayAt.get(target.value()), now))
+                        .orElseGet(() -> unknown(target + "/" + queue.index() + " was never checked")))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<DataFact> replicationFacts(Service service, ClusterId target, Instant now) {
+        return service.replicated().isEmpty()
+                ? List.of()
+                : replication(service, target)
+                        .map(known -> known.facts(service, sourceAbsences(service, target, now), now))
+                        .orElseGet(() -> unknown("the replication into " + target + " was never checked"));
+    }
+
+    /** The facts of the vantage point whose verdict is the median. */
+    private List<DataFact> agentFacts(Service service, ClusterId target, Instant now) {
+        if (service.direct() == null) {
+            return List.of();
+        }
+        return median(service, source -> agentFacts(source, service, target, now),
+                Comparator.comparing(SurvivorRule::judge, BEST_FIRST))
+                .orElseGet(() -> unknown("the data of " + target + " was never compared"));
+    }
+
+    private List<DataFact> agentFacts(String source, Service service, ClusterId target, Instant now) {
+        var rules = rules(source, service, target);
+        var facts = new ArrayList<DataFact>();
+        rules.findBlindSpot().ifPresent(facts::add);
+        if (!rules.direct().entries().equals(service.replicated())) {
+            facts.addAll(rules.findExternalFacts(now));
+        }
+        replication(service, target).flatMap(KnownReplication::data)
+                .map(data -> rules.findReplicatedFacts(data.checkedAt(), baseline.get(source + "@" + target)))
+                .ifPresent(facts::addAll);
+        return facts;
+    }
+
+    private static List<DataFact> unknown(String detail) {
+        return List.of(new DataFact.Unknown(detail));
     }
 
     /** When the oldest of the checks began that {@link #judge} uses; empty if there is none. */
@@ -304,7 +393,8 @@ public final class Comparisons {
         return side(source, cluster).stream()
                 .flatMap(copy -> copy.indices().stream())
                 .filter(index -> direct.names().contains(index.name()))
-                .flatMap(index -> index.describeLossOfDue(original.map(side -> side.index(index.name())).orElse(index))
+                .flatMap(index -> original.map(side -> index.describeLossOfDue(side.index(index.name())))
+                        .orElseGet(() -> index.describeLoss(index))
                         .stream())
                 .findFirst()
                 .map(loss -> cluster + " lacks data: " + loss);
@@ -354,7 +444,7 @@ public final class Comparisons {
                                 Comparator.<Boolean>reverseOrder()).orElse(false));
     }
 
-    /** What only {@link #judgeSurvivor} accepts in the direct indices. */
+    /** What the agents' last comparison has found, although {@link #judgeSurvivor} may accept it. */
     Optional<String> describeDirectDoubt(Service service, ClusterId cluster) {
         return median(service, source -> rules(source, service, cluster).describeDoubt(),
                 Comparator.comparing(Optional::isPresent)).flatMap(doubt -> doubt);

@@ -35,6 +35,6 @@ public sealed interface DataVerdict {
     }
 
     private static String join(List<DataVerdict> verdicts) {
-        return verdicts.stream().map(DataVerdict::detail).collect(Collectors.joining("; "));
+        return verdicts.stream().map(DataVerdict::detail).distinct().collect(Collectors.joining("; "));
     }
 }

@@ -3,14 +3,18 @@ package io.evenkeel.core.decision.state;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.state.Comparisons.PartialReadings;
 import io.evenkeel.core.decision.state.Comparisons.Reading;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.text.Times;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading complete, ClusterReadings source,
         ClusterReadings target) {
+    /** Longer than a takeover by another writer. */
+    private static final Duration WRITER_SILENT_AFTER = Duration.ofSeconds(30);
 
     /**
      * @param whole the newest reading of all its shards
@@ -46,19 +52,81 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
                 .orElseGet(() -> unknown("was last compared at " + Times.minute(complete.at(), upTo)));
     }
 
-    /** The source is dead. So a few missing documents are accepted, and so is an outage that has kept all shards. */
-    DataVerdict judgeSurvivor(Instant upTo) {
-        var verdict = judge(upTo);
-        var original = source.whole();
-        var own = target.whole();
-        if (verdict.allowsMove() || complete == null || original == null || own == null || !covers(complete, source)
-                || !covers(complete, target) || !hasSameShards(complete, own)) {
-            return verdict;
+    /** What the target lacks of the external indices. */
+    List<DataFact> findExternalFacts(Instant now) {
+        if (complete == null || !covers(complete, source) || !covers(complete, target)) {
+            return List.of(new DataFact.Unknown(describeUnknown("was never compared")));
         }
-        return catchUp(upTo).isNearlyComplete(complete, original, own)
-                ? new DataVerdict.CaughtUp(
-                        target.cluster() + " has at least 99 % of the documents, although " + verdict.detail())
-                : verdict;
+        var own = requireNonNull(target.whole());
+        if (target.wasAwaySince(complete) && !hasSameShards(complete, own)) {
+            return List.of(new DataFact.Unknown(describeUnknown("was not compared since its outage")));
+        }
+        var facts = catchUp(now).findFacts(complete, requireNonNull(source.whole()), source.partial(), own);
+        return facts.isEmpty()
+                ? List.of(new DataFact.Unknown(
+                        describeUnknown("was last compared at " + Times.minute(complete.at(), now))))
+                : facts;
+    }
+
+    /** What makes the amount unknown for indices of any kind. */
+    Optional<DataFact> findBlindSpot() {
+        if (target.partial() != null) {
+            return Optional.of(new DataFact.Unknown("shards of " + target.cluster() + " cannot be read"));
+        }
+        // A mistyped name must not pass as an index that lacks nothing.
+        boolean findsNothing = complete != null && covers(complete, source)
+                && Stream.of(source, target)
+                        .flatMap(cluster -> newestSide(cluster).stream())
+                        .flatMap(side -> side.indices().stream())
+                        .noneMatch(IndexData::exists);
+        return Optional.<DataFact>of(new DataFact.Unknown("no cluster has " + String.join(" or ", direct.names())))
+                .filter(_ -> findsNothing);
+    }
+
+    /**
+     * What the agents add to the writer's report about the replicated indices. They notice an emptied index. While no
+     * writer checks the target, nothing should change there, so they also notice other shards and fewer documents.
+     *
+     * @param checkedAt when a writer last checked the target
+     * @param baseline the first reading of the target since then, or the last one before its outage
+     */
+    List<DataFact> findReplicatedFacts(Instant checkedAt, @Nullable Reading baseline) {
+        var own = target.whole();
+        boolean wasAway = target.awayAt() != null && checkedAt.isBefore(target.awayAt());
+        if (wasAway && (own == null || baseline == null || !hasSameShards(baseline, own))) {
+            return List.of(new DataFact.Unknown(describeUnknown("was not checked since its outage")));
+        }
+        if (own == null || baseline == null) {
+            return List.of();
+        }
+        boolean isUnchecked = wasAway || own.at().isAfter(checkedAt.plus(WRITER_SILENT_AFTER));
+        if (isUnchecked && target.partial() == null && !hasSameShards(baseline, own)) {
+            return List.of(new DataFact.OtherHistory(target.cluster() + " has other shards than at its last check"));
+        }
+        return direct.entries()
+                .stream()
+                .filter(DirectIndex::isReplicated)
+                .flatMap(entry -> findLoss(entry.name(), isUnchecked ? baseline : own).stream())
+                .toList();
+    }
+
+    /** @param before a reading of the target. It should still have those documents, if the source has as many */
+    private Optional<DataFact> findLoss(String name, Reading before) {
+        var original = newestSide(source).map(side -> side.index(name)).orElse(IndexData.missing(name));
+        var copy = newestSide(target).orElseThrow().index(name);
+        long due = original.due().count();
+        long expected = copy.all().count() == 0
+                ? due
+                : Math.min(due, side(before, target).orElseThrow().index(name).all().count());
+        return Optional
+                .<DataFact>of(new DataFact.Missing(expected - copy.all().count(), expected,
+                        target.cluster() + " lacks data: "
+                                + copy.describeLoss(original).orElse(copy.describeAmount(original))))
+                .filter(_ -> copy.all().count() < expected);
+    }
+
+    private static Optional<Side> newestSide(ClusterReadings cluster) {
+        return Optional.ofNullable(cluster.whole()).flatMap(reading -> side(reading, cluster));
     }
 
     private boolean hasSameShards(Reading before, Reading now) {
@@ -99,8 +167,11 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
     }
 
     private DataVerdict unknown(String why) {
+        return new DataVerdict.Unknown(describeUnknown(why));
+    }
+
+    private String describeUnknown(String why) {
         String problem = newest.comparison().problem();
-        return new DataVerdict.Unknown(
-                "the data of " + target.cluster() + " " + why + (problem == null ? "" : " (" + problem + ")"));
+        return "the data of " + target.cluster() + " " + why + (problem == null ? "" : " (" + problem + ")");
     }
 }

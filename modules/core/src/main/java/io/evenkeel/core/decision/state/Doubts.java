@@ -3,15 +3,17 @@ package io.evenkeel.core.decision.state;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.DefinitionDifference;
+import io.evenkeel.core.facts.ReplicatedData;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * What is wrong in a cluster, apart from its lag. The more choice Evenkeel has, the less it accepts:
  *
  * <pre>
- *                                         failover from FAILED   other failover   switch or failback
+ *                                         move from FAILED       other failover   other move
  * it lacks more than 1 % of an index      blocks                 blocks           blocks
  * more than 1 % differ in any way         passes                 blocks           blocks
  * an alias is missing, or a type differs  passes                 blocks           blocks
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
  */
 public record Doubts(Comparisons comparisons, Service service, ClusterId cluster) {
 
-    /** The verdict for a switch or a failback. */
+    /** The verdict for a switch or a failback from a cluster that has not FAILED. */
     public DataVerdict strictly(DataVerdict verdict) {
         return blocking(verdict,
                 Stream.concat(
@@ -43,11 +45,22 @@ public record Doubts(Comparisons comparisons, Service service, ClusterId cluster
     }
 
     /** The first reason why searches must not fall back to the cluster. */
-    public Optional<String> describeDamage() {
-        return queues().flatMap(known -> known.describeIncomplete().stream())
-                .findFirst()
-                .or(() -> replication().flatMap(KnownReplication::describeDivergence))
-                .or(this::describeBrokenSearches);
+    public Optional<String> describeDamage(Instant now) {
+        return comparisons.describeDamage(service, cluster, now).or(this::describeBrokenSearches);
+    }
+
+    /**
+     * Says so if deletes have been pending for longer than {@code maxLag}. Searches would still find those documents.
+     */
+    public Optional<String> describeOverdueDeletes(Instant now) {
+        return findBehind(ReplicatedData.Lag::deletesAsOf, now).filter(behind -> behind.excess().isPositive())
+                .map(behind -> "the deletes of " + cluster + " are " + behind.lag().toSeconds() + " s behind, "
+                        + behind.maxLag().toSeconds() + " s allowed");
+    }
+
+    private Optional<KnownReplication.Behind> findBehind(Function<ReplicatedData.Lag, Instant> asOf, Instant now) {
+        return replication().flatMap(
+                known -> known.findWorst(service, asOf, comparisons.sourceAbsences(service, cluster, now), now));
     }
 
     /** The first missing alias or other field type that has outlasted its grace period. */
@@ -74,14 +87,17 @@ public record Doubts(Comparisons comparisons, Service service, ClusterId cluster
         return Stream
                 .of(queues().flatMap(known -> known.describeWrong().stream()),
                         queues().flatMap(known -> known.describeOldComparison(now).stream()).limit(1), direct,
-                        definitions, replication().flatMap(KnownReplication::describeRejected).stream())
+                        definitions, replication().stream().flatMap(KnownReplication::describeFlaws))
                 .flatMap(part -> part);
     }
 
     /** For the same page. Replication is asynchronous, so the last writes are only in the other cluster. */
-    public Optional<String> describeUnreplicated(Instant failedAt) {
-        return replication().flatMap(known -> known.lag(failedAt))
-                .map(lag -> cluster + " may lack the last " + Math.max(1, lag.toSeconds()) + " s of direct writes");
+    public Optional<String> describeUnreplicated(Instant now) {
+        long deletes =
+                findBehind(ReplicatedData.Lag::deletesAsOf, now).map(behind -> behind.lag().toSeconds()).orElse(0L);
+        return findBehind(ReplicatedData.Lag::writesAsOf, now).map(behind -> Math.max(1, behind.lag().toSeconds()))
+                .map(writes -> cluster + " may lack the last " + writes + " s of direct writes"
+                        + (deletes > writes ? ", and the last " + deletes + " s of deletes" : ""));
     }
 
     private Optional<KnownReplication> replication() {

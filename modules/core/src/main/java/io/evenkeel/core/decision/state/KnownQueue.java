@@ -10,8 +10,9 @@ import io.evenkeel.core.text.Plural;
 import io.evenkeel.core.text.Times;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +24,6 @@ public record KnownQueue(QueueReading reading, Instant at) {
 
     /** An older comparison raises an alert, while the next limit is still far. */
     private static final Duration COMPARISON_IS_OLD = Duration.ofMinutes(30);
-    /** A comparison from longer before an outage no longer excuses more than 1 % of surplus documents. */
-    static final Duration COMPARISON_COUNTS = Duration.ofHours(1);
 
     /** The age of the oldest write that was not applied, in whole seconds; empty if Kafka could not be read. */
     public Optional<Duration> lag() {
@@ -48,30 +47,20 @@ public record KnownQueue(QueueReading reading, Instant at) {
                 .map(wrong -> name() + ": " + wrong);
     }
 
-    /** Says so if the cluster lacks too many documents even for a failover from a dead one. */
-    Optional<String> describeIncomplete() {
-        return describeTooMany(found -> !found.isComplete());
-    }
-
+    /** Says so if more than 1 % of the documents differ in any way. */
     Optional<String> describeManyWrong() {
-        return describeTooMany(found -> !found.isNearlyEqual());
-    }
-
-    private Optional<String> describeTooMany(Predicate<QueueReading.Comparison> areTooMany) {
         return Optional.ofNullable(reading.comparison())
-                .filter(areTooMany)
+                .filter(found -> !found.isNearlyEqual())
                 .flatMap(_ -> describeWrong())
                 .map(wrong -> wrong + ", 1 % allowed" + howToRepair());
     }
 
     /** Says so if the writer has not compared the index for long. */
     public Optional<String> describeOldComparison(Instant now) {
-        return comparedBefore(now.minus(COMPARISON_IS_OLD))
+        return Optional.ofNullable(reading.comparison())
+                .map(QueueReading.Comparison::comparedAt)
+                .filter(now.minus(COMPARISON_IS_OLD)::isAfter)
                 .map(time -> reading.index() + " was last compared at " + Times.minute(time, now));
-    }
-
-    private Optional<Instant> comparedBefore(Instant time) {
-        return Optional.ofNullable(reading.comparison()).map(QueueReading.Comparison::comparedAt).filter(time::isAfter);
     }
 
     String howToRepair() {
@@ -97,34 +86,38 @@ public record KnownQueue(QueueReading reading, Instant at) {
                 reading.needsRestore(), reading.problem(), reading.comparison());
     }
 
-    /**
-     * @param awayAt when the last outage of the cluster began or ended; null if it had none
-     * @param upTo until when the other cluster took writes
-     */
-    DataVerdict judge(WriteQueue queue, @Nullable Instant awayAt, Instant upTo, Instant now) {
+    /** @param awayAt when the last outage of the cluster began or ended; null if it had none */
+    List<DataFact> facts(WriteQueue queue, @Nullable Instant awayAt, Instant now) {
+        return describeLoss().<List<DataFact>>map(loss -> List.of(new DataFact.OtherHistory(loss)))
+                .orElseGet(
+                        () -> Stream.concat(Stream.of(findLag(queue, awayAt, now)), findMissing().stream()).toList());
+    }
+
+    private DataFact findLag(WriteQueue queue, @Nullable Instant awayAt, Instant now) {
         var backlog = reading.backlog();
-        var damage = describeLoss().or(this::describeIncomplete)
-                .or(() -> comparedBefore(upTo.minus(COMPARISON_COUNTS)).flatMap(_ -> describeManyWrong()));
-        if (damage.isPresent()) {
-            return new DataVerdict.Behind(damage.get());
-        }
         if (backlog == null || reading.problem() != null) {
-            return new DataVerdict.Unknown(name() + " cannot be checked: " + reading.problem());
+            return new DataFact.Unknown(name() + " cannot be checked: " + reading.problem());
         }
         if (awayAt != null && at.isBefore(awayAt)) {
-            return new DataVerdict.Unknown(name() + " was not checked since the outage of " + reading.cluster());
+            return new DataFact.Unknown(name() + " was not checked since the outage of " + reading.cluster());
         }
         if (isOutdated(queue, now)) {
-            return new DataVerdict.Unknown(name() + " was last checked at " + Times.minute(at, now));
+            return new DataFact.Unknown(name() + " was last checked at " + Times.minute(at, now));
         }
         var lag = ownLag().orElseThrow();
         String shared = backlog.sharedSeconds() == 0
                 ? ""
                 : " (not counting " + backlog.sharedSeconds() + " s that both clusters are behind)";
-        String detail = name() + " is " + Plural.of(backlog.writes(), "write") + " and " + lag.toSeconds()
-                + " s behind, " + queue.maxLag().toSeconds() + " s allowed" + shared
-                + describeWrong().map("; "::concat).orElse("");
-        return lag.compareTo(queue.maxLag()) > 0 ? new DataVerdict.Behind(detail) : new DataVerdict.CaughtUp(detail);
+        return new DataFact.Lag(lag, queue.maxLag(), name() + " is " + Plural.of(backlog.writes(), "write") + " and "
+                + lag.toSeconds() + " s behind, " + queue.maxLag().toSeconds() + " s allowed" + shared);
+    }
+
+    private Optional<DataFact> findMissing() {
+        var found = reading.comparison();
+        return found == null
+                ? Optional.empty()
+                : describeWrong().map(wrong -> new DataFact.Missing(found.lacking(), found.coverage().covered(),
+                        found.isComplete() ? wrong : wrong + ", 1 % allowed" + howToRepair()));
     }
 
     private String name() {

@@ -1,10 +1,21 @@
 package io.evenkeel.core.decision.state;
 
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.TrafficMove;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.text.Counts;
+import io.evenkeel.core.time.Gaps;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,21 +23,126 @@ import org.jspecify.annotations.Nullable;
  *
  * @param at when it was received
  * @param failure why a later one has failed; null if none has
+ * @param leftAt when the traffic left the cluster; null once a writer has reported since. Earlier reports no longer
+ *     hold
  */
-public record KnownReplication(ReplicationReading reading, Instant at, @Nullable String failure) {
+public record KnownReplication(ReplicationReading reading, Instant at, @Nullable String failure,
+        @Nullable Instant leftAt) {
+    /** A large batch or a slow cluster must not make a sync look stuck. */
+    private static final Duration PROGRESS_WITHIN = Duration.ofMinutes(5);
+
+    /** What is known of the cluster that the traffic has just left, until a writer reports about it. */
+    static KnownReplication leftBy(TrafficMove move, Service service, ClusterId cluster, long unreplicated) {
+        return new KnownReplication(new ReplicationReading(service.id(), cluster, ReplicationReading.State.REWINDING,
+                null, null, 0, unreplicated, ReplicatedData.leftBy(move, service), move.at()), move.at(), null,
+                move.at());
+    }
 
     /** A reading that has failed proves nothing. The lag of the last one keeps growing. */
     KnownReplication after(ReplicationReading next, Instant now) {
-        return next.state() == ReplicationReading.State.UNKNOWN && reading.state() != next.state()
-                ? new KnownReplication(reading, at, next.problem())
-                : new KnownReplication(next, now, null);
+        if (next.state() == ReplicationReading.State.UNKNOWN && reading.state() != next.state()) {
+            return new KnownReplication(reading, at, next.problem(), leftAt);
+        }
+        var known = new KnownReplication(next, now, null, null);
+        boolean isFromBeforeMove =
+                leftAt != null && known.data().filter(data -> data.checkedAt().isAfter(leftAt)).isEmpty();
+        return isFromBeforeMove
+                ? new KnownReplication(reading.withUnreplicated(next.unreplicated()), at, null, leftAt)
+                : known;
     }
 
-    /** How old the oldest write that the cluster may lack was at that time. Empty until it has caught up. */
+    /** On the clock of the rules. Empty if no writer has reported. */
+    Optional<ReplicatedData> data() {
+        return Optional.ofNullable(reading.data()).map(data -> data.plus(Duration.between(reading.readAt(), at)));
+    }
+
+    /** Whether documents are rejected, or another program has deleted or overwritten some. */
+    public boolean lacksDocuments() {
+        return data().stream().flatMap(data -> data.flaws().stream()).anyMatch(flaw -> flaw.missing() > 0);
+    }
+
+    /** Whether an initial sync or a rewind is making progress. */
+    public boolean isSyncing(Instant now) {
+        return data().map(ReplicatedData::progressAt).filter(now.minus(PROGRESS_WITHIN)::isBefore).isPresent();
+    }
+
+    /** @param absences of the source */
+    List<DataFact> facts(Service service, Gaps absences, Instant now) {
+        var data = data().orElse(null);
+        if (data == null) {
+            return List.of(new DataFact.Unknown(name() + " cannot be checked" + why()));
+        }
+        return Stream
+                .concat(data.flaws().stream().map(this::toFact),
+                        findWorst(service, ReplicatedData.Lag::writesAsOf, absences, now).map(this::describeLag)
+                                .stream())
+                .toList();
+    }
+
+    private DataFact describeLag(Behind behind) {
+        return new DataFact.Lag(behind.lag(), behind.maxLag(), describeLag(behind.lag(), behind.maxLag()));
+    }
+
+    private DataFact toFact(ReplicatedData.Flaw flaw) {
+        String copy = reading.cluster() + (flaw.index() == null ? "" : "/" + flaw.index());
+        String amount = Counts.exact(flaw.missing()) + " of " + Counts.exact(flaw.documents(), "document");
+        return switch (flaw.cause()) {
+            case INITIAL_SYNC -> new DataFact.OtherHistory(copy + " is in its initial sync" + why());
+            case NEEDS_REWIND -> new DataFact.OtherHistory(copy + " is not rewound yet" + why());
+            case HISTORY_CHANGED -> new DataFact.OtherHistory(copy + " was restored, or has lost writes");
+            case NOT_COPIED ->
+                lacksAll(reading.cluster() + " has no copy of " + flaw.index() + ", which has documents");
+            case DELETED -> lacksAll(copy + " was deleted");
+            case CLOSED -> lacksAll(copy + " is closed, but its source is open. Open the copy, or close the source");
+            case FOREIGN_WRITES -> new DataFact.Missing(flaw.missing(), flaw.documents(),
+                    "another program has written to " + copy + (flaw.missing() == 0 ? "" : ", which lacks " + amount));
+            case REJECTED -> new DataFact.Missing(flaw.missing(), flaw.documents(), copy + " has rejected " + amount);
+            case UNKNOWN -> new DataFact.Unknown(copy + " cannot be checked" + why());
+        };
+    }
+
+    private static DataFact lacksAll(String detail) {
+        return new DataFact.Missing(1, 1, detail);
+    }
+
+    /** For how long the source has taken changes that some shards lack, and how long that may be. */
+    record Behind(Duration lag, Duration maxLag) {
+        Duration excess() {
+            return lag.minus(maxLag);
+        }
+    }
+
+    /**
+     * The shards that are closest to their limit, or furthest beyond it.
+     *
+     * @param asOf chooses the writes or the deletes
+     */
+    Optional<Behind> findWorst(Service service, Function<ReplicatedData.Lag, Instant> asOf, Gaps absences,
+            Instant now) {
+        return data().stream()
+                .flatMap(data -> data.lags().stream())
+                .map(lag -> new Behind(roundUp(absences.plus(lag.pauses()).between(asOf.apply(lag), now)),
+                        maxLag(service, lag.entry())))
+                .max(Comparator.comparing(Behind::excess));
+    }
+
+    private static Duration maxLag(Service service, String entry) {
+        var own = service.replicated().stream().filter(each -> each.pattern().inclusion().equals(entry)).toList();
+        return Collections.min((own.isEmpty() ? service.replicated() : own).stream().map(DirectIndex::maxLag).toList());
+    }
+
+    private static Duration roundUp(Duration lag) {
+        return Duration.ofSeconds(Math.max(0, Math.ceilDiv(lag.toMillis(), 1_000)));
+    }
+
+    /** The flaws that a page about a failover names. */
+    Stream<String> describeFlaws() {
+        return data().stream().flatMap(data -> data.flaws().stream()).map(this::toFact).map(DataFact::detail);
+    }
+
+    /** How old the oldest write or delete that the cluster may lack was at that time. Empty until it has caught up. */
     public Optional<Duration> lag(Instant upTo) {
-        return Optional.ofNullable(reading.lag())
-                .map(lag -> Duration.between(at.minus(lag), upTo))
-                .map(lag -> Duration.ofSeconds(Math.max(0, Math.ceilDiv(lag.toMillis(), 1_000))));
+        return Optional.ofNullable(reading.lag()).map(lag -> roundUp(Duration.between(at.minus(lag), upTo)));
     }
 
     /** Whether it was complete until applications began to write to it, at most {@code maxLag} ago. */
@@ -41,10 +157,10 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
     }
 
     /** Says so if the cluster may have other data than the active one, and not only older data. */
-    Optional<String> describeDivergence() {
+    private Optional<String> describeDivergence() {
         return switch (reading.state()) {
             case REWINDING -> Optional.of(reading.cluster() + " is not rewound yet" + why());
-            case WRITTEN, STOPPED -> Optional.of(name() + " is stopped" + why());
+            case WRITTEN, STOPPED, REFUSED -> Optional.of(name() + " is stopped" + why());
             case COPYING, SOURCE_LOST, UNKNOWN -> Optional.empty();
         };
     }
@@ -55,7 +171,11 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
                 : Optional.of(reading.cluster() + " has rejected " + Counts.exact(reading.rejected(), "document"));
     }
 
-    /** @param upTo until when the other cluster took writes */
+    /**
+     * The verdict for a move away from a cluster that has not FAILED. Any stop blocks it, and so do pending deletes.
+     *
+     * @param upTo until when the other cluster took writes
+     */
     DataVerdict judge(Duration maxLag, Instant upTo) {
         var divergence = describeDivergence();
         var lag = lag(upTo);
@@ -68,10 +188,13 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
         if (lag.isEmpty()) {
             return new DataVerdict.Behind(name() + " has not caught up yet" + why());
         }
-        String detail = name() + " is " + lag.get().toSeconds() + " s behind, " + maxLag.toSeconds() + " s allowed";
-        return lag.get().compareTo(maxLag) > 0
-                ? new DataVerdict.Behind(detail + why())
-                : new DataVerdict.CaughtUp(detail);
+        String detail = describeLag(lag.get(), maxLag);
+        return lag.get().compareTo(maxLag) > 0 ? new DataVerdict.Behind(detail) : new DataVerdict.CaughtUp(detail);
+    }
+
+    private String describeLag(Duration lag, Duration maxLag) {
+        return name() + " is " + lag.toSeconds() + " s behind, " + maxLag.toSeconds() + " s allowed"
+                + (lag.compareTo(maxLag) > 0 ? why() : "");
     }
 
     private String name() {

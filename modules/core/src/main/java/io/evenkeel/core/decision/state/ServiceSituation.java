@@ -2,9 +2,11 @@ package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.Readiness;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
+import io.evenkeel.core.decision.event.TrafficMove;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,14 @@ public record ServiceSituation(ServiceStatus status, ClusterId primary, @Nullabl
 
     public ServiceSituation with(@Nullable RewindPermit rewind) {
         return new ServiceSituation(status.with(rewind), primary, lastFailoverAt, coolDownWaived, incident);
+    }
+
+    public ServiceSituation withMove(TrafficMove move) {
+        return new ServiceSituation(status.withMove(move), primary, lastFailoverAt, coolDownWaived, incident);
+    }
+
+    public ServiceSituation withReadiness(Readiness readiness) {
+        return new ServiceSituation(status.withReadiness(readiness), primary, lastFailoverAt, coolDownWaived, incident);
     }
 
     public ServiceSituation failedOver(Instant at, boolean waived) {

@@ -1,0 +1,138 @@
+package io.evenkeel.core.alert;
+
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.alert.Alert.Severity;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.decision.event.Readiness;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.state.DataVerdict;
+import io.evenkeel.core.health.IncidentId;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The alerts about a service that runs on its standby, or that cannot fail over. What they say about a failover or a
+ * switch comes from the {@link Readiness} that DECISION publishes.
+ */
+final class ProtectionAlerts {
+    private static final Duration PAGES_AFTER = Duration.ofMinutes(30);
+    /** If one of these gates blocks, an operator has chosen that traffic stays. */
+    private static final Set<GateName> CHOSEN = Set.of(GateName.HOLD, GateName.ARMED);
+
+    private final AlertStep step;
+    private final AlertState state;
+    private final Service service;
+    private final Optional<Readiness> readiness;
+
+    ProtectionAlerts(AlertStep step, Service service) {
+        this.step = step;
+        this.service = service;
+        state = step.state();
+        readiness = state.readiness(service.id());
+    }
+
+    static String onStandby(ServiceId service) {
+        return "*/service/" + service;
+    }
+
+    /** Stays open until the service is back on its primary, and says when that is possible. */
+    void checkStandby() {
+        var status = state.services().get(service.id().value());
+        if (status == null || !status.active().equals(service.standby())) {
+            step.resolve(onStandby(service.id()), service.id() + " runs on " + service.primary() + " again"
+                    + readiness.map(gates -> gates.allowsFailover()
+                            ? ", and can fail over"
+                            : ". It cannot fail over yet: " + gates.failover().getFirst().detail()).orElse(""));
+        } else {
+            step.report(new Problem(onStandby(service.id()),
+                    new IncidentId("service/" + service.id(), status.since()).toString(), Severity.WARN,
+                    Labels.of(AlertName.SERVICE_UNPROTECTED, Labels.CLUSTER, service.primary().value()),
+                    describeStandby(), status.since()));
+        }
+    }
+
+    /** It has no lag in it, because that varies with each reading, and each new text is published. */
+    private AlertText describeStandby() {
+        var primary = service.primary();
+        boolean isBlocked = readiness.filter(gates -> !gates.allowsFailover()).isPresent();
+        String runs =
+                service.id() + " runs on " + service.standby() + (isBlocked ? " and cannot fail over again. " : ". ");
+        if (!isHealthy(primary)) {
+            return AlertText.of(runs + primary + " is not healthy yet");
+        }
+        var why = new Remedy.Explain(Subject.of(service.id()));
+        String copy = "First copy the new data from " + service.standby() + " to " + primary;
+        var comparisons = state.comparisons();
+        return switch (comparisons.doubts(service, primary).strictly(comparisons.judge(service, primary, step.now()))) {
+            case DataVerdict.NotChecked _ -> AlertText.of(runs + primary + " works: move traffic back", why, copy
+                    + " (data not checked). Then run: " + CommandLine.of(new Remedy.Switch(service.id(), primary)));
+            case DataVerdict.CaughtUp _ -> describeCaughtUp();
+            case DataVerdict.Behind _ -> AlertText.of(runs + primary + " works, but has not caught up", why,
+                    service.replicated().isEmpty() ? copy : "For the state of its replication, run: evenkeel status");
+            case DataVerdict.Unknown(var detail) ->
+                AlertText.of(runs + primary + " works, but may lack data", why, detail);
+        };
+    }
+
+    private AlertText describeCaughtUp() {
+        boolean definitionsDiffer = state.comparisons()
+                .definitions(service)
+                .filter(known -> known.lasting(service).stream().anyMatch(found -> found.index() != null))
+                .isPresent();
+        String title = service.id() + " runs on " + service.standby() + ". " + service.primary()
+                + (definitionsDiffer ? " has the data, but its definitions differ" : " has caught up");
+        return readiness.filter(Readiness::allowsSwitch).isPresent()
+                ? AlertText.of(title, new Remedy.Switch(service.id(), service.primary()))
+                : AlertText.of(title,
+                        readiness
+                                .map(gates -> "The gate " + gates.planned().getFirst().gate()
+                                        + " still refuses a switch back. An update gives the command when that ends")
+                                .orElse(""));
+    }
+
+    /** Pages if the service has long been unable to fail over, although nothing else is wrong. */
+    void checkLasting() {
+        var alerts = new DataAlerts(step);
+        var name = AlertName.SERVICE_UNPROTECTED;
+        var blocks = readiness.stream().flatMap(gates -> gates.failover().stream()).toList();
+        var first = blocks.stream().filter(block -> block.gate() != GateName.APPROVAL).findFirst();
+        if (first.isEmpty()) {
+            alerts.resolve(name, service.id(), "No gate blocks a failover of " + service.id()
+                    + (blocks.isEmpty() ? "" : ", apart from your approval"));
+        } else if (blocks.stream().anyMatch(block -> CHOSEN.contains(block.gate()))) {
+            alerts.resolve(name, service.id(), service.id() + " is held or in dry run now, and still cannot fail over");
+        } else if (!alerts.works(service.primary()) || !alerts.works(service.standby())) {
+            alerts.resolve(name, service.id(),
+                    service.id() + " still cannot fail over. See the alert about its cluster");
+        } else if (isSyncing()) {
+            alerts.suspend(name, service.id(), service.id() + " cannot fail over yet, but its sync is making progress");
+        } else if (isHealthy(service.primary()) && isHealthy(service.standby())) {
+            alerts.reportAfter(PAGES_AFTER, name, Severity.PAGE, service.id(),
+                    AlertText.of(service.id() + " has been unable to fail over for " + PAGES_AFTER.toMinutes() + " min",
+                            new Remedy.CheckFailover(service.id()),
+                            "The gate " + first.get().gate() + " blocks: " + first.get().detail(),
+                            "No user is affected yet. If the active cluster dies, traffic stays there"));
+        }
+    }
+
+    private boolean isSyncing() {
+        var status = requireNonNull(state.services().get(service.id().value()));
+        return state.comparisons()
+                .replication(service, service.other(status.active()))
+                .filter(known -> known.isSyncing(step.now()))
+                .isPresent();
+    }
+
+    private boolean isHealthy(ClusterId cluster) {
+        var known = state.clusters().get(cluster.value());
+        return known != null && known.state() == ClusterState.HEALTHY;
+    }
+}

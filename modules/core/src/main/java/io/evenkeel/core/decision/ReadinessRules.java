@@ -1,0 +1,40 @@
+package io.evenkeel.core.decision;
+
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.Readiness;
+import io.evenkeel.core.decision.gate.GateContext;
+import io.evenkeel.core.decision.gate.Gates;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.state.Fault;
+import io.evenkeel.core.health.IncidentId;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Evaluates the gates for the {@link Readiness} of a service. Nothing is requested. */
+final class ReadinessRules {
+
+    private ReadinessRules() {}
+
+    static Readiness decide(DecisionStep step, Service service, ClusterId active) {
+        var state = step.state();
+        var cluster = state.cluster(active);
+        var failed = AssumedFailure.of(cluster, step.now(), step.policy(), step.now());
+        var fault = Fault.opened(IncidentId.of(failed).toString(), Action.FAIL_OVER, active, service.id().value(),
+                step.now(), step.now(), failed.version());
+        var failover = new GateContext.Failover(state, step.policy(), fault, service, cluster.with(failed), step.now());
+        var planned = new GateContext.OrderedSwitch(state, step.policy(), service, active, step.now());
+        // A failover waits for a gate that passes soon, whereas a switch is refused at once.
+        return new Readiness(blocks(Gates.answers(failover), GateAnswer::blocks),
+                blocks(Gates.answers(planned), answer -> !answer.isYes() && answer.gate() != GateName.INPUT_LAG));
+    }
+
+    private static List<Readiness.Block> blocks(List<GateAnswer> answers, Predicate<GateAnswer> isBlock) {
+        return answers.stream()
+                .filter(isBlock)
+                .map(answer -> new Readiness.Block(answer.gate(), answer.detail()))
+                .toList();
+    }
+}

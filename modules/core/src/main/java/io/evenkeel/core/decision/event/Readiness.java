@@ -1,0 +1,38 @@
+package io.evenkeel.core.decision.event;
+
+import io.evenkeel.core.action.GateName;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The verdict of the gates on moving the traffic of a service. Alerts take from it whether a move is possible.
+ *
+ * @param failover the gates that would block a failover if the active cluster were FAILED now, in their order
+ * @param planned the gates that would refuse a planned switch now
+ */
+public record Readiness(List<Block> failover, List<Block> planned) {
+
+    /** @param detail what the gate has found. It may have numbers that change with each reading */
+    public record Block(GateName gate, String detail) {}
+
+    public Readiness {
+        failover = List.copyOf(failover);
+        planned = List.copyOf(planned);
+    }
+
+    public boolean allowsFailover() {
+        return failover.isEmpty();
+    }
+
+    public boolean allowsSwitch() {
+        return planned.isEmpty();
+    }
+
+    public Optional<Block> findFailoverBlock(GateName gate) {
+        return failover.stream().filter(block -> block.gate() == gate).findFirst();
+    }
+
+    public boolean refusesSwitch(GateName gate) {
+        return planned.stream().anyMatch(block -> block.gate() == gate);
+    }
+}

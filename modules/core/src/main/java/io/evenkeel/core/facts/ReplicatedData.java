@@ -1,0 +1,120 @@
+package io.evenkeel.core.facts;
+
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.decision.event.TrafficMove;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.time.Gaps;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a cluster lacks of the replicated indices of a service, whatever the state of the replication is. A writer
+ * stores it in that cluster, so it is still known when the source is dead.
+ *
+ * @param checkedAt when the writer last checked the copies
+ * @param lags each shard is at least as complete as one of them says, unless a flaw says otherwise
+ * @param flaws the worst one of each cause
+ * @param progressAt when an initial sync or a rewind last made progress; null if none is running
+ */
+public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws, @Nullable Instant progressAt) {
+
+    /**
+     * How far behind some shards are.
+     *
+     * @param entry the name or pattern of the service that selects them, without its exclusions
+     * @param writesAsOf the copies have all writes from before this time; likewise {@code deletesAsOf}
+     * @param pauses later periods in which these shards took no writes, because the source reported their index closed
+     *     or their primary unassigned
+     */
+    public record Lag(String entry, Instant writesAsOf, Instant deletesAsOf, List<Gaps.Gap> pauses) {
+        public Lag {
+            requireNonNull(entry);
+            requireNonNull(writesAsOf);
+            requireNonNull(deletesAsOf);
+            pauses = List.copyOf(pauses);
+        }
+
+        public static Lag completeAsOf(String entry, Instant time) {
+            return new Lag(entry, time, time, List.of());
+        }
+
+        private Lag plus(Duration offset) {
+            return new Lag(entry, writesAsOf.plus(offset), deletesAsOf.plus(offset),
+                    pauses.stream()
+                            .map(pause -> new Gaps.Gap(pause.from().plus(offset), pause.to().plus(offset)))
+                            .toList());
+        }
+    }
+
+    /** Why a copy lacks documents that its lag does not explain. The names are stored, so do not rename one. */
+    public enum Cause {
+        /** It has not had all documents yet, since it was created or resynced. */
+        INITIAL_SYNC,
+        /** The cluster has had the traffic, and its unreplicated writes are not undone yet. */
+        NEEDS_REWIND,
+        /** A shard was restored, or has lost writes. */
+        HISTORY_CHANGED,
+        /** Replication does not copy the index, although it has documents. */
+        NOT_COPIED,
+        DELETED,
+        /** The copy is closed, but its source is open. */
+        CLOSED,
+        /** Another program has written to the copy. What it has deleted or overwritten is missing. */
+        FOREIGN_WRITES,
+        REJECTED,
+        /** The amount is unknown, for example because a shard of the copy has no active primary. */
+        UNKNOWN;
+
+        /** A cause that only a newer version knows is UNKNOWN, which blocks a failover. */
+        public static Cause parse(String name) {
+            return Stream.of(values()).filter(cause -> cause.name().equals(name)).findFirst().orElse(UNKNOWN);
+        }
+    }
+
+    /**
+     * @param index null if it concerns all of them
+     * @param missing of so many {@code documents}. Both are 0 unless the cause is FOREIGN_WRITES or REJECTED
+     */
+    public record Flaw(Cause cause, @Nullable String index, long missing, long documents) {
+        public Flaw {
+            requireNonNull(cause);
+        }
+
+        public Flaw(Cause cause, @Nullable String index) {
+            this(cause, index, 0, 0);
+        }
+    }
+
+    public ReplicatedData {
+        requireNonNull(checkedAt);
+        lags = List.copyOf(lags);
+        flaws = List.copyOf(flaws);
+    }
+
+    /** For a cluster that cannot take over, however recent its data is. */
+    public static ReplicatedData unusable(Cause cause, Instant now) {
+        return new ReplicatedData(now, List.of(), List.of(new Flaw(cause, null)), null);
+    }
+
+    /** For the cluster that the traffic has just left. Only a verified switch leaves it complete. */
+    public static ReplicatedData leftBy(TrafficMove move, DecisionPolicy.Service service) {
+        var lags = service.replicated().stream().map(entry -> Lag.completeAsOf(entry.pattern().inclusion(), move.at()));
+        return move.isVerified()
+                ? new ReplicatedData(move.at(), lags.toList(), List.of(), null)
+                : unusable(Cause.NEEDS_REWIND, move.at());
+    }
+
+    public ReplicatedData withProgressAt(@Nullable Instant time) {
+        return new ReplicatedData(checkedAt, lags, flaws, time);
+    }
+
+    /** The same on a clock that is ahead by this much. */
+    public ReplicatedData plus(Duration offset) {
+        return new ReplicatedData(checkedAt.plus(offset), lags.stream().map(lag -> lag.plus(offset)).toList(), flaws,
+                progressAt == null ? null : progressAt.plus(offset));
+    }
+}

@@ -1,0 +1,36 @@
+package io.evenkeel.core.testing;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.core.facts.ReplicationReading;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Readings of the replication of the index {@code orders} of the service {@code search}. */
+public final class SampleReadings {
+    private static final ServiceId SERVICE = new ServiceId("search");
+
+    private SampleReadings() {}
+
+    /** The writer has just checked the cluster, which is this far behind with writes and deletes. */
+    public static ReplicatedData behind(Duration lag, Instant now, ReplicatedData.Flaw... flaws) {
+        return new ReplicatedData(now, List.of(ReplicatedData.Lag.completeAsOf("orders", now.minus(lag))),
+                List.of(flaws), null);
+    }
+
+    public static ReplicationReading of(ClusterId cluster, ReplicationReading.State state, @Nullable String problem,
+            ReplicatedData data, Instant now) {
+        var lag = data.lags().stream().map(ReplicatedData.Lag::deletesAsOf).min(Comparator.naturalOrder());
+        long rejected = data.flaws()
+                .stream()
+                .filter(flaw -> flaw.cause() == ReplicatedData.Cause.REJECTED)
+                .mapToLong(ReplicatedData.Flaw::missing)
+                .sum();
+        return new ReplicationReading(SERVICE, cluster, state,
+                lag.map(time -> Duration.between(time, now)).orElse(null), problem, rejected, 0, data, now);
+    }
+}

@@ -1,0 +1,129 @@
+package io.evenkeel.replication.service;
+
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.index.ShardStats;
+import io.evenkeel.replication.IndexStatus;
+import io.evenkeel.replication.Replicator;
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.Selection;
+import io.evenkeel.replication.rules.Step;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The selected indices of the source at one poll, whether or not they are being copied.
+ *
+ * @param indices by name. Those that the source has deleted are left out
+ */
+record SourceView(Instant at, Map<String, Index> indices) {
+
+    /**
+     * @param entry the pattern that selects it
+     * @param metadata null if the source has lost it, or is another cluster now
+     * @param stats by shard, of the primaries that have responded
+     * @param paused the shards that the source reports as closed or unassigned
+     * @param content only of an index that replication does not copy until an operator acts; otherwise null
+     */
+    record Index(String entry, @Nullable IndexMetadata metadata, Map<Integer, ShardStats> stats, Set<Integer> paused,
+            @Nullable Content content) {}
+
+    enum Content {
+        EMPTY, DOCUMENTS, UNKNOWN
+    }
+
+    @FunctionalInterface
+    private interface Read<T> {
+        T run() throws ClusterException;
+    }
+
+    /** It sends requests only about the indices and shards that the poll has left out. */
+    static SourceView read(Cluster source, Replicator.Poll poll) {
+        var rules = poll.rules();
+        var names = rules.names().stream().filter(name -> !isDeleted(rules, name)).toList();
+        var present = names.stream().flatMap(name -> findComparable(rules, name).stream()).toList();
+        var stats = new HashMap<>(poll.inSource());
+        stats.putAll(attempt(
+                () -> source.readStatsWithClosed(
+                        present.stream().filter(index -> !poll.inSource().containsKey(index.uuid())).toList()),
+                Map.of()));
+        var unassigned = attempt(() -> source.readUnassigned(present.stream()
+                .filter(index -> index.isOpen() && stats.getOrDefault(index.uuid(), Map.of()).size() < index.shards())
+                .map(IndexMetadata::name)
+                .toList()), Map.<String, Set<Integer>>of());
+        var refused = poll.indices()
+                .stream()
+                .filter(index -> index.state() == IndexStatus.State.REFUSED
+                        || index.state() == IndexStatus.State.STOPPED)
+                .map(IndexStatus::index)
+                .collect(Collectors.toSet());
+        var indices = new TreeMap<String, Index>();
+        for (String name : names) {
+            var index = findComparable(rules, name).orElse(null);
+
+            if (index == null) {
+                indices.put(name, new Index(findEntry(rules, name), null, Map.of(), Set.of(), null));
+            } else {
+                var shards = stats.getOrDefault(index.uuid(), Map.of());
+                var paused = index.isOpen()
+                        ? unassigned.getOrDefault(name, Set.of())
+                        : IntStream.range(0, index.shards()).boxed().collect(Collectors.toSet());
+                indices.put(name, new Index(findEntry(rules, name), index, shards, paused,
+                        refused.contains(Selection.label(name)) ? readContent(source, index, shards) : null));
+            }
+        }
+        return new SourceView(poll.at(), indices);
+    }
+
+    private static boolean isDeleted(IndexRules rules, String name) {
+        return !rules.source().indices().containsKey(name) && !isLost(rules, name);
+    }
+
+    private static boolean isLost(IndexRules rules, String name) {
+        return rules.next(name, _ -> true) instanceof Step.Stop(var failure) && failure.code().isLossOfSource();
+    }
+
+    /** Empty if the source cannot show what the copy lacks, because it no longer has the index that was copied. */
+    private static Optional<IndexMetadata> findComparable(IndexRules rules, String name) {
+        return Optional.ofNullable(rules.source().indices().get(name)).filter(_ -> !isLost(rules, name));
+    }
+
+    private static String findEntry(IndexRules rules, String name) {
+        var link = rules.registry().links().get(name);
+        return link != null && rules.selection().claims(name, link)
+                ? link.selectedBy()
+                : Optional.ofNullable(rules.source().indices().get(name))
+                        .flatMap(rules.selection()::findPattern)
+                        .orElse(name);
+    }
+
+    /** The statistics count only refreshed documents, so they cannot prove that an index with writes is empty. */
+    private static Content readContent(Cluster source, IndexMetadata index, Map<Integer, ShardStats> shards) {
+        if (shards.values().stream().anyMatch(shard -> shard.documents() > 0)) {
+            return Content.DOCUMENTS;
+        }
+        if (shards.size() < index.shards()) {
+            return Content.UNKNOWN;
+        }
+        return !index.isOpen() || shards.values().stream().allMatch(shard -> shard.maxSeqNo() < 0)
+                ? Content.EMPTY
+                : attempt(() -> source.count(index.name()) == 0 ? Content.EMPTY : Content.DOCUMENTS, Content.UNKNOWN);
+    }
+
+    /** What cannot be read about one index proves nothing about it, and must not hide the other ones. */
+    private static <T> T attempt(Read<T> read, T otherwise) {
+        try {
+            return read.run();
+        } catch (ClusterException _) {
+            return otherwise;
+        }
+    }
+}

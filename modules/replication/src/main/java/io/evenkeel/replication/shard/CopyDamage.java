@@ -1,0 +1,84 @@
+package io.evenkeel.replication.shard;
+
+import io.evenkeel.core.facts.ReplicatedData.Cause;
+import io.evenkeel.core.facts.ReplicatedData.Flaw;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.index.ShardStats;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.PointInTime;
+import io.evenkeel.replication.cluster.Primary;
+import io.evenkeel.replication.definition.IndexDefinition;
+import io.evenkeel.replication.rules.Audit;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.SeqNoRange;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds what a copy lacks of the documents that replication has sent to it. It reads only the target. */
+public final class CopyDamage {
+
+    /** Returns how many documents of a shard another program has deleted or overwritten. */
+    @FunctionalInterface
+    public interface Counter {
+        long countLost(int shard, ShardStats stats, Position position) throws ClusterException, InterruptedException;
+    }
+
+    private CopyDamage() {}
+
+    /**
+     * @param positions by shard. One that has none is left out
+     * @param stats of the copy, read after the positions
+     * @param counter is only called for an open shard with writes that its position does not explain
+     */
+    public static Optional<Flaw> find(IndexMetadata copy, Map<Integer, Position> positions,
+            Map<Integer, ShardStats> stats, Counter counter) throws ClusterException, InterruptedException {
+        long documents = 0;
+        long missing = 0;
+        boolean isWritten = false;
+        for (var each : positions.entrySet()) {
+            var position = each.getValue();
+            var shard = stats.get(each.getKey());
+            if (shard == null) {
+                return Optional.of(new Flaw(Cause.UNKNOWN, copy.name()));
+            }
+            if (!position.target().isKeptBy(shard) || position.isStoppedBy(FailureCode.TARGET_LOST_WRITES)) {
+                return Optional.of(new Flaw(Cause.HISTORY_CHANGED, copy.name()));
+            }
+            long lost = copy.isOpen() && shard.maxSeqNo() > position.target().ownUpTo()
+                    ? counter.countLost(each.getKey(), shard, position)
+                    : 0;
+            isWritten |= lost > 0 || position.isStoppedBy(FailureCode.FOREIGN_WRITE);
+            documents += position.target().documents() + position.rejected().size();
+            missing += lost + position.rejected().size();
+        }
+        return isWritten || missing > 0
+                ? Optional.of(
+                        new Flaw(isWritten ? Cause.FOREIGN_WRITES : Cause.REJECTED, copy.name(), missing, documents))
+                : Optional.empty();
+    }
+
+    /**
+     * Counts the documents that are no longer among our own writes. The result holds only if the position has not
+     * changed meanwhile.
+     */
+    public static long countLost(Clusters clusters, Primary copy, Position.Target own)
+            throws ClusterException, InterruptedException {
+        var format = new IndexDefinition(clusters).readFormat(null, copy.index());
+        var audit = new Audit(own);
+        copy.refresh();
+        try (var view = new PointInTime(copy, format.maxHits(), clusters.limits())) {
+            view.read(audit.replacedIds(), format.inTarget(), page -> {
+                for (var hit : page) {
+                    if (hit.source() != null) {
+                        var _ = audit.accept(hit.id(), format.digester().digest(hit.source()).digest());
+                    }
+                }
+            });
+            return audit.countLost(view.count(List.of(SeqNoRange.upTo(own.ownUpTo()))).getFirst(),
+                    view.lookUp(audit.replacedIds()));
+        }
+    }
+}
