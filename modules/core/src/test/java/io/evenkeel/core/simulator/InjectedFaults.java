@@ -8,6 +8,7 @@ import io.evenkeel.core.simulator.world.Node.Condition;
 import io.evenkeel.core.simulator.world.World;
 import io.evenkeel.core.simulator.world.Zones;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Injects random faults into the clusters, and into the agents and networks that watch them. Durations are
@@ -49,9 +50,11 @@ final class InjectedFaults {
         world.recurring(0.10 * clusters, this::failLaunches);
         world.recurring(0.25 * clusters, this::hideFacts);
         world.recurring(0.04 * clusters, this::twoAtOnce);
-        world.recurring(0.02 * clusters, this::clusterOut);
+        world.recurring(0.02 * clusters, () -> clusterOut(anyCluster()));
         world.recurring(0.10 * rate, this::zoneOut);
-        world.recurring(0.03 * clusters, this::dieInSteps);
+        world.recurring(0.03 * clusters, () -> dieInSteps(anyCluster()));
+        world.recurring(0.02 * clusters, () -> crashLoop(anyCluster()));
+        new DataFaults(world, this::kill).plan();
         new GrayFaults(world, simulation.cloud()).plan(clusters);
         planObservers(rate);
     }
@@ -67,8 +70,12 @@ final class InjectedFaults {
         world.recurring(0.3 * rate, this::burst);
     }
 
+    private Cluster anyCluster() {
+        return chance.oneOf(world.clusters());
+    }
+
     private Node anyNode() {
-        return chance.oneOf(chance.oneOf(world.clusters()).nodes());
+        return chance.oneOf(anyCluster().nodes());
     }
 
     private Agent anyAgent() {
@@ -127,7 +134,7 @@ final class InjectedFaults {
     }
 
     private void breakCanary() {
-        var cluster = chance.oneOf(world.clusters());
+        var cluster = anyCluster();
         if (!cluster.isCanaryBroken()) {
             world.timeline().note("FAULT searches fail in " + cluster);
             cluster.canaryBroken(true, world.now());
@@ -137,7 +144,7 @@ final class InjectedFaults {
 
     /** All agents stop trusting the cluster, and its clients do not notice. */
     private void renewCertificates() {
-        var cluster = chance.oneOf(world.clusters());
+        var cluster = anyCluster();
         if (!cluster.isCertificateUnknown()) {
             world.timeline().note("FAULT no agent knows the new certificates of " + cluster);
             cluster.certificateUnknown(true);
@@ -146,7 +153,7 @@ final class InjectedFaults {
     }
 
     private void rejectSearches() {
-        var cluster = chance.oneOf(world.clusters());
+        var cluster = anyCluster();
         if (!cluster.isRejecting()) {
             world.timeline().note("FAULT " + cluster + " rejects all searches");
             cluster.rejecting(true);
@@ -155,7 +162,7 @@ final class InjectedFaults {
     }
 
     private void fillDisks() {
-        var cluster = chance.oneOf(world.clusters());
+        var cluster = anyCluster();
         if (!cluster.areDisksFull()) {
             world.timeline().note("FAULT disks are full in " + cluster);
             cluster.disksFull(true);
@@ -164,7 +171,7 @@ final class InjectedFaults {
     }
 
     private void suspendGroup() {
-        var cluster = chance.oneOf(world.clusters());
+        var cluster = anyCluster();
         if (!cluster.isGroupSuspended()) {
             world.timeline().note("an operator suspends the group of " + cluster);
             cluster.groupSuspended(true);
@@ -173,7 +180,7 @@ final class InjectedFaults {
     }
 
     private void failLaunches() {
-        var cluster = chance.oneOf(world.clusters());
+        var cluster = anyCluster();
         if (!cluster.isLaunchFailing()) {
             world.timeline().note("FAULT the group of " + cluster + " cannot launch");
             cluster.launchFailing(true);
@@ -183,7 +190,7 @@ final class InjectedFaults {
 
     /** No agent can read one group of a cluster's facts, for example because a privilege is missing. */
     private void hideFacts() {
-        var cluster = chance.oneOf(world.clusters());
+        var cluster = anyCluster();
         var group = chance.oneOf(List.of(FactGroup.values()));
         if (cluster.hidden().add(group)) {
             world.timeline().note("FAULT " + group + " of " + cluster + " can't be read");
@@ -192,23 +199,38 @@ final class InjectedFaults {
     }
 
     private void twoAtOnce() {
-        var nodes = chance.oneOf(world.clusters()).nodes();
+        var nodes = anyCluster().nodes();
         for (var how : List.of(Condition.KILLED, Condition.FROZEN)) {
             var node = chance.oneOf(nodes);
             world.timeline().in(chance.between(0, 20 * SECOND), () -> end(node, how, shortOrLong()));
         }
     }
 
-    private void clusterOut() {
-        Cluster cluster = chance.oneOf(world.clusters());
+    private void kill(Cluster cluster) {
+        chance.oneOf(List.<Consumer<Cluster>>of(this::clusterOut, this::crashLoop, this::dieInSteps)).accept(cluster);
+    }
+
+    private void clusterOut(Cluster cluster) {
         long millis = chance.between(MINUTE, 30 * MINUTE);
         var how = chance.oneOf(List.of(Condition.KILLED, Condition.FROZEN, Condition.HOST_GONE));
         cluster.nodes().forEach(node -> end(node, how, millis + chance.between(0, MINUTE)));
     }
 
-    private void dieInSteps() {
+    private void crashLoop(Cluster cluster) {
+        var nodes = cluster.nodes();
         long delay = 0;
-        for (var node : chance.oneOf(world.clusters()).nodes().reversed()) {
+        for (long crashes = chance.between(2, 8); crashes > 0; crashes--) {
+            long down = crashes == 1 ? 10 * MINUTE : chance.between(10 * SECOND, 80 * SECOND);
+            world.timeline().in(delay, () -> nodes.forEach(node -> end(node, Condition.KILLED, down)));
+            delay += down + chance.between(5 * SECOND, MINUTE);
+        }
+    }
+
+    /** Either the masters or the data nodes die first. */
+    private void dieInSteps(Cluster cluster) {
+        var nodes = cluster.nodes();
+        long delay = 0;
+        for (var node : chance.happens(0.5) ? nodes : nodes.reversed()) {
             var how = chance.oneOf(List.of(Condition.KILLED, Condition.FROZEN));
             long lasts = 20 * MINUTE - delay;
             world.timeline().in(delay, () -> end(node, how, lasts));

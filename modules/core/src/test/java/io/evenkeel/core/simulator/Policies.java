@@ -5,10 +5,13 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
+import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.simulator.WorldMode.Arming;
+import io.evenkeel.core.simulator.world.ServiceData;
 import io.evenkeel.core.simulator.world.World;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -17,22 +20,29 @@ final class Policies {
 
     private static final String REVISION = "simulated";
 
-    /** Every other service has it. */
-    static final DirectIndices DIRECT = DirectIndices.of(new DirectIndex("orders", "at", DecisionPolicy.MAX_LAG));
+    /** The only index of each service. */
+    static final String INDEX = "orders";
 
     private Policies() {}
 
     static PolicySet of(World world, WorldMode mode) {
-        var services = world.services()
-                .stream()
-                .map(service -> new DecisionPolicy.Service(service.id(), service.primary().id(), service.standby().id(),
-                        world.services().indexOf(service) % 2 == 0 ? DIRECT : null))
-                .toList();
+        var services =
+                world.services().stream().map(service -> service(service, world.data(service.id()).kind())).toList();
         var usual = SafetyPolicy.defaults();
         var safety = usual.with(mode.facts()).withApproval(mode.approval() ? Set.of(Action.values()) : Set.of());
         var decision = DecisionPolicy.defaults(REVISION, services)
                 .withArmed(mode.arming() == Arming.BY_CONFIGURATION)
                 .with(safety);
         return new PolicySet(HealthPolicy.defaults(REVISION), new TreeMap<>(), decision);
+    }
+
+    private static DecisionPolicy.Service service(World.Service service, ServiceData.Kind kind) {
+        var direct = switch (kind) {
+            case EXTERNAL -> DirectIndices.of(new DirectIndex(INDEX, "at", DecisionPolicy.MAX_LAG));
+            case REPLICATED -> DirectIndices.of(DirectIndex.replicated(INDEX, DecisionPolicy.MAX_LAG));
+            case QUEUED, UNCHECKED -> null;
+        };
+        return new DecisionPolicy.Service(service.id(), service.primary().id(), service.standby().id(), direct).with(
+                kind == ServiceData.Kind.QUEUED ? List.of(new WriteQueue(INDEX, DecisionPolicy.MAX_LAG)) : List.of());
     }
 }

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * Result of one seed.
@@ -16,10 +17,12 @@ import java.util.Optional;
  * @param hash of all events; equal for equal seeds
  * @param counted actions and transitions of the pipeline
  * @param reference the same for plain thresholds
+ * @param applied how often rules and their exceptions have applied
  * @param failure empty when every rule held
  */
 public record SeedReport(long seed, SimulationOptions options, double clusterHours, double targetHours, long events,
-        long hash, Statistics.Count counted, Statistics.Count reference, Optional<Failure> failure) {
+        long hash, Statistics.Count counted, Statistics.Count reference, SortedMap<String, Long> applied,
+        Optional<Failure> failure) {
 
     /**
      * A rule that was broken.

@@ -11,6 +11,7 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.Command.ClusterTask;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
@@ -19,6 +20,7 @@ import io.evenkeel.core.simulator.rule.PipelineEvent;
 import io.evenkeel.core.simulator.world.Cloud;
 import io.evenkeel.core.simulator.world.Cloud.Fate;
 import io.evenkeel.core.simulator.world.Node;
+import io.evenkeel.core.simulator.world.ServiceData;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -117,9 +119,17 @@ final class SimulatedAttempt {
 
     /** Catching up and draining take about a minute. */
     private boolean isPending() {
+        if (claim.request().command() instanceof ClusterTask task && task.kind() == ClusterTask.Kind.AWAIT_CATCH_UP
+                && !hasCaughtUp(actions.world.data(new ServiceId(task.subject())))) {
+            return true;
+        }
         return claim.request().command() instanceof ClusterTask task
                 && (task.kind() == ClusterTask.Kind.AWAIT_CATCH_UP || task.kind() == ClusterTask.Kind.AWAIT_DRAINED)
                 && actions.world.chance().happens(0.97);
+    }
+
+    private static boolean hasCaughtUp(ServiceData data) {
+        return data.qualifies() && data.lacking() == 0;
     }
 
     private Set<String> restrictions(ClusterTask task) {

@@ -2,18 +2,15 @@ package io.evenkeel.core.simulator;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.facts.DataComparison;
-import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.simulator.rule.PipelineEvent;
 import io.evenkeel.core.simulator.world.World;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
- * The traffic checks of {@code run}, the comparisons of the agents, and operators who change Route 53 by hand. They
- * usually move traffic back to a primary that works, and sometimes move it by mistake.
+ * The traffic checks of {@code run}, and operators who change Route 53 by hand. They usually move traffic back to a
+ * primary that works, and sometimes move it by mistake.
  */
 final class SimulatedTraffic {
 
@@ -31,6 +28,7 @@ final class SimulatedTraffic {
     void plan() {
         for (var service : world.services()) {
             check(service, service.primary().id());
+            new DataReadings(simulation, world, service).start();
             world.recurring(1, () -> moveByHand(service));
         }
     }
@@ -46,25 +44,8 @@ final class SimulatedTraffic {
                 simulation.decision().append(new DecisionInput.TrafficChecked(check));
             }
         });
-        compare(service);
-        world.timeline().in(CHECK_EVERY, () -> check(service, record));
-    }
 
-    /** A cluster that rejects writes is behind half of the time. */
-    private void compare(World.Service service) {
-        var sides = Stream.of(service.primary(), service.standby())
-                .filter(cluster -> !cluster.unusable().isNow())
-                .map(cluster -> {
-                    boolean behind =
-                            cluster.restrictions().contains(service.id().value()) && world.chance().happens(0.5);
-                    var documents = new IndexData.Documents(behind ? 1 : 3, null);
-                    var index = new IndexData(Policies.DIRECT.names().getFirst(), true, documents, documents, null);
-                    return new DataComparison.Side(cluster.id(), List.of(index), List.of());
-                })
-                .toList();
-        var comparison = new DataComparison(service.id(), Duration.ZERO, sides, null);
-        simulation.decision()
-                .copy("comparisons", new DecisionInput.DataCompared(comparison, world.clocks().ofInputs()));
+        world.timeline().in(CHECK_EVERY, () -> check(service, record));
     }
 
     private void moveByHand(World.Service service) {

@@ -168,7 +168,7 @@ public final class Simulation {
         var timeline = world.timeline();
         double hours = (timeline.now() - EventQueue.START) / 3_600_000.0;
         return new SeedReport(seed, options, hours * options.clusters(), hours * world.targets(), timeline.events(),
-                timeline.hash(), statistics.count(), reference.count(),
+                timeline.hash(), statistics.count(), reference.count(), rules.counts(),
                 violation.map(found -> new SeedReport.Failure(found, timeline.instant(), timeline.recent())));
     }
 

@@ -4,12 +4,15 @@ import io.evenkeel.core.simulator.rule.Statistics.Count;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The results of all seeds together. */
 final class Summary {
 
     private static final double PER = 100_000;
 
+    private final SortedMap<String, Long> applied = new TreeMap<>();
     private int seeds;
     private double clusterHours;
     private double targetHours;
@@ -18,6 +21,7 @@ final class Summary {
 
     void add(SeedReport report) {
         seeds++;
+        report.applied().forEach((what, times) -> applied.merge(what, times, Long::sum));
         clusterHours += report.clusterHours();
         targetHours += report.targetHours();
         counted = counted.plus(report.counted());
@@ -35,6 +39,7 @@ final class Summary {
                 counted.overtakenActions()));
         lines.add(figures("evenkeel", counted));
         lines.add(figures("plain thresholds", reference));
+        applied.forEach((what, times) -> lines.add(String.format(Locale.ROOT, "%-28s %,7d", what, times)));
         return lines;
     }
 

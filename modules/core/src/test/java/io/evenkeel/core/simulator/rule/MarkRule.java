@@ -4,11 +4,15 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.simulator.world.ServiceData;
+import io.evenkeel.core.simulator.world.World;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -27,11 +31,15 @@ final class MarkRule extends Rule {
 
     private static final Duration SHORT_LAG = Duration.ofMinutes(1);
 
+    /** Each step writes one document. Beyond twice {@code maxLag}, no outage of the source can explain the gap. */
+    private static final long BEHIND_DOCUMENTS = 2 * DecisionPolicy.MAX_LAG.toMillis() / ServiceData.STEP;
+
     /** One cluster of a service. */
     private static final class Side {
 
         private final Service service;
         private final ClusterId cluster;
+        private final boolean isExternal;
         private boolean marked;
         private @Nullable Instant comparedAt;
         private @Nullable Instant behindSince;
@@ -41,12 +49,14 @@ final class MarkRule extends Rule {
         Side(Service service, ClusterId cluster) {
             this.service = service;
             this.cluster = cluster;
+            isExternal = service.direct() != null && service.replicated().isEmpty();
         }
 
         void compared(DataComparison comparison, Instant at) {
             if (comparison.service().equals(service.id()) && comparison.sides().size() == 2
                     && (comparedAt == null || !at.isBefore(comparedAt))) {
-                boolean behind = documents(comparison, cluster) < documents(comparison, service.other(cluster));
+                boolean behind =
+                        isExternal && isBehind(index(comparison, cluster), index(comparison, service.other(cluster)));
                 comparedAt = at;
                 behindSince = behind ? Objects.requireNonNullElse(behindSince, at) : null;
                 suspect |= behind;
@@ -57,8 +67,12 @@ final class MarkRule extends Rule {
             return behindSince != null && behindSince.plus(SHORT_LAG).isBefore(comparedAt);
         }
 
-        private static long documents(DataComparison comparison, ClusterId cluster) {
-            return comparison.side(cluster).orElseThrow().indices().getFirst().all().count();
+        private static boolean isBehind(IndexData copy, IndexData source) {
+            return source.all().count() - copy.all().count() > BEHIND_DOCUMENTS;
+        }
+
+        private static IndexData index(DataComparison comparison, ClusterId cluster) {
+            return comparison.side(cluster).orElseThrow().indices().getFirst();
         }
 
         @Override
@@ -67,6 +81,7 @@ final class MarkRule extends Rule {
         }
     }
 
+    private final World world;
     private final List<Side> sides;
     private final Map<ClusterId, ClusterTransition> clusters = new HashMap<>();
     /** Subjects by the key of the order. */
@@ -74,6 +89,7 @@ final class MarkRule extends Rule {
 
     MarkRule(RuleContext context) {
         super(13, "the mark follows the data");
+        world = context.world();
         sides = context.policy()
                 .decision()
                 .services()
@@ -107,9 +123,10 @@ final class MarkRule extends Rule {
     private void check(Side side, ServiceStatus published) {
         var mark = published.mark(side.cluster).orElseThrow();
         boolean active = published.active().equals(side.cluster);
-        side.suspect |= active;
+        side.suspect |= active || mayLackData(side);
         if (mark.wish() == Mark.Wish.SET) {
-            if (active || !side.service.checksData() || side.comparedAt == null || side.behindSince != null) {
+            if (active || !side.service.checksData() || (side.isExternal && side.comparedAt == null)
+                    || side.behindSince != null) {
                 violated(side + " gets the mark without proof of its data, or while it is active");
             }
             side.marked = true;
@@ -123,6 +140,14 @@ final class MarkRule extends Rule {
         if (side.marked && (hasFailed(side.cluster) || (!active && side.staysBehind()))) {
             violated(side + " keeps the mark, although it has failed or stays behind");
         }
+    }
+
+    /** A {@link ServiceData.Flaw} is no reason. */
+    private boolean mayLackData(Side side) {
+        var data = world.data(side.service.id());
+        var cluster = world.cluster(side.cluster);
+        return data.copierDead().isNow() || !data.acceptsWrites(cluster) || data.copy(cluster).isDamaged()
+                || data.copy(cluster).needsRewind() || data.active().equals(cluster);
     }
 
     private boolean hasFailed(ClusterId cluster) {

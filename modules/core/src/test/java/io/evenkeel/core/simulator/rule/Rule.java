@@ -1,5 +1,7 @@
 package io.evenkeel.core.simulator.rule;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +12,7 @@ abstract class Rule {
 
     private final int number;
     private final String name;
+    private final SortedMap<String, Long> counts = new TreeMap<>();
     private @Nullable Violation violation;
 
     Rule(int number, String name) {
@@ -33,6 +36,15 @@ abstract class Rule {
         if (!held) {
             violated(what);
         }
+    }
+
+    /** Counts for the report how often the rule, or one of its exceptions, has applied. */
+    final void count(String what) {
+        counts.merge("rule " + number + " " + what, 1L, Long::sum);
+    }
+
+    final SortedMap<String, Long> counts() {
+        return counts;
     }
 
     final @Nullable Violation violation() {

@@ -2,6 +2,8 @@ package io.evenkeel.core.simulator.rule;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The rules of one simulation. Some are split into two classes. */
@@ -15,11 +17,12 @@ public final class SafetyRules {
     public SafetyRules(RuleContext context) {
         this.context = context;
         var automatic = List.of(new EvidenceRule(context), new MasterRule(context), new LimitsRule(context),
-                new FactsRule(context), new LastCopyRule(context), new ApprovalRule(context),
-                new ObserverRule(context));
+                new FactsRule(context), new LastCopyRule(context), new ApprovalRule(context), new ObserverRule(context),
+                new MissingDataRule(context));
         general = List.of(new OneEffectRule(context), new StandbyRule(context), new DeliveryRule(),
                 new ExpiryRule(context), new OrderRule(), new EarlyAlertRule(), new PageRule(context),
-                new OperationRule(context), new MarkRule(context), new LivenessRule(context));
+                new OperationRule(context), new MarkRule(context), new LivenessRule(context), new FailoverRule(context),
+                new ReplacementRule(context));
         // Last, so that a fault that is not about time is reported by its own rule.
         rules = Stream.of(automatic, general, List.of(new TrueTimeRule(context))).<Rule>flatMap(List::stream).toList();
     }
@@ -43,5 +46,12 @@ public final class SafetyRules {
             }
         }
         return Optional.empty();
+    }
+
+    /** How often the rules and their exceptions have applied, by a name such as {@code rule 15 cool-down}. */
+    public SortedMap<String, Long> counts() {
+        var all = new TreeMap<String, Long>();
+        rules.forEach(rule -> all.putAll(rule.counts()));
+        return all;
     }
 }

@@ -92,7 +92,7 @@ final class StandbyRule extends Rule {
         long at = request.issuedAt().toEpochMilli();
         var standby = clusters.get(over.to());
         var configured = context.policy().decision().service(over.subject()).orElseThrow();
-        boolean mayBeRed = configured.direct() != null && configured.standby().equals(over.to())
+        boolean mayBeRed = configured.checksData() && configured.standby().equals(over.to())
                 && clusters.get(over.from()).to() == ClusterState.FAILED;
         var since = servingSince.getOrDefault(over.to(), mayBeRed ? redSince.get(over.to()) : null);
         require(since != null && since.plus(context.policy().decision().standbyHealthyFor()).toEpochMilli() <= at,
@@ -102,9 +102,9 @@ final class StandbyRule extends Rule {
                 && service.phase().equals(new ServicePhase.Switching(over.to()))
                 && service.active().equals(over.from()),
                 request.id() + " was requested while the service is " + service);
-        require(configured.standby().equals(over.to()) || configured.direct() != null,
+        require(configured.standby().equals(over.to()) || configured.checksData(),
                 request.id() + " moves traffic back without a person");
-        boolean mayWaive = configured.direct() != null && !waived.contains(over.service())
+        boolean mayWaive = configured.checksData() && !waived.contains(over.service())
                 && clusters.get(over.from()).to() == ClusterState.FAILED;
         require(mayWaive || !coolsDown(over.service(), at), request.id() + " was requested in the cool-down");
     }

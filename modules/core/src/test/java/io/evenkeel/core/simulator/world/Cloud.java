@@ -5,10 +5,7 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
 import io.evenkeel.core.cluster.ServiceId;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -43,14 +40,14 @@ public final class Cloud {
     private final World world;
     private final Consumer<NodeTarget> discovery;
     private final Set<String> unhealthy = new HashSet<>();
-    private final Map<ServiceId, ClusterId> active = new HashMap<>();
+
     private double failing = 0.02;
 
     /** @param discovery receives each target that changes */
     public Cloud(World world, Consumer<NodeTarget> discovery) {
         this.world = world;
         this.discovery = discovery;
-        world.services().forEach(service -> active.put(service.id(), service.primary().id()));
+
     }
 
     /** @param share of calls that fail from now on */
@@ -139,11 +136,13 @@ public final class Cloud {
     }
 
     public ClusterId active(ServiceId service) {
-        return Objects.requireNonNull(active.get(service));
+        return world.data(service).active().id();
     }
 
     /** Returns whether this changed anything. */
     public boolean switchTo(ServiceId service, ClusterId to) {
-        return !to.equals(active.put(service, to));
+        boolean changes = !to.equals(active(service));
+        world.data(service).moveTo(world.cluster(to));
+        return changes;
     }
 }

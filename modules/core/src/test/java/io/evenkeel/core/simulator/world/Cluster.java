@@ -193,6 +193,11 @@ public final class Cluster {
         usable = next;
     }
 
+    /** Whether it can be read and written. */
+    public boolean works() {
+        return hasMaster() && !unusable.isNow();
+    }
+
     public boolean hasMaster() {
         int eligible = 0;
         int serving = 0;

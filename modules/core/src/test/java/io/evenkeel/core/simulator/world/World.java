@@ -22,6 +22,7 @@ public final class World {
     private final Map<NodeId, Node> nodes = new HashMap<>();
     private final Map<ClusterId, Cluster> byId = new HashMap<>();
     private final Map<ClusterId, Shards> shards = new HashMap<>();
+    private final Map<ServiceId, ServiceData> data = new HashMap<>();
 
     /** A service and its two sides. */
     public record Service(ServiceId id, Cluster primary, Cluster standby) {}
@@ -39,7 +40,12 @@ public final class World {
                     3 + chance.below(3)));
         }
         for (int i = 0; i + 1 < clusters; i += 2) {
-            services.add(new Service(new ServiceId("s" + i / 2), this.clusters.get(i), this.clusters.get(i + 1)));
+            var service = new Service(new ServiceId("s" + i / 2), this.clusters.get(i), this.clusters.get(i + 1));
+            var kinds = ServiceData.Kind.values();
+            services.add(service);
+            // The kinds must not depend on the mode of the world, which repeats every eight seeds.
+            data.put(service.id(),
+                    new ServiceData(this, service, kinds[Math.floorMod(i / 2 + seed / 3, kinds.length)]));
         }
     }
 
@@ -95,6 +101,11 @@ public final class World {
     /** @throws IllegalArgumentException when there is no such cluster */
     public Shards shards(ClusterId id) {
         return known(shards.get(id), id);
+    }
+
+    /** @throws IllegalArgumentException when there is no such service */
+    public ServiceData data(ServiceId id) {
+        return known(data.get(id), id);
     }
 
     private static <T> T known(@Nullable T found, Object id) {
