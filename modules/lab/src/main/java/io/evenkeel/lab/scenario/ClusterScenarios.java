@@ -67,6 +67,7 @@ final class ClusterScenarios {
             stage.fault(name, () -> stage.lab().primaryNodes().parallelStream().forEach(fault));
             awaitFailover(stage);
             PeopleNotified.awaitPaged(stage, AlertName.CLUSTER_FAILED);
+            PeopleNotified.requireTruePage(stage);
             stage.stays("no node was replaced", () -> stage.calls("SetInstanceHealth") == 0,
                     LabPlan.REPLACE_AFTER.multipliedBy(2));
             applications.judge();

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Shows what the lab's pager has received, as the person on call would read it. */
@@ -19,14 +20,17 @@ final class PageText {
 
     private PageText() {}
 
-    /**
-     * The page about the failed primary, otherwise the first urgent page, and its last update. Empty without a page.
-     */
-    static List<String> of(List<Page> pages, Instant fault) {
-        var urgent = pages.stream()
+    /** The page about the failed primary, otherwise the first urgent page. */
+    static Optional<Page> choose(List<Page> pages) {
+        return pages.stream()
                 .filter(page -> PeopleNotified.isPageFor(page, AlertName.CLUSTER_FAILED))
                 .findFirst()
                 .or(() -> pages.stream().filter(Page::isUrgent).findFirst());
+    }
+
+    /** The {@linkplain #choose chosen} page, and its last update. Empty without a page. */
+    static List<String> of(List<Page> pages, Instant fault) {
+        var urgent = choose(pages);
         if (urgent.isEmpty()) {
             return List.of();
         }

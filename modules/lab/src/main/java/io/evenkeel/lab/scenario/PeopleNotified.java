@@ -25,6 +25,19 @@ final class PeopleNotified {
                 TOLD_WITHIN);
     }
 
+    /** Checks the page that the lab prints after the primary has died, and that no outdated one has followed it. */
+    static void requireTruePage(Stage stage) {
+        var pages = stage.pages();
+        var printed = PageText.choose(pages).orElseThrow();
+        stage.require("the page says that search is down, and that traffic moves",
+                () -> printed.summary().contains(LabPlan.SERVICE + " is down")
+                        && printed.summary().contains(" moves "));
+        stage.require("no later page says that traffic stays",
+                () -> pages.stream()
+                        .dropWhile(page -> !page.equals(printed))
+                        .noneMatch(page -> isPageFor(page, AlertName.SEARCHES_FAILING)));
+    }
+
     static boolean isPageFor(Page page, AlertName name) {
         return page.isUrgent() && page.incident().startsWith(LabPlan.PRIMARY.value())
                 && page.payload()

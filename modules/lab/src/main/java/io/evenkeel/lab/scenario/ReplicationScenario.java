@@ -95,8 +95,7 @@ final class ReplicationScenario {
 
     void switchBack(String index) throws InterruptedException {
         orders.move(LabPlan.PRIMARY);
-        stage.require("a blocked standby does not protect the service",
-                () -> lab.command(List.of("can-failover")).exitCode() == 1);
+
         orders.unblock();
         awaitEqual(index);
     }
@@ -114,7 +113,7 @@ final class ReplicationScenario {
         return alert.lines().stream().filter(line -> line.contains("may lack the last")).findFirst();
     }
 
-    private void awaitWrites(String name, IntSupplier acknowledged, int count) throws InterruptedException {
+    void awaitWrites(String name, IntSupplier acknowledged, int count) throws InterruptedException {
         int wanted = acknowledged.getAsInt() + count;
         stage.await(name, () -> acknowledged.getAsInt() >= wanted, WITHIN);
     }

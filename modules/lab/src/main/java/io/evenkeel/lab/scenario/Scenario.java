@@ -1,6 +1,5 @@
 package io.evenkeel.lab.scenario;
 
-import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.lab.LabDnsStrategy;
 import io.evenkeel.lab.LabLayout;
 import io.evenkeel.lab.LabSize;
@@ -38,6 +37,13 @@ public enum Scenario {
     FAILBACK("failback", "the primary dies and returns: traffic goes back once it has caught up, and fails over again"),
     THERE_AND_BACK("there-and-back",
             "the primary dies under direct writes, is rewound, and gets the traffic back: no write is lost unseen"),
+    MASTER_DIES_FIRST("master-dies-first", "the master dies long before the data node: a failover, and the way back"),
+    FLAWED_STANDBY("flawed-standby",
+            "a closed index, a refused empty one, a lost shard and a stray document: the primary still fails over"),
+    DIES_AFTER_SWITCH("dies-after-switch",
+            "the primary dies just after a planned failback: it fails over to the blocked standby"),
+    INCOMPLETE_STANDBY("incomplete-standby",
+            "the standby lacks data in three ways: no failover, and the page says why"),
     PLANNED_SWITCH("planned-switch", "a person switches while clients write: no acknowledged write is lost"),
     SWITCH_KILLED("switch-killed", "kill -9 run at each step of a switch: no block stays on the active cluster"),
     REPLACE_ON_PURPOSE("replace-on-purpose", "a person replaces a living node: its shards move away first"),
@@ -84,7 +90,8 @@ public enum Scenario {
 
     /** The size of the lab that it needs. */
     public LabSize size() {
-        if (Set.of(KILL_PRIMARY, KILL_PRIMARY_EXTERNAL, THERE_AND_BACK).contains(this)) {
+        if (Set.of(KILL_PRIMARY, KILL_PRIMARY_EXTERNAL, THERE_AND_BACK, MASTER_DIES_FIRST, FLAWED_STANDBY,
+                DIES_AFTER_SWITCH, INCOMPLETE_STANDBY).contains(this)) {
             return LabSize.SMALL;
         }
         var withOneMaster = Set.of(HOLD, PLANNED_SWITCH, PIPELINE_KILLED, NODE_DRILLS, TRAFFIC_DRILLS, DRILL_REFUSED,
@@ -144,6 +151,10 @@ public enum Scenario {
             case AGENT_DEAD -> NodeScenarios.agentDead(stage);
             case FAILBACK -> new OrderScenarios(stage).failback();
             case THERE_AND_BACK -> new ReplicationScenario(stage).thereAndBack();
+            case MASTER_DIES_FIRST -> new SurvivorScenarios(stage).masterDiesFirst();
+            case FLAWED_STANDBY -> new SurvivorScenarios(stage).flawedStandby();
+            case DIES_AFTER_SWITCH -> new SurvivorScenarios(stage).diesAfterSwitch();
+            case INCOMPLETE_STANDBY -> new SurvivorScenarios(stage).incompleteStandby();
             case PLANNED_SWITCH -> new OrderScenarios(stage).plannedSwitch();
             case SWITCH_KILLED -> new OrderScenarios(stage).switchKilled();
             case REPLACE_ON_PURPOSE -> new OrderScenarios(stage).replaceOnPurpose();

@@ -32,6 +32,7 @@ final class LabFaultIT {
     private enum Plan {
         FAILOVER("kill-primary,hold,planned-switch,pipeline-killed"),
         REPLICATION("kill-primary-external,there-and-back"),
+        SURVIVORS("master-dies-first,flawed-standby,dies-after-switch,incomplete-standby"),
         THREE_REGIONS("link-cut,region-dead,evenkeel-dead,region-drill"),
         KAFKA_GONE("kill-data-node,kafka-gone"),
         NODES("red-index,agent-dead,two-nodes-at-once,zone-out,no-capacity"),
@@ -73,6 +74,14 @@ final class LabFaultIT {
     @Tag("long")
     @Tag("lab-failover")
     void failoversAndSwitchesPass(Plan plan) throws Exception {
+        play(plan);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "SURVIVORS")
+    @Tag("long")
+    @Tag("lab-survivors")
+    void onlyMissingDataKeepsTheTrafficOnADeadPrimary(Plan plan) throws Exception {
         play(plan);
     }
 
