@@ -117,7 +117,6 @@ final class Inventory {
         closedInBoth.clear();
         var flaws = new ArrayList<Flaw>();
         source.indices().forEach((name, index) -> {
-
             var copy = Optional.ofNullable(copies.get(name))
                     .filter(found -> index.metadata() == null
                             || found.link().sourceUuid().equals(index.metadata().uuid()));
