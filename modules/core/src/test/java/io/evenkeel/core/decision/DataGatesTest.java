@@ -294,6 +294,19 @@ class DataGatesTest {
     }
 
     @Test
+    void aNewDocumentInTheStandbyDoesNotHideItsLag() {
+        var tenMinutesOlder = new Documents(9_970, DecisionWorld.T0.minusSeconds(600));
+        compare(side(PRIMARY, 10_000), standbyWith(tenMinutesOlder)).later(30);
+        compare(standbyWith(new Documents(9_971, world.now)));
+
+        assertFailoverIsBlocked("of 10000 documents");
+    }
+
+    private static Side standbyWith(Documents all) {
+        return new Side(STANDBY, List.of(new IndexData("orders", true, all, all, null)), List.of());
+    }
+
+    @Test
     void aNameThatNoClusterHasBlocks() {
         compare(new Side(PRIMARY, List.of(IndexData.missing("orders")), List.of()),
                 new Side(STANDBY, List.of(IndexData.missing("orders")), List.of()));

@@ -65,7 +65,8 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
      * @param original the newest complete reading of the source. The target may have been down at that time
      */
     List<DataFact> findFacts(Reading complete, Reading original, @Nullable PartialReadings partial, Reading own) {
-        Function<String, IndexData> now = name -> index(own, target, name);
+        Function<String, IndexData> now = name -> discountOwnWrites(index(complete, target, name),
+                index(own, target, name), index(original, source, name));
         if (isFresh(original.at(), upTo, direct.maxAge())) {
             return findFacts(name -> index(original, source, name), original.at(), now);
         }
@@ -79,6 +80,14 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
                     .toList();
         }
         return hasKeptUp(complete, own) ? earlier : List.of();
+    }
+
+    /**
+     * A newer document does not prove that the target has caught up since it was compared, because a client may have
+     * written it there. Its number of documents must show that too.
+     */
+    private static IndexData discountOwnWrites(IndexData compared, IndexData now, IndexData original) {
+        return now.hasLessThan(compared) || now.all().count() >= original.due().count() ? now : compared;
     }
 
     private List<DataFact> findFacts(Function<String, IndexData> originals, Instant readAt,

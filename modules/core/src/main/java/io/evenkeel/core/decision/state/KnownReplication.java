@@ -34,8 +34,8 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
     /** What is known of the cluster that the traffic has just left, until a writer reports about it. */
     static KnownReplication leftBy(TrafficMove move, Service service, ClusterId cluster, long unreplicated) {
         return new KnownReplication(new ReplicationReading(service.id(), cluster, ReplicationReading.State.REWINDING,
-                null, "no writer has reported since the traffic moved", 0, unreplicated, ReplicatedData.leftBy(move, service), move.at()), move.at(), null,
-                move.at());
+                null, "no writer has reported since the traffic moved", 0, unreplicated,
+                ReplicatedData.leftBy(move, service), move.at()), move.at(), null, move.at());
     }
 
     /** A reading that has failed proves nothing. The lag of the last one keeps growing. */

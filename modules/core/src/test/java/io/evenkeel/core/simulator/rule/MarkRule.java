@@ -42,6 +42,7 @@ final class MarkRule extends Rule {
         private final boolean isExternal;
         private boolean marked;
         private @Nullable Instant comparedAt;
+        private @Nullable IndexData source;
         private @Nullable Instant behindSince;
         /** Whether it has failed, lacked data or been active since the mark was last wanted. */
         private boolean suspect;
@@ -52,15 +53,19 @@ final class MarkRule extends Rule {
             isExternal = service.direct() != null && service.replicated().isEmpty();
         }
 
+        /** If the source does not answer, a copy is judged against what the source held last. */
         void compared(DataComparison comparison, Instant at) {
-            if (comparison.service().equals(service.id()) && comparison.sides().size() == 2
-                    && (comparedAt == null || !at.isBefore(comparedAt))) {
-                boolean behind =
-                        isExternal && isBehind(index(comparison, cluster), index(comparison, service.other(cluster)));
-                comparedAt = at;
-                behindSince = behind ? Objects.requireNonNullElse(behindSince, at) : null;
-                suspect |= behind;
+            if (!comparison.service().equals(service.id()) || comparison.side(cluster).isEmpty()
+                    || (comparedAt != null && at.isBefore(comparedAt))) {
+                return;
             }
+            if (comparison.sides().size() == 2) {
+                comparedAt = at;
+                source = isExternal ? index(comparison, service.other(cluster)) : null;
+            }
+            boolean behind = source != null && isBehind(index(comparison, cluster), source);
+            behindSince = behind ? Objects.requireNonNullElse(behindSince, at) : null;
+            suspect |= behind;
         }
 
         boolean staysBehind() {
@@ -125,9 +130,12 @@ final class MarkRule extends Rule {
         boolean active = published.active().equals(side.cluster);
         side.suspect |= active || mayLackData(side);
         if (mark.wish() == Mark.Wish.SET) {
-            if (active || !side.service.checksData() || (side.isExternal && side.comparedAt == null)
+            if (active) {
+                violated(side + " gets the mark while it is active");
+            }
+            if (!side.service.checksData() || (side.isExternal && side.comparedAt == null)
                     || side.behindSince != null) {
-                violated(side + " gets the mark without proof of its data, or while it is active");
+                violated(side + " gets the mark without proof of its data: " + mark.reason());
             }
             side.marked = true;
             side.suspect = false;
