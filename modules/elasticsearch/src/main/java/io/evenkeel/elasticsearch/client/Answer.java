@@ -34,6 +34,11 @@ public record Answer(int status, JsonNode body, String cluster) {
         return errorType().equals("index_not_found_exception");
     }
 
+    /** Whether a new index was refused for its shards. Both engines say so only in the reason. */
+    public boolean exceedsShardLimit() {
+        return body.at("/error/reason").asText().contains("shards open");
+    }
+
     /** Status, type, reason and causes. The answer to a write may quote the document. */
     public String error() {
         if (errorType().isEmpty()) {
@@ -43,7 +48,8 @@ public record Answer(int status, JsonNode body, String cluster) {
         for (var error = body.path("error"); error.isObject(); error = error.path("caused_by")) {
             text.add(error.path("type").asText() + ": " + error.path("reason").asText());
         }
-        return text.toString().substring(0, Math.min(text.length(), LONGEST_ERROR));
+        String advice = exceedsShardLimit() ? " Delete indices there, or raise cluster.max_shards_per_node" : "";
+        return text.toString().substring(0, Math.min(text.length(), LONGEST_ERROR)) + advice;
     }
 
     /** The exception for a response that is no success. */

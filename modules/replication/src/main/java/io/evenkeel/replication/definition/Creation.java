@@ -140,10 +140,8 @@ public record Creation(Clusters clusters, Consumer<String> events) {
 
     private static ClusterException explainRefusal(Answer answer) {
         String error = "the target cannot create it: " + answer.error();
-        // Both engines report their shard limit only in the reason.
-        if (answer.error().contains("shards open")) {
-            return FailureCode.BLOCKED
-                    .exception(error + ". Delete indices there, or raise cluster.max_shards_per_node");
+        if (answer.exceedsShardLimit()) {
+            return FailureCode.BLOCKED.exception(error);
         }
         return FailureCode.UNSUPPORTED_INDEX.exception(answer.errorType().equals("validation_exception")
                 ? error
