@@ -167,7 +167,8 @@ final class ReplicateServiceReportsFaultIT extends ShopServiceFixture {
 
         assertBothHave(active, "after the rewind");
         softly.assertThat(service.unreplicated(1, ""))
-                .isEqualTo("*:CONFLICT blocked:MISSING closed:MISSING swapped:CONFLICT");
+                .as("the indices log-000002, restored and gone, and the aliases of a and b")
+                .isEqualTo("*:CONFLICT ".repeat(5) + "blocked:MISSING closed:MISSING old-day:MISSING swapped:CONFLICT");
         softly.assertThat(hiddenIds()).containsExactlyInAnyOrder("rolled", "old-day", "0", "after-restore");
     }
 
@@ -255,7 +256,9 @@ final class ReplicateServiceReportsFaultIT extends ShopServiceFixture {
                     "writes unreplicated @ --discard --export " + file + ".missing/saved.ndjson")) {
                 softly.assertThatCode(() -> service.command(2, line)).as(line).doesNotThrowAnyException();
             }
-            softly.assertThat(service.unreplicated(1, "")).isEqualTo("*:CONFLICT");
+            softly.assertThat(service.unreplicated(1, ""))
+                    .as("one index is hidden, and one was deleted")
+                    .isEqualTo("*:CONFLICT *:CONFLICT");
             assertThat(hiddenIds()).containsExactly("rebuilt");
             service.startWriter();
             assertBothHave(active, "after the rewind");
