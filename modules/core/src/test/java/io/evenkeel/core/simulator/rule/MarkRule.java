@@ -131,11 +131,11 @@ final class MarkRule extends Rule {
         side.suspect |= active || mayLackData(side);
         if (mark.wish() == Mark.Wish.SET) {
             if (active) {
-                violated(side + " gets the mark while it is active");
+                violated(side + " gets the fallback alias while it is active");
             }
             if (!side.service.checksData() || (side.isExternal && side.comparedAt == null)
                     || side.behindSince != null) {
-                violated(side + " gets the mark without proof of its data: " + mark.reason());
+                violated(side + " gets the fallback alias, although its data is unchecked or behind: " + mark.reason());
             }
             side.marked = true;
             side.suspect = false;
