@@ -54,12 +54,12 @@ public final class UnreplicatedCommand implements Callable<Integer> {
      * @param reason why it is a CONFLICT, or why the active cluster has rejected it
      */
     record Row(UnreplicatedWrite.State state, String index, String id, @Nullable String routing, boolean deletes,
-            Instant savedAt, @Nullable String reason) {
+            boolean wholeIndex, Instant savedAt, @Nullable String reason) {
 
         Row(Recovery.Judged judged) {
             this(judged.state(), judged.write().index(), judged.write().id(), judged.write().routing(),
-                    judged.write().source() == null && judged.write().note() == null, judged.write().savedAt(),
-                    judged.reason());
+                    judged.write().source() == null && !judged.write().concernsIndex(), judged.write().concernsIndex(),
+                    judged.write().savedAt(), judged.reason());
         }
     }
 
@@ -170,7 +170,7 @@ public final class UnreplicatedCommand implements Callable<Integer> {
         result.writes()
                 .forEach(row -> table.row(row.state().name(), row.index(),
                         new DocumentId(row.id(), row.routing()).toString(),
-                        row.deletes() ? "delete" : row.id().equals("*") ? "-" : "index",
+                        row.deletes() ? "delete" : row.wholeIndex() ? "-" : "index",
                         Objects.requireNonNullElse(row.reason(), "-")));
         options.print(table);
         if (result.counts().containsKey(UnreplicatedWrite.State.MISSING) && !discards) {

@@ -142,8 +142,9 @@ final class ClusterAlerts {
     /** A page is sent without the decision, or without a greater cause, if that takes too long. */
     void onTick() {
         for (var service : step.policy().services()) {
-            new ProtectionAlerts(step, service).checkStandby();
-            new ProtectionAlerts(step, service).checkLasting();
+            var protection = new ProtectionAlerts(step, service);
+            protection.checkStandby();
+            protection.checkLasting();
         }
         state.clusters().values().stream().filter(this::isPending).forEach(cluster -> update(cluster.cluster()));
         // While files differ, the file of this process may be the one that lacks a new service.

@@ -39,6 +39,11 @@ public record UnreplicatedWrite(String service, String index, Set<String> aliase
         return new UnreplicatedWrite(service.value(), index, Set.of(), "*", null, null, null, null, true, now, note);
     }
 
+    /** Whether it is about a whole index. A document may have the id {@code *} too. */
+    public boolean concernsIndex() {
+        return note != null;
+    }
+
     public enum State {
         /** The active side has not changed the document since. */
         PENDING,
