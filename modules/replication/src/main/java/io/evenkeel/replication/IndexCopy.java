@@ -3,10 +3,12 @@ package io.evenkeel.replication;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
 import io.evenkeel.replication.cluster.Primary;
+import io.evenkeel.replication.definition.Closing;
 import io.evenkeel.replication.definition.IndexDefinition;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
@@ -14,6 +16,7 @@ import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Step;
 import io.evenkeel.replication.shard.ShardCopy;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +29,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,16 +44,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class IndexCopy {
 
+    /** The pause between two attempts to remove a static setting that the source no longer has. */
+    private static final Duration CLEAN_UP_EVERY = Duration.ofSeconds(30);
+
     private final Clusters clusters;
     private final String uuid;
     private final IndexDefinition definition;
+    private final Closing closing;
     private final List<ShardWorker> shards;
     /** How many sequence numbers the copy had used at its last refresh by replication. */
     private volatile long refreshedWrites;
     private volatile boolean needsRefresh;
 
-    IndexCopy(Clusters clusters, IndexMetadata copy, Executor threads) {
+    private volatile boolean isChangingSettings;
+    private volatile Deadline nextCleanUp = Deadline.after(Duration.ZERO);
+
+    IndexCopy(Clusters clusters, IndexMetadata copy, Closing closing, Executor threads) {
         this.clusters = clusters;
+        this.closing = closing;
         uuid = copy.uuid();
         definition = new IndexDefinition(clusters);
         shards = IntStream.range(0, copy.shards())
@@ -87,25 +99,65 @@ final class IndexCopy {
     }
 
     boolean needsCheck(Step.Follow step) {
-        return needsRefresh || !definition.isCurrent(step.source(), step.target())
+        return needsRefresh || needsCleanUp() || !definition.isCurrent(step.source(), step.target())
                 || shards.stream().anyMatch(shard -> shard.needsCheck(step.source()));
     }
 
     /**
      * Checks the idle shards, updates the definition of the copy, and starts the shards that have something to copy.
+     *
+     * @param isNotSearching whether no search for deletes is running
      */
-    void check(Step.Follow step) throws ClusterException, InterruptedException {
+    void check(Step.Follow step, BooleanSupplier isNotSearching) throws ClusterException, InterruptedException {
         var idle = shards.stream().filter(shard -> !shard.isRunning()).toList();
         var round = new Round(clusters.source().reread(step.source()), clusters.target().reread(step.target()));
         round.verify(idle.stream().filter(shard -> shard.needsCheck(round.original, round.stats(shard))).toList());
         requireNotStopped();
+        if (followDefinition(round, () -> !isCopying() && isNotSearching.getAsBoolean())) {
+            return;
+        }
         clusters.limits().runBatch(() -> {
-            var _ = definition.follow(round.original, round.copy);
             round.start(idle);
             if (needsRefresh && clusters.target().refreshIfWhole(round.copy, round.inTarget)) {
                 refreshedWrites = countWrites(round.inTarget);
             }
         });
+    }
+
+    /** Returns whether it may have closed the copy for a moment, which makes the statistics of this round outdated. */
+    private boolean followDefinition(Round round, BooleanSupplier isIdle)
+            throws ClusterException, InterruptedException {
+        try {
+            clusters.limits().runBatch(() -> {
+                var _ = definition.follow(round.original, round.copy);
+            });
+        } catch (ClusterException failed) {
+            if (Failure.of(failed).code() != FailureCode.STATIC_SETTING_CHANGED) {
+                throw failed;
+            }
+            changeSettings(round, isIdle);
+            return true;
+        }
+        if (!needsCleanUp()) {
+            return false;
+        }
+        // If this fails, documents are still copied, and the setting is reported as a difference.
+        boolean isDone = attempt(() -> changeSettings(round, isIdle)).isEmpty();
+        nextCleanUp = Deadline.after(isDone ? Duration.ZERO : CLEAN_UP_EVERY);
+        return true;
+    }
+
+    private boolean needsCleanUp() {
+        return definition.hasLeftovers() && nextCleanUp.hasPassed();
+    }
+
+    private void changeSettings(Round round, BooleanSupplier isIdle) throws ClusterException, InterruptedException {
+        isChangingSettings = true;
+        try {
+            closing.changeSettings(round.original, round.copy, isIdle);
+        } finally {
+            isChangingSettings = false;
+        }
     }
 
     /** Both indices at the start of one check. */
@@ -203,7 +255,8 @@ final class IndexCopy {
     }
 
     boolean needsSearchForDeletes() {
-        return findStop().isEmpty() && shards.stream().anyMatch(ShardWorker::needsSearchForDeletes);
+        return !isChangingSettings && findStop().isEmpty()
+                && shards.stream().anyMatch(ShardWorker::needsSearchForDeletes);
     }
 
     /** Searches the shards one after the other. A failure of one does not skip the others. */

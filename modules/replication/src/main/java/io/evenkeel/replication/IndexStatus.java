@@ -31,6 +31,8 @@ public record IndexStatus(String index, State state, Progress progress, @Nullabl
         FOLLOWING,
         /** It follows, but documents are rejected, or the definition of the copy differs. */
         INCOMPLETE,
+        /** It is closed in both clusters, and the copy has all its documents. */
+        CLOSED,
         /** The source has deleted it. Its copy answers searches until its successor has caught up. */
         DELETED,
         /** It waits for a cluster, a shard, a privilege or another process. It continues by itself. */

@@ -2,14 +2,17 @@ package io.evenkeel.replication;
 
 import static java.util.Objects.requireNonNull;
 
+import io.evenkeel.core.time.Durations;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.IndexStatus.State;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
+import io.evenkeel.replication.definition.Closing;
 import io.evenkeel.replication.definition.Creation;
 import io.evenkeel.replication.definition.Retirement;
 import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Selection;
@@ -31,13 +34,18 @@ final class IndexWorker {
     private static final Duration SHORTEST_REST = Duration.ofSeconds(1);
     private static final Duration LONGEST_REST = Duration.ofSeconds(30);
 
+    /** A source that is closed only to change a setting keeps its open copy, to which searches can fall back. */
+    private static final Duration CLOSE_AFTER = Duration.ofMinutes(1);
+
     /** How long {@code --once} waits for an index that fails and makes no progress. */
     static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final String name;
     private final Clusters clusters;
+    private final Replicator.Settings settings;
     private final Executor threads;
     private final Consumer<String> events;
+    private final Closing closing;
     private final Job main;
     private final Job deletes;
     private volatile boolean mayRefill;
@@ -49,18 +57,25 @@ final class IndexWorker {
     private @Nullable String currentSource;
     private Set<String> aliases = Set.of();
     private Instant aliasesSince;
+    /** Null while the source is open. */
+    private @Nullable Instant closedSince;
+
+    /** The step at which both indices were found closed, and the copy complete. */
+    private volatile Step.@Nullable Close closed;
     private long syncedWrites;
     private Deadline givesUp = Deadline.after(PATIENCE);
 
     /** @param mayRefill once, if the index is found stopped or with another definition before it has caught up */
-    IndexWorker(String name, Clusters clusters, Executor threads, Consumer<String> events, boolean mayRefill,
-            Instant now) {
+    IndexWorker(String name, Clusters clusters, Replicator.Settings settings, Executor threads, Consumer<String> events,
+            boolean mayRefill, Instant now) {
         this.name = name;
         this.clusters = clusters;
+        this.settings = settings;
         this.threads = threads;
         this.events = events;
         this.mayRefill = mayRefill;
         aliasesSince = now;
+        closing = new Closing(clusters, settings.permit(), events);
         main = new Job(threads, _ -> Duration.ZERO);
         // At most half of the time, because each search counts whole shards.
         deletes = new Job(threads,
@@ -76,10 +91,14 @@ final class IndexWorker {
     /** @param inSource the active primaries, by the UUID of the index and the shard; likewise {@code inTarget} */
     void observe(Step step, Map<String, Map<Integer, ShardStats>> inSource,
             Map<String, Map<Integer, ShardStats>> inTarget, Instant at) {
+        if (step instanceof Step.Close != (closedSince != null)) {
+            closedSince = closedSince == null ? at : null;
+            main.forgetFailures();
+        }
         if (step instanceof Step.Follow(var source, var target)) {
             var current = copy;
             if (current == null || !current.uuid().equals(target.uuid())) {
-                current = new IndexCopy(clusters, target, threads);
+                current = new IndexCopy(clusters, target, closing, threads);
                 copy = current;
                 main.forgetFailures();
                 deletes.forgetFailures();
@@ -116,7 +135,9 @@ final class IndexWorker {
                     Step.Retire _,
                     Step.FinishRetiring _ -> State.DELETED;
             case Step.Follow _ -> progress.completeAsOf() == null ? State.FILLING : State.FOLLOWING;
+            case Step.Close _ -> State.CLOSED;
             case Step.Create _,
+                    Step.Open _,
                     Step.Refuse _,
                     Step.Stop _,
                     Step.Wait _ -> State.FILLING;
@@ -160,11 +181,32 @@ final class IndexWorker {
             case Step.Follow _ -> findStop().or(main::findFailure)
                     .or(() -> findCopy(step).flatMap(IndexCopy::findShardFailure))
                     .or(deletes::findFailure);
+            case Step.Close close -> close.equals(closed)
+                    ? Optional.empty()
+                    : findCloseBlocker(close).or(main::findFailure)
+                            .or(() -> Optional
+                                    .of(FailureCode.TRANSIENT.because("it has just been closed in the source")));
+            case Step.Open _ -> main.findFailure()
+                    .or(() -> Optional.of(FailureCode.TRANSIENT.because("it has just been opened in the source")));
             case Step.AwaitSuccessor _ -> findStop();
             case Step.Create _,
                     Step.Retire _,
                     Step.FinishRetiring _ -> main.findFailure();
         };
+    }
+
+    /** Why the copy of a closed index stays open for now. It sends no request. */
+    private Optional<Failure> findCloseBlocker(Step.Close step) {
+        boolean isRecent = !settings.isByHand()
+                && clusters.clock().instant().isBefore(requireNonNull(closedSince).plus(CLOSE_AFTER));
+        return settings.permit()
+                .findCloseBlocker()
+                .map(blocker -> "it is closed in the source. Its copy is open, because " + blocker.message())
+                .or(() -> Optional
+                        .of("it is closed in the source. Its copy follows after " + Durations.text(CLOSE_AFTER))
+                        .filter(_ -> isRecent))
+                .filter(_ -> step.target().isOpen())
+                .map(FailureCode.INDEX_CLOSED::because);
     }
 
     private Optional<Failure> findStop() {
@@ -184,7 +226,7 @@ final class IndexWorker {
             case DELETED -> step instanceof Step.AwaitSuccessor;
             case WAITING ->
                 givesUp.hasPassed() || findFailure(step).filter(found -> found.effect() == Effect.WAIT).isPresent();
-            case REFUSED -> true;
+            case CLOSED, REFUSED -> true;
             case STOPPED -> !wasRunning && !mayRefill;
         };
     }
@@ -208,6 +250,8 @@ final class IndexWorker {
             case Step.Create create -> change(() -> new Creation(clusters, events).create(create, rules));
             case Step.Retire retire -> change(() -> new Retirement(clusters, events).afterDeletion(name, retire));
             case Step.FinishRetiring(var retired) -> change(() -> new Retirement(clusters, events).finish(retired));
+            case Step.Close close -> close(close);
+            case Step.Open open -> change(() -> closing.open(open));
             case Step.Follow follow -> follow(follow);
         }
     }
@@ -218,11 +262,20 @@ final class IndexWorker {
         }
     }
 
+    private void close(Step.Close step) {
+        if (!step.equals(closed) && findCloseBlocker(step).isEmpty() && !deletes.isRunning()) {
+            change(() -> {
+                closing.close(step);
+                closed = step.target().isOpen() ? null : step;
+            });
+        }
+    }
+
     private void follow(Step.Follow step) {
         var current = requireNonNull(copy);
         // A stopped index has work too: it reads its positions, until a rewind has replaced them.
         if (current.needsCheck(step)) {
-            main.start(() -> current.check(step));
+            main.start(() -> current.check(step, () -> !deletes.isRunning()));
         } else if (!main.isRunning()) {
             main.forgetFailures();
         }

@@ -6,6 +6,7 @@ import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.definition.Creation;
 import io.evenkeel.replication.definition.TemplateCopy;
 import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Selection;
@@ -24,12 +25,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param excluded the indices of the source that only an exclusion keeps out
  * @param definitions the templates and pipelines that it would copy
- * @param problems those that it could not copy
+ * @param deletions the templates that it would delete, because the source has
+ * @param problems the definitions that it could not copy or delete
  */
-public record Plan(List<Entry> indices, List<String> excluded, List<String> definitions, List<String> problems) {
+public record Plan(List<Entry> indices, List<String> excluded, List<String> definitions, List<String> deletions,
+        List<String> problems) {
 
     public enum Action {
-        CREATE, CONTINUE, REFILL, RETIRE, WAIT, REFUSE, STOP
+        CREATE, CONTINUE, CLOSED, REFILL, RETIRE, WAIT, REFUSE, STOP
     }
 
     /** @param documents in the source, with nested ones */
@@ -70,14 +73,15 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
                 };
             }
             entries.put(Selection.label(name), new Entry(Selection.label(name), action, documents, failure));
-            if (List.of(Action.CREATE, Action.CONTINUE, Action.REFILL).contains(action)) {
+            if (List.of(Action.CREATE, Action.CONTINUE, Action.CLOSED, Action.REFILL).contains(action)) {
                 copied.add(name);
             }
         }
         var templates = new TemplateCopy(clusters, rules.selection()).copy(copied, true);
         var excluded = new Selection(rules.selection().patterns(), Set.of()).findNames(rules.source());
         excluded.removeAll(rules.names());
-        return new Plan(List.copyOf(entries.values()), List.copyOf(excluded), templates.copied(), templates.problems());
+        return new Plan(List.copyOf(entries.values()), List.copyOf(excluded), templates.copied(), templates.deleted(),
+                templates.problems());
     }
 
     private static Action check(Clusters clusters, IndexRules rules, Step step) throws ClusterException {
@@ -88,8 +92,17 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
             case Step.AwaitSuccessor _,
                     Step.Retire _,
                     Step.FinishRetiring _ -> Action.RETIRE;
+            case Step.Close(var source, var copy) -> {
+                var missing = clusters.findMissingDocuments(source, copy);
+                if (missing.isPresent()) {
+                    throw FailureCode.INDEX_CLOSED.exception("it is closed in the source, and " + missing.get());
+                }
+                yield Action.CLOSED;
+            }
+            case Step.Open _ -> Action.CONTINUE;
             case Step.Create create -> {
-                var _ = new Creation(clusters, _ -> {}).check(create, rules);
+                var creation = new Creation(clusters, _ -> {});
+                creation.simulate(creation.check(create, rules));
                 yield Action.CREATE;
             }
             case Step.Follow(var source, var copy) -> {

@@ -10,6 +10,9 @@ import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
+import io.evenkeel.replication.definition.Permit;
+import io.evenkeel.replication.definition.Reopening;
+import io.evenkeel.replication.definition.RetiredCopies;
 import io.evenkeel.replication.rules.AliasRules;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode.Effect;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -35,12 +39,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps copies of some indices current. One thread polls the state and the statistics of both clusters, and starts work
  * in the background for the indices that have changed. Decision 0097 has the design.
  */
 public final class Replicator implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
 
     private static final Duration POLL = Duration.ofMillis(400);
     private static final Duration LONGEST_POLL = Duration.ofSeconds(2);
@@ -53,9 +61,16 @@ public final class Replicator implements AutoCloseable {
     /**
      * @param refill patterns of the indices to resync if they are stopped, or if their definition differs
      * @param parallel see {@link Limits}
-     * @param isByHand whether it must leave out what the pipeline replicates
+     * @param retention see {@link RetiredCopies}
      */
-    public record Settings(Selection selection, List<String> refill, int parallel, boolean isByHand) {}
+    public record Settings(Selection selection, List<String> refill, int parallel, Map<String, Duration> retention,
+            Permit permit) {
+
+        /** Whether it runs outside the pipeline, and so must leave out what the pipeline replicates. */
+        boolean isByHand() {
+            return permit instanceof Permit.ByHand;
+        }
+    }
 
     /**
      * What one poll has read.
@@ -72,6 +87,7 @@ public final class Replicator implements AutoCloseable {
     private final Upkeep upkeep;
     private final OwnerCheck owners;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final CountDownLatch closed = new CountDownLatch(1);
     private final Map<String, IndexWorker> workers = new TreeMap<>();
     private volatile ReplicationStatus status =
             new ReplicationStatus(null, List.of(), List.of(), List.of(), List.of(), null, false);
@@ -86,7 +102,7 @@ public final class Replicator implements AutoCloseable {
         clusters = new Clusters(source, target, settings.parallel(), clock);
         catalogs = new CatalogReader(clusters, settings.selection(), Set.of());
         owners = new OwnerCheck(clusters);
-        upkeep = new Upkeep(clusters, events);
+        upkeep = new Upkeep(clusters, settings, events);
     }
 
     /** Only without {@link #start}. */
@@ -97,6 +113,9 @@ public final class Replicator implements AutoCloseable {
 
     /** @throws ClusterException if the first poll fails. After it, the replication retries by itself */
     public void start() throws ClusterException {
+        if (settings.isByHand()) {
+            startReopening();
+        }
         var patience = Deadline.after(BRIEF_FAILURE);
         while (isFirstPoll) {
             try {
@@ -109,6 +128,33 @@ public final class Replicator implements AutoCloseable {
             }
         }
         threads.execute(this::pollUntilClosed);
+    }
+
+    /** It comes before the first poll, which fails if the source is dead. The pipeline has its own. */
+    private void startReopening() {
+        var reopening = new Reopening(clusters.target(), settings.selection(), events);
+        reopen(reopening);
+        threads.execute(() -> {
+            while (waitFor(Deadline.after(Reopening.INTERVAL))) {
+                reopen(reopening);
+            }
+        });
+    }
+
+    private static void reopen(Reopening reopening) {
+        try {
+            reopening.finishAbandoned(false);
+        } catch (ClusterException failed) {
+            // The poll reports a target that is down, and a copy that stays closed.
+            LOG.atDebug().addKeyValue("error", failed.getMessage()).log("failed to reopen the copies");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Empty until the first check of the retired copies. Any thread may call it. */
+    public Optional<RetiredCopies.Capacity> capacity() {
+        return upkeep.capacity();
     }
 
     public ReplicationStatus status() {
@@ -144,13 +190,14 @@ public final class Replicator implements AutoCloseable {
         }
     }
 
+    /** Returns false at once if the replicator is closed. */
     private boolean waitFor(Deadline next) {
         try {
-            Thread.sleep(next.left());
+            return !closed.await(next.left().toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+            return false;
         }
-        return !threads.isShutdown();
     }
 
     private IndexRules readRules() throws ClusterException {
@@ -167,8 +214,8 @@ public final class Replicator implements AutoCloseable {
         var rules = readRules();
         var names = rules.names();
         workers.keySet().retainAll(names);
-        names.forEach(name -> workers.computeIfAbsent(name,
-                _ -> new IndexWorker(name, clusters, threads, events, isFirstPoll && mayRefill(name, rules), now)));
+        names.forEach(name -> workers.computeIfAbsent(name, _ -> new IndexWorker(name, clusters, settings, threads,
+                events, isFirstPoll && mayRefill(name, rules), now)));
 
         var early = each((name, _) -> rules.next(name, _ -> false));
         var followed = early.values()
@@ -179,7 +226,10 @@ public final class Replicator implements AutoCloseable {
         var inTarget = clusters.target().readStats(followed.stream().map(Step.Follow::target).toList());
         workers.forEach((name, worker) -> worker.observe(requireNonNull(early.get(name)), inSource, inTarget, now));
         var ready = each((name, worker) -> worker.isReady(worker.status(requireNonNull(early.get(name)))));
-        act(rules, name -> ready.getOrDefault(name, false), now);
+        boolean isSourceWhole = followed.stream()
+                .map(Step.Follow::source)
+                .allMatch(index -> inSource.getOrDefault(index.uuid(), Map.of()).size() == index.shards());
+        act(rules, name -> ready.getOrDefault(name, false), isSourceWhole, now);
         lastPoll = new Poll(now, rules, inSource, status.indices());
         if (isFirstPoll && !settings.refill().isEmpty() && names.stream().noneMatch(name -> mayRefill(name, rules))) {
             events.accept("Nothing to refill: no selected index matches " + String.join(", ", settings.refill()));
@@ -187,7 +237,8 @@ public final class Replicator implements AutoCloseable {
         isFirstPoll = false;
     }
 
-    private void act(IndexRules rules, Predicate<String> isReady, Instant now) throws ClusterException {
+    private void act(IndexRules rules, Predicate<String> isReady, boolean isSourceWhole, Instant now)
+            throws ClusterException {
         var steps = new TreeMap<String, Step>();
         var statuses = new TreeMap<String, IndexStatus>();
         boolean isSettled = true;
@@ -200,12 +251,12 @@ public final class Replicator implements AutoCloseable {
             steps.put(each.getKey(), switch (own.state()) {
                 case STOPPED -> new Step.Stop(requireNonNull(own.failure()));
                 case REFUSED -> new Step.Refuse(requireNonNull(own.failure()));
-                case FILLING, FOLLOWING, INCOMPLETE, DELETED, WAITING -> step;
+                case FILLING, FOLLOWING, INCOMPLETE, CLOSED, DELETED, WAITING -> step;
             });
             worker.work(step, own, rules);
         }
         var aliases = new AliasRules(rules.source(), rules.target(), steps, isReady);
-        isSettled &= upkeep.run(rules, aliases, statuses, isSettled && !hasSettled);
+        isSettled &= upkeep.run(rules, aliases, statuses, isSourceWhole, isSettled && !hasSettled);
         hasSettled |= isSettled;
         // The backing indices of a data stream share one label.
         var byLabel = new TreeMap<String, IndexStatus>();
@@ -264,6 +315,7 @@ public final class Replicator implements AutoCloseable {
     @Override
     public void close() {
         clusters.limits().stop();
+        closed.countDown();
         threads.shutdown();
         try {
             var _ = threads.awaitTermination(STOP_WITHIN.toMillis(), TimeUnit.MILLISECONDS);

@@ -8,7 +8,7 @@ import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.definition.AliasCopy;
-import io.evenkeel.replication.definition.Retirement;
+import io.evenkeel.replication.definition.RetiredCopies;
 import io.evenkeel.replication.definition.TemplateCopy;
 import io.evenkeel.replication.definition.TemporaryTemplates;
 import io.evenkeel.replication.rules.AliasRules;
@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The work for all indices together: aliases, templates, pipelines and expiry. For the thread of the
@@ -39,6 +40,7 @@ final class Upkeep {
     private static final ClusterId TARGET = new ClusterId("target");
 
     private final Clusters clusters;
+    private final Replicator.Settings settings;
     private final Consumer<String> events;
     private List<?> aliasesDoneFor = List.of();
     private List<?> restDoneFor = List.of();
@@ -50,8 +52,10 @@ final class Upkeep {
     private List<String> blockedAliases = List.of();
     private List<String> warnings = List.of();
     private Set<String> currentPipelines = Set.of();
+    private volatile RetiredCopies.@Nullable Capacity capacity;
 
-    Upkeep(Clusters clusters, Consumer<String> events) {
+    Upkeep(Clusters clusters, Replicator.Settings settings, Consumer<String> events) {
+        this.settings = settings;
         this.clusters = clusters;
         this.events = events;
     }
@@ -60,13 +64,21 @@ final class Upkeep {
      * Returns whether nothing was left to do, or it has failed for too long to wait for it.
      *
      * @param statuses by the name of the index
+     * @param isSourceWhole whether each shard that is being copied has an active primary in the source
      * @param isUrgent whether to do at once what could wait a few seconds
      */
-    boolean run(IndexRules rules, AliasRules aliases, Map<String, IndexStatus> statuses, boolean isUrgent) {
+    boolean run(IndexRules rules, AliasRules aliases, Map<String, IndexStatus> statuses, boolean isSourceWhole,
+            boolean isUrgent) {
         var decisions = aliases.decide();
         blockedAliases = decisions.stream().flatMap(each -> describeBlocked(each, aliases, statuses).stream()).toList();
         boolean isDone = moveAliases(rules, decisions);
-        isDone &= copyAndExpireIfDue(rules, aliases, isUrgent && isDone);
+        // While the source has lost data, or cannot read some, an operator may need the retired copies.
+        boolean mayExpire = settings.permit().allowsExpiry() && isSourceWhole
+                && statuses.values()
+                        .stream()
+                        .map(IndexStatus::failure)
+                        .noneMatch(failure -> failure != null && failure.code().isLossOfSource());
+        isDone &= copyAndExpireIfDue(rules, aliases, mayExpire, isUrgent && isDone);
         if (isDone || problems().isEmpty()) {
             givesUp = Deadline.after(IndexWorker.PATIENCE);
         }
@@ -105,12 +117,19 @@ final class Upkeep {
         return state.equals(aliasesDoneFor);
     }
 
-    private boolean copyAndExpireIfDue(IndexRules rules, AliasRules aliases, boolean isUrgent) {
+    private boolean copyAndExpireIfDue(IndexRules rules, AliasRules aliases, boolean mayExpire, boolean isUrgent) {
         var caughtUp = aliases.steps().keySet().stream().filter(aliases.isReady()).collect(Collectors.toSet());
-        var state = List.of(rules.source().stateUuid(), rules.target().stateUuid(), caughtUp);
+        var state = List.of(rules.source().stateUuid(), rules.target().stateUuid(), caughtUp, mayExpire);
         if (due.hasPassed() || (!state.equals(restDoneFor) && (isUrgent || notBefore.hasPassed()))) {
             try {
-                copyAndExpire(rules, aliases.steps(), caughtUp);
+                otherProblems = List.of();
+                var retired = new RetiredCopies(clusters, rules, settings.retention(), events);
+                // First, because a target that is full may refuse everything else.
+                if (mayExpire) {
+                    retired.expire(caughtUp::contains);
+                }
+                capacity = retired.checkCapacity();
+                copyTemplates(rules, aliases.steps());
                 restDoneFor = state;
             } catch (ClusterException failed) {
                 otherProblems = List.of("failed to copy templates, or to expire old copies: " + failed.getMessage());
@@ -122,19 +141,21 @@ final class Upkeep {
         return state.equals(restDoneFor);
     }
 
-    private void copyAndExpire(IndexRules rules, Map<String, Step> steps, Set<String> caughtUp)
-            throws ClusterException {
-        var followed = steps.keySet().stream().filter(name -> steps.get(name) instanceof Step.Follow).toList();
-        otherProblems = List.of();
+    private void copyTemplates(IndexRules rules, Map<String, Step> steps) throws ClusterException {
+        var followed = steps.keySet()
+                .stream()
+                .filter(name -> steps.get(name) instanceof Step.Follow || steps.get(name) instanceof Step.Close)
+                .toList();
         new TemporaryTemplates(clusters.target()).removeLeftovers(
                 name -> steps.containsKey(name) && !(steps.get(name) instanceof Step.Create),
                 clusters.clock().instant());
         var templates = new TemplateCopy(clusters, rules.selection());
         var result = templates.copy(followed, false);
         result.copied().forEach(path -> events.accept(path + ": copied"));
+        result.deleted().forEach(path -> events.accept(path + ": deleted, as in the source"));
         currentPipelines = result.current();
         otherProblems = result.problems();
-        new Retirement(clusters, events).expire(rules, caughtUp::contains);
+
         var uncopied =
                 new DefinitionComparison(clusters.source().client(), clusters.target().client()).compare(List.of())
                         .differences()
@@ -156,7 +177,11 @@ final class Upkeep {
                 .toList();
     }
 
+    Optional<RetiredCopies.Capacity> capacity() {
+        return Optional.ofNullable(capacity);
+    }
+
     List<String> warnings() {
-        return warnings;
+        return Stream.concat(warnings.stream(), capacity().map(RetiredCopies.Capacity::warning).stream()).toList();
     }
 }

@@ -8,14 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopFixture;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -171,14 +169,10 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
     @Test
     @Tag("long")
     @Tag("replication")
-    void aNewAnalyzerStopsItsIndexUntilAPersonHasChangedTheCopy() {
+    void withoutTheOptionToCloseANewAnalyzerStopsItsIndexUntilAnOperatorHasChangedTheCopy() {
         replication.createAndCatchUp(10);
-        Consumer<ClusterId> addAnalyzer = cluster -> {
-            shop.call(cluster, "POST", "/@/_close", "");
-            shop.call(cluster, "PUT", "/@/_settings", "{'analysis': {'analyzer': {'own': {'tokenizer': 'standard'}}}}");
-            shop.call(cluster, "POST", "/@/_open", "");
-        };
-        addAnalyzer.accept(PRIMARY);
+        String analyzer = "{'analysis': {'analyzer': {'own': {'tokenizer': 'standard'}}}}";
+        shop.changeStatic(PRIMARY, "@", analyzer);
         shop.write("@", IntStream.of(10), 1);
         shop.write("@-other", IntStream.of(1), 1);
 
@@ -186,7 +180,7 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
 
         shop.assertEqual("@-other");
         assertThat(shop.documents(STANDBY, "@")).hasSize(10);
-        addAnalyzer.accept(STANDBY);
+        shop.changeStatic(STANDBY, "@", analyzer);
         replication.catchUp();
         shop.assertEqual("@");
     }

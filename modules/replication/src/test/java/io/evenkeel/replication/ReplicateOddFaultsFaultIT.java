@@ -264,7 +264,8 @@ final class ReplicateOddFaultsFaultIT extends ShopFixture {
                 var service =
                         new ReplicatedService(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY),
                                 Map.of(PRIMARY, new Cluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
-                                        new Cluster(replication.connectAsSuperuser(STANDBY))))) {
+                                        new Cluster(replication.connectAsSuperuser(STANDBY))),
+                                Map.of())) {
             live.awaitStatus(ReplicationStatus::isSettled);
             var comparison = new CopyComparison(service,
                     () -> Optional.of(new CopyComparison.Running(PRIMARY, live.status())), InstantSource.system());

@@ -183,7 +183,7 @@ final class DrillSetup implements AutoCloseable {
     }
 
     private EvenkeelConfig.Cluster cluster(ClusterId id) {
-        return config.clusters().stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
+        return config.cluster(id);
     }
 
     private Rehearsals aws() {

@@ -6,10 +6,14 @@ import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.IndexNames;
 import io.evenkeel.cli.LoginOptions;
 import io.evenkeel.cli.OutputOption;
+import io.evenkeel.cli.OwnSettingsOptions;
+import io.evenkeel.core.time.Durations;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.definition.Permit;
+import io.evenkeel.replication.rules.Expiry;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.Selection;
@@ -19,8 +23,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,7 +46,10 @@ import picocli.CommandLine.Spec;
         footer = """
                 evenkeel replicate http://a:9200 http://b:9200 --index 'shop-*'
                 evenkeel replicate http://a:9200 http://b:9200 --index '*,-tmp*' --dry-run
-                evenkeel replicate http://a:9200 http://b:9200 --index products --once""")
+                evenkeel replicate http://a:9200 http://b:9200 --index products --once
+
+                evenkeel replicate http://a:9200 http://b:9200 --index 'day-*' \\
+                  --keep-deleted 7d --standby-setting number_of_replicas=0""")
 public final class ReplicateCommand implements Callable<Integer> {
 
     private static final int MAX_PARALLEL = 16;
@@ -76,6 +85,17 @@ public final class ReplicateCommand implements Callable<Integer> {
             description = "how many shards to copy at a time, 1 to " + MAX_PARALLEL + "; default: ${DEFAULT-VALUE}")
     private int parallel;
 
+    @Option(names = "--allow-close",
+            description = "close a copy while its source is closed, and for a moment to change a static setting such as synonyms")
+    private boolean allowsClose;
+
+    @Option(names = "--keep-deleted", paramLabel = "TIME",
+            description = "delete the copy of a deleted index after this time, such as 7d; default: keep it, unless a rebuild has replaced it")
+    private @Nullable Duration keepDeleted;
+
+    @Mixin
+    private OwnSettingsOptions ownSettings = new OwnSettingsOptions();
+
     @Mixin
     private BatchSizeOption batchSize = new BatchSizeOption();
 
@@ -97,8 +117,9 @@ public final class ReplicateCommand implements Callable<Integer> {
         try (var signal = new ShutdownSignal(STOP_WITHIN);
                 var sourceClient = new ClusterClient(batchSize.applyTo(logins.connect(from)), "the source");
                 var targetClient = new ClusterClient(batchSize.applyTo(logins.connect(to)), "the target");
-                var replicator = new Replicator(new Cluster(sourceClient), new Cluster(targetClient), settings,
-                        InstantSource.system(), display::event)) {
+                var replicator = new Replicator(new Cluster(sourceClient, ownSettings.primary()),
+                        new Cluster(targetClient, ownSettings.standby()), settings, InstantSource.system(),
+                        display::event)) {
             return dryRun ? display.printPlan(replicator.plan()) : run(replicator, display, signal);
         } catch (ClusterException | IllegalStateException failed) {
             if (failed instanceof ClusterException wrong && Failure.of(wrong).effect() == Effect.REFUSE) {
@@ -120,8 +141,22 @@ public final class ReplicateCommand implements Callable<Integer> {
                 .stream()
                 .flatMap(read -> read.writes().indices().stream())
                 .map(index -> index.name());
-        return new Replicator.Settings(new Selection(selected, queued.collect(Collectors.toSet())), resynced, parallel,
-                true);
+        var selection = new Selection(selected, queued.collect(Collectors.toSet()));
+        return new Replicator.Settings(selection, resynced, parallel, retention(selection),
+                new Permit.ByHand(allowsClose));
+    }
+
+    private Map<String, Duration> retention(Selection selection) {
+        var time = keepDeleted;
+        if (time == null) {
+            return Map.of();
+        }
+        if (time.compareTo(Expiry.SHORTEST_RETENTION) < 0 || time.compareTo(Expiry.LONGEST_RETENTION) > 0) {
+            throw new ParameterException(spec.commandLine(),
+                    "--keep-deleted must be " + Durations.text(Expiry.SHORTEST_RETENTION) + " to "
+                            + Durations.text(Expiry.LONGEST_RETENTION) + ", was " + Durations.text(time));
+        }
+        return selection.patterns().stream().distinct().collect(Collectors.toMap(pattern -> pattern, _ -> time));
     }
 
     private int run(Replicator replicator, ReplicationDisplay display, ShutdownSignal signal)

@@ -18,6 +18,7 @@ import io.evenkeel.replication.IndexStatus.State;
 import io.evenkeel.replication.Plan;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,13 +46,21 @@ final class ReplicationDisplay {
     private static final Duration LAG_EVERY = Duration.ofSeconds(10);
     private static final String CLEAR_LINE = "\r\033[K";
 
+    /**
+     * Identifies a line that is printed once. The message of a failure is left out, because it may have a number that
+     * changes.
+     *
+     * @param subject what has failed; without a code, the whole line
+     */
+    private record Finding(String subject, @Nullable FailureCode code) {}
+
     private final CommandLine command;
     private final OutputOption output;
     private final List<String> patterns;
     private final boolean isOnce;
     private final boolean isTerminal;
     private final ProgressBar bar;
-    private Set<Object> reported = Set.of();
+    private Set<Finding> reported = Set.of();
     private Deadline nextLag = Deadline.after(Duration.ZERO);
     /** A new process needs a moment to read its positions. Until then, a complete copy would look empty. */
     private final Deadline startEnds = Deadline.after(LAG_EVERY);
@@ -77,8 +86,9 @@ final class ReplicationDisplay {
 
     synchronized void update(ReplicationStatus status, Instant now) throws JsonProcessingException {
         // With --once, the result has the other findings.
-        var findings = new LinkedHashMap<Object, String>(findWaits(status));
-        (isOnce ? List.<String>of() : findings(status)).forEach(finding -> findings.put(finding, finding));
+        var findings = new LinkedHashMap<>(findWaits(status));
+        (isOnce ? List.<String>of() : findings(status))
+                .forEach(finding -> findings.put(new Finding(finding, null), finding));
         findings.entrySet()
                 .stream()
                 .filter(finding -> !reported.contains(finding.getKey()))
@@ -89,7 +99,9 @@ final class ReplicationDisplay {
         if (!filling.isEmpty() && status.failure() == null) {
             showProgress(status, filling);
         } else if (wasFilling && status.failure() == null
-                && status.indices().stream().allMatch(index -> index.state() == State.FOLLOWING)) {
+                && status.indices()
+                        .stream()
+                        .allMatch(index -> index.state() == State.FOLLOWING || index.state() == State.CLOSED)) {
             bar.report("caught up", 1, 1);
         } else if (!isOnce && !output.isJson() && (isTerminal || nextLag.hasPassed())) {
             clearLine();
@@ -148,16 +160,15 @@ final class ReplicationDisplay {
                 : String.format(Locale.ROOT, "%.1f s", lag.toMillis() / 1e3);
     }
 
-    /** One line for each condition. The message is no part of the key, because it may have a number that changes. */
-    private static Map<List<?>, String> findWaits(ReplicationStatus status) {
-        var waits = new LinkedHashMap<List<?>, String>();
+    private static Map<Finding, String> findWaits(ReplicationStatus status) {
+        var waits = new LinkedHashMap<Finding, String>();
         if (status.failure() != null) {
-            waits.put(List.of(status.failure().code()), "Waiting: " + status.failure().message());
+            waits.put(new Finding("both clusters", status.failure().code()), "Waiting: " + status.failure().message());
         }
         status.indices()
                 .stream()
                 .filter(index -> index.state() == State.WAITING)
-                .forEach(index -> waits.put(List.of(index.index(), requireNonNull(index.failure()).code()),
+                .forEach(index -> waits.put(new Finding(index.index(), requireNonNull(index.failure()).code()),
                         describe(index)));
         return waits;
     }
@@ -204,7 +215,7 @@ final class ReplicationDisplay {
         var table = new TextTable("INDEX", "STATE", "DOCUMENTS", "REJECTED", "WRITE LAG", "DELETE LAG");
         for (var index : status.indices()) {
             var progress = index.progress();
-            boolean hasLag = index.failure() == null;
+            boolean hasLag = index.failure() == null && index.state() != State.CLOSED;
             table.row(index.index(), index.state() == State.FOLLOWING ? "caught up" : word(index.state()),
                     progress.writes() == 0 && progress.completeAsOf() == null
                             ? "-"
@@ -231,6 +242,7 @@ final class ReplicationDisplay {
             table.row(entry.index(), Counts.exact(entry.documents()), switch (entry.action()) {
                 case CREATE -> "create and fill";
                 case CONTINUE -> "continue";
+                case CLOSED -> "nothing to copy: it is closed in the source, and its copy is complete";
                 case REFILL -> "keep what the target has as a hidden index, and fill again";
                 case RETIRE -> "keep the copy as a hidden index: the source has deleted its original";
                 case WAIT -> note(problems, entry, State.WAITING);
@@ -241,7 +253,8 @@ final class ReplicationDisplay {
         problems.addAll(plan.indices().isEmpty() ? List.of(noMatch()) : plan.problems());
         print(plan, plan.indices().isEmpty() ? null : table,
                 Stream.of(describeExcluded(plan), plan.definitions().stream().map(path -> "It would copy " + path),
-                        problems.stream(), Stream.of("Nothing was changed.")).flatMap(lines -> lines));
+                        plan.deletions().stream().map(path -> "It would delete " + path), problems.stream(),
+                        Stream.of("Nothing was changed.")).flatMap(lines -> lines));
         if (plan.indices().stream().anyMatch(entry -> entry.action() == Plan.Action.WAIT)) {
             return UNREACHABLE;
         }

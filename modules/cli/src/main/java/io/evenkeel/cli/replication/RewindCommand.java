@@ -9,6 +9,7 @@ import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.replication.definition.Reopening;
 import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rewind.RewindPlan;
 import io.evenkeel.replication.rules.FailureCode;
@@ -59,6 +60,9 @@ public final class RewindCommand implements Callable<Integer> {
             throws ClusterException, InterruptedException, IOException {
         var active = status.get().active();
         var inactive = service.service().other(active);
+        for (var cluster : service.clusters().values()) {
+            new Reopening(cluster, service.selection(), options::print).finishAbandoned(true);
+        }
         var rewind = new Rewind(service.from(active, InstantSource.system()), service.id(), service.selection(),
                 options::print);
         var plan = rewind.plan(refill, options.progress(), () -> {});

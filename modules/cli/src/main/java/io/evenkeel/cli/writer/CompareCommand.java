@@ -6,6 +6,7 @@ import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.IndexNames;
 import io.evenkeel.cli.LoginOptions;
 import io.evenkeel.cli.OutputOption;
+import io.evenkeel.cli.OwnSettingsOptions;
 import io.evenkeel.cli.ProgressBar;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
@@ -71,6 +72,9 @@ public final class CompareCommand implements Callable<Integer> {
     @Mixin
     private BatchSizeOption batchSize = new BatchSizeOption();
     @Mixin
+    private OwnSettingsOptions ownSettings = new OwnSettingsOptions();
+
+    @Mixin
     private RepairOptions repair = new RepairOptions();
     @Mixin
     private LoginOptions logins = new LoginOptions();
@@ -122,6 +126,8 @@ public final class CompareCommand implements Callable<Integer> {
                 "--repair needs a service with queued indices. With two URLs, this command only reads");
         require(repair.isConsistent(), "--from, --delete and --yes need --repair");
         require(hasUrls || !batchSize.isGiven(), "--batch-size needs two URLs. For a service, set writer.batchSize");
+        require(hasUrls || !ownSettings.isGiven(),
+                "--setting and --standby-setting need two URLs. For a service, set indexSettings of its clusters");
         indices = IndexNames.parse(spec.commandLine(), "--index", indices);
     }
 
@@ -137,7 +143,8 @@ public final class CompareCommand implements Callable<Integer> {
         var names = indices.isEmpty() ? List.of("*") : indices;
         try (var clusters = ClusterPair.of(new ClusterId(primary.id()), new ClusterId(standby.id()),
                 id -> batchSize.applyTo(logins.connect(id.value().equals(primary.id()) ? primary : standby)))) {
-            var definitions = clusters.compareDefinitions(names);
+            var definitions = clusters.compareDefinitions(names,
+                    id -> id.value().equals(primary.id()) ? ownSettings.primary() : ownSettings.standby());
             return CompareReport.of(clusters, definitions,
                     compareDirectly(clusters, definitions, names, _ -> DEFAULT_MAX_LAG, progress));
         }
@@ -160,7 +167,7 @@ public final class CompareCommand implements Callable<Integer> {
         // Only the agents may read direct indices, but their login need not be on a machine that repairs.
         try (var clusters = ClusterPair.of(service.primary(), service.standby(),
                 id -> direct.isEmpty() ? WriterSetup.manageAccess(read, id) : WriterSetup.readAccess(read, id))) {
-            var definitions = clusters.compareDefinitions(names);
+            var definitions = clusters.compareDefinitions(names, id -> read.cluster(id).indexSettings());
             var rows = new ArrayList<>(new QueueComparison(read, config, repair, isFull, progress).compare(queued));
             rows.addAll(compareDirectly(clusters, definitions, direct, service::maxLag, progress));
             return CompareReport.of(clusters, definitions, rows);

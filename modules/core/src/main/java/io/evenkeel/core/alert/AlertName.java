@@ -68,6 +68,8 @@ public enum AlertName {
     REPLICATION_STOPPED("ReplicationStopped"),
     /** A rewind has saved writes that the active cluster lacks. */
     UNREPLICATED_WRITES("UnreplicatedWrites"),
+    /** The inactive cluster is running out of disk or shards, and keeps the copies of deleted indices for ever. */
+    RETIRED_COPIES_GROWING("RetiredCopiesGrowing"),
     /** An index has a write block that Evenkeel has not set, or the active cluster is a CCR follower. */
     INDEX_READ_ONLY("IndexReadOnly"),
     /** A switch has left a write block on the cluster without traffic. */

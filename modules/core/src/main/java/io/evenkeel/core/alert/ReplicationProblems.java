@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The problems that a writer reports after it has compared the replicated indices of a service. */
+/** The problems that a writer reports about the replicated indices of a service. */
 public record ReplicationProblems(ServiceId service) {
 
     /**
@@ -30,6 +30,18 @@ public record ReplicationProblems(ServiceId service) {
         return reason == null
                 ? ProblemReported.resolved(AlertName.COMPARISON_FAILING, source(), "the clusters are compared again")
                 : firing(AlertName.COMPARISON_FAILING, Severity.WARN, "cannot be compared", List.of(reason));
+    }
+
+    /** @param warning null if the inactive cluster has room, or if no copy needs a retention */
+    public ProblemReported retiredCopies(@Nullable String warning) {
+        var name = AlertName.RETIRED_COPIES_GROWING;
+        return warning == null
+                ? ProblemReported.resolved(name, source(), "the copies of deleted indices expire, or have enough room")
+                : ProblemReported
+                        .firing(name, source(), Severity.WARN,
+                                "copies of deleted indices are filling the inactive cluster of " + service,
+                                List.of(warning), null)
+                        .withLabel(Labels.SERVICE, service.value());
     }
 
     private ProblemReported firing(AlertName name, Severity severity, String what, List<String> lines) {

@@ -8,6 +8,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.state.Comparisons;
 import io.evenkeel.core.decision.state.DataVerdict;
 import io.evenkeel.core.decision.state.KnownQueue;
+import io.evenkeel.core.decision.state.KnownReplication;
 import io.evenkeel.core.decision.state.MarkHistory;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.order.StandingOrder;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * REMOVE  it is in doubt: it has an outage, has lost data, breaks searches, stays behind, or is active for 10 min
  * REMOVE  it was in doubt, and the gates standby and catch-up have not passed since
  * REMOVE  it is inactive, and a queue is behind by a minute more than it may be
+ * REMOVE  it is inactive, and the writer is about to close a copy for a moment
  * LEAVE   it is active, its data is not checked, or one of these gates does not pass
  * LEAVE   failovers are not armed, everything is held, or a rule has failed
  * SET     otherwise
@@ -94,7 +96,7 @@ final class MarkRules {
         var doubtedAt = doubt.isEmpty() ? null : Objects.requireNonNullElse(before.doubtedAt(), move.now());
         move.state().markHistories().put(key, new MarkHistory(activeSince, passedAt, doubtedAt));
         return hold(Predicate.not(StandingOrder.Hold::coversEverything)).or(() -> doubt)
-                .or(() -> activeSince == null ? stalledQueue() : Optional.empty())
+                .or(() -> activeSince == null ? stalledQueue().or(this::closing) : Optional.empty())
                 .map(reason -> Mark.remove(cluster, reason))
                 .or(() -> obstacle(active).map(reason -> Mark.leave(cluster, reason)))
                 .orElseGet(() -> new Mark(cluster, Mark.Wish.SET, cluster + " has the data of " + active,
@@ -134,6 +136,10 @@ final class MarkRules {
                         .isPresent())
                 .findFirst()
                 .map(_ -> data.detail());
+    }
+
+    private Optional<String> closing() {
+        return comparisons.replication(service, cluster).flatMap(KnownReplication::describeClosing);
     }
 
     private Optional<String> longActive(Instant activeSince) {

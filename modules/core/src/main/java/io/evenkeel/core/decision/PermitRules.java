@@ -1,5 +1,7 @@
 package io.evenkeel.core.decision;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.gate.GateContext;
@@ -27,6 +29,9 @@ import java.util.Optional;
  * MANUAL     the active cluster was not known to be complete when it got the traffic
  * AUTOMATIC  otherwise
  * </pre>
+ *
+ * No old copy expires while it is STOPPED, or while a hold names the active cluster. No copy is closed then either, nor
+ * during a switch, nor unless the active cluster is HEALTHY: the traffic may be about to need that copy.
  */
 final class PermitRules {
 
@@ -53,9 +58,30 @@ final class PermitRules {
         var move = new GateContext.OrderedSwitch(step.state(), step.policy(), service, inactive, step.now());
         var doubt = Optional.ofNullable(noteMove(move).doubt());
         var manual = Gates.isArmed(move) ? doubt : Optional.of("the failover of " + service.id() + " is in dry run");
-        return findStop(move).map(reason -> new RewindPermit(RewindPermit.Mode.STOPPED, reason))
-                .or(() -> manual.map(reason -> new RewindPermit(RewindPermit.Mode.MANUAL, reason)))
-                .orElse(RewindPermit.AUTOMATIC);
+        var stop = findStop(move);
+        var mode = stop.isPresent()
+                ? RewindPermit.Mode.STOPPED
+                : manual.isPresent() ? RewindPermit.Mode.MANUAL : RewindPermit.Mode.AUTOMATIC;
+        var expiryBlocker = stop.or(() -> findHold(move, active));
+        return new RewindPermit(mode, stop.or(() -> manual).orElse(null), expiryBlocker.orElse(null),
+                expiryBlocker.or(() -> findUnrest(service, active)).orElse(null));
+    }
+
+    private Optional<String> findUnrest(Service service, ClusterId active) {
+        var known = requireNonNull(step.state().services().get(service.id().value()));
+        if (known.status().isSwitching() || new SwitchRules(step).of(service.id()).isPresent()) {
+            return Optional.of("the traffic of " + service.id() + " is moving");
+        }
+        var state = step.state().cluster(active).state();
+        return state == ClusterState.HEALTHY ? Optional.empty() : Optional.of(active + " is " + state);
+    }
+
+    private static Optional<String> findHold(GateContext.OrderedSwitch move, ClusterId cluster) {
+        return move.orders()
+                .holding(List.of(move.service().id().value(), cluster.value()))
+                .stream()
+                .findFirst()
+                .map(held -> held.by() + " holds " + (held.coversEverything() ? "everything" : held.subject()));
     }
 
     /** The data is judged once, because later writes to the active cluster would hide what it has lacked. */
@@ -99,9 +125,9 @@ final class PermitRules {
 
     private Optional<String> findStop(GateContext.OrderedSwitch move) {
         var service = move.service().id();
-        var hold = move.orders().holding(List.of(service.value(), move.from().value())).stream().findFirst();
+        var hold = findHold(move, move.from());
         if (hold.isPresent()) {
-            return hold.map(held -> held.by() + " holds " + (held.coversEverything() ? "everything" : held.subject()));
+            return hold;
         }
         if (step.state().writeBlocks().contains(WriteBlock.key(service, move.from()))) {
             return Optional.of("a switch has blocked the writes of " + move.from() + ". When all clients have moved: "

@@ -63,6 +63,10 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
         DELETED,
         /** The copy is closed, but its source is open. */
         CLOSED,
+        /**
+         * The writer wants to close the copy for a moment, once searches no longer fall back to it. It lacks nothing.
+         */
+        CLOSING,
         /** Another program has written to the copy. What it has deleted or overwritten is missing. */
         FOREIGN_WRITES,
         REJECTED,
@@ -110,6 +114,11 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
 
     public ReplicatedData withProgressAt(@Nullable Instant time) {
         return new ReplicatedData(checkedAt, lags, flaws, time);
+    }
+
+    public ReplicatedData with(Flaw flaw) {
+        var others = flaws.stream().filter(each -> each.cause() != flaw.cause());
+        return new ReplicatedData(checkedAt, lags, Stream.concat(others, Stream.of(flaw)).toList(), progressAt);
     }
 
     /** The same on a clock that is ahead by this much. */

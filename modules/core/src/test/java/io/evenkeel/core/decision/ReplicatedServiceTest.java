@@ -343,7 +343,7 @@ class ReplicatedServiceTest {
         world.cluster(PRIMARY, ClusterState.HEALTHY).hold("primary");
         assertPermit(Mode.STOPPED, "alex holds primary");
         world.release("primary").hold("standby");
-        assertThat(status().rewind()).isEqualTo(RewindPermit.AUTOMATIC);
+        assertThat(status().rewind().mode()).isEqualTo(Mode.AUTOMATIC);
         world.set(StandingOrder.Kind.DISARM, "search");
         assertPermit(Mode.MANUAL, "dry run");
     }
@@ -417,5 +417,50 @@ class ReplicatedServiceTest {
                         "no 'evenkeel writer' has started to copy", 0, 0, null, world.now)));
 
         assertStays("cannot be checked");
+    }
+
+    @Test
+    void anAnnouncedCloseWithdrawsTheAliasForAsLongAsItLastsButBlocksNoFailover() {
+        read(State.COPYING, 0);
+        read(State.COPYING, 0, new Flaw(Cause.CLOSING, "orders"));
+        assertThat(aliasOf(STANDBY)).isEqualTo(Mark.Wish.REMOVE);
+
+        read(State.COPYING, 0);
+        assertThat(aliasOf(STANDBY)).isEqualTo(Mark.Wish.SET);
+
+        read(State.COPYING, 0, new Flaw(Cause.CLOSING, "orders"));
+        assertFailsOver();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"search", "primary", "standby"})
+    void anyHoldBlocksClosingAndExpiry(String subject) {
+        read(State.COPYING, 0);
+        assertThat(status().rewind().closeBlocker()).isNull();
+        assertThat(status().rewind().expiryBlocker()).isNull();
+
+        world.hold(subject).later(1);
+
+        assertThat(status().rewind().closeBlocker()).contains("holds " + subject);
+        assertThat(status().rewind().expiryBlocker()).contains("holds " + subject);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "HEALTHY", mode = EnumSource.Mode.EXCLUDE)
+    void aCopyIsClosedOnlyWhileItsSourceIsHealthy(ClusterState state) {
+        read(State.COPYING, 0);
+
+        world.cluster(PRIMARY, state).later(1);
+
+        assertThat(status().rewind().closeBlocker()).isNotNull();
+    }
+
+    @Test
+    void noCopyIsClosedFromTheFirstStepOfASwitch() {
+        read(State.COPYING, 0);
+
+        var _ = world.switchTo("search", "standby");
+
+        assertThat(status().rewind().closeBlocker()).contains("is moving");
     }
 }

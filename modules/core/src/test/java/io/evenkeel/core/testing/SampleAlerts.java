@@ -16,6 +16,7 @@ import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.alert.IndexProblems;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.alert.ReplicationProblems;
 import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.alert.WriterProblems;
 import io.evenkeel.core.cluster.ClusterId;
@@ -278,6 +279,8 @@ public final class SampleAlerts {
             case REPLICATION_STOPPED -> sample.replicated(ReplicationReading.State.STOPPED,
                     "orders: the source was restored or has lost writes", 0);
             case UNREPLICATED_WRITES -> sample.replicated(ReplicationReading.State.COPYING, null, 12);
+            case RETIRED_COPIES_GROWING -> sample.report(new ReplicationProblems(new ServiceId("search")).retiredCopies(
+                    "standby keeps the copies of deleted indices for ever, and uses 80 % of its shard limit"));
             case INDEX_READ_ONLY -> sample.onStandby().compared(null, List.of("orders"));
             case WRITES_BLOCKED -> sample.blocked();
             case MARK_STUCK -> sample.on(new AlertInput.Reported(

@@ -39,6 +39,11 @@ public record Answer(int status, JsonNode body, String cluster) {
         return body.at("/error/reason").asText().contains("shards open");
     }
 
+    /** Whether a setting was refused because the index is open. Both engines say so only in the reason. */
+    public boolean needsClosedIndex() {
+        return body.at("/error/reason").asText().contains("non dynamic setting");
+    }
+
     /** Status, type, reason and causes. The answer to a write may quote the document. */
     public String error() {
         if (errorType().isEmpty()) {

@@ -72,14 +72,24 @@ public final class Canonical {
 
     /** An index template, a component template or a legacy one. */
     public static ObjectNode template(JsonNode template) {
-        var content = template.has("template") ? template.path("template") : template;
+        return template(template, content(template).at("/settings/index"));
+    }
+
+    /** The same, with other settings. */
+    static ObjectNode template(JsonNode template, JsonNode settings) {
+        var content = content(template);
         var kept = copy(template).retain("index_patterns", "composed_of", "priority", "order");
         kept.put("data_stream", template.has("data_stream"));
         kept.putIfAbsent("composed_of", kept.arrayNode());
-        kept.set("settings", settings(content.at("/settings/index")));
+        kept.set("settings", settings(settings));
         kept.set("mappings", mapping(content.path("mappings")));
         kept.set("aliases", aliases(content.path("aliases")));
         return kept;
+    }
+
+    /** The part of a template that has its settings, mappings and aliases. */
+    public static JsonNode content(JsonNode template) {
+        return template.has("template") ? template.path("template") : template;
     }
 
     /** The aliases of an index or a template, without those that have a reserved name. */

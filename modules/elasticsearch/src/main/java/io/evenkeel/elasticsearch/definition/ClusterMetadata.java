@@ -24,10 +24,12 @@ import java.util.stream.Stream;
  */
 public record ClusterMetadata(JsonNode metadata) {
 
+    /** The parts of the cluster state that it needs, as a {@code filter_path}. */
+    public static final String FIELDS = "metadata.index_template,metadata.component_template,metadata.templates,"
+            + "metadata.ingest,metadata.search_pipeline,metadata.stored_scripts";
+
     /** No other API lists the scripts, and this one needs only {@code monitor}. */
-    private static final String PATH = "/_cluster/state/metadata?local=true&filter_path=error,metadata.index_template,"
-            + "metadata.component_template,metadata.templates,metadata.ingest,metadata.search_pipeline,"
-            + "metadata.stored_scripts";
+    private static final String PATH = "/_cluster/state/metadata?local=true&filter_path=error," + FIELDS;
     private static final String INGEST = "pipelines";
     private static final String SEARCH = "search_pipelines";
     /** The settings of an index that name a pipeline, with the kind of that pipeline. */
@@ -86,6 +88,21 @@ public record ClusterMetadata(JsonNode metadata) {
         return Stream.concat(list("index_template"), list("templates"));
     }
 
+    /** The paths of all component templates. */
+    public Stream<String> listComponents() {
+        return list("component_template");
+    }
+
+    /**
+     * The patterns of the indices to which a template applies. A component applies through the templates that use it.
+     */
+    public List<String> findScope(String path) {
+        var patterns = listTemplates().filter(each -> each.equals(path) || findComponents(each).anyMatch(path::equals))
+                .flatMap(each -> patternsOf(each).stream())
+                .toList();
+        return patterns.isEmpty() ? List.of("*") : patterns;
+    }
+
     /** The index patterns of the template with this path. Components and pipelines have none. */
     public List<String> patternsOf(String path) {
         return find(path).path("index_patterns").valueStream().map(JsonNode::asText).toList();
@@ -125,8 +142,7 @@ public record ClusterMetadata(JsonNode metadata) {
                     .filter(call -> call.has("name"))
                     .map(call -> INGEST + "." + call.path("name").asText());
         }
-        var content = definition.has("template") ? definition.path("template") : definition;
-        return Stream.concat(findComponents(path), findPipelines(content.at("/settings/index")));
+        return Stream.concat(findComponents(path), findPipelines(Canonical.content(definition).at("/settings/index")));
     }
 
     private Stream<String> findComponents(String path) {

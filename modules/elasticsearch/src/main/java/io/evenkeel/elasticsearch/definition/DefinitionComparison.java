@@ -45,14 +45,23 @@ public final class DefinitionComparison {
 
     private final ClusterClient primary;
     private final ClusterClient standby;
+    private final OwnSettings ownOfPrimary;
+    private final OwnSettings ownOfStandby;
     private final List<DefinitionDifference> found = new ArrayList<>();
     private final List<String> notCompared = new ArrayList<>();
     /** Many indices share a template or a pipeline. */
     private final Set<String> visited = new HashSet<>();
 
     public DefinitionComparison(ClusterClient primary, ClusterClient standby) {
+        this(primary, OwnSettings.NONE, standby, OwnSettings.NONE);
+    }
+
+    public DefinitionComparison(ClusterClient primary, OwnSettings ownOfPrimary, ClusterClient standby,
+            OwnSettings ownOfStandby) {
         this.primary = primary;
+        this.ownOfPrimary = ownOfPrimary;
         this.standby = standby;
+        this.ownOfStandby = ownOfStandby;
     }
 
     /**
@@ -109,8 +118,10 @@ public final class DefinitionComparison {
         var names = List.of(one.index().name(), one.newest(), other.index().name(), other.newest());
         compareAliases(differences, prefix, one, other,
                 alias -> names.contains(alias) || (match.rollsOver() && Rollover.number(alias) > 0));
-        differences.compare(prefix + "settings", Canonical.settings(one.settings()),
-                Canonical.settings(other.settings()));
+        var settings = OwnSettings.hide(one.settings(), ownOfPrimary.find(List.of(one.newest())), other.settings(),
+                ownOfStandby.find(List.of(other.newest())));
+        differences.compare(prefix + "settings", Canonical.settings(settings.getFirst()),
+                Canonical.settings(settings.getLast()));
         var mapping = Canonical.mapping(one.readMapping());
         if (match.rollsOver()) {
             notCompared.add("the mappings and settings of the older indices of " + match.name());
@@ -178,7 +189,11 @@ public final class DefinitionComparison {
         } else if (ClusterMetadata.isPipeline(path)) {
             differences.compareCode(path, Canonical.pipeline(own), Canonical.pipeline(theirs));
         } else {
-            differences.compare(path, Canonical.template(own), Canonical.template(theirs));
+            var settings = OwnSettings.hide(Canonical.content(own).at("/settings/index"),
+                    ownOfPrimary.find(both.getFirst().findScope(path)), Canonical.content(theirs).at("/settings/index"),
+                    ownOfStandby.find(both.getLast().findScope(path)));
+            differences.compare(path, Canonical.template(own, settings.getFirst()),
+                    Canonical.template(theirs, settings.getLast()));
         }
     }
 

@@ -1,12 +1,15 @@
 package io.evenkeel.elasticsearch.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one table of index settings: which ones replication copies, which ones a comparison checks, and which ones are
@@ -77,6 +80,10 @@ public final class IndexSettings {
 
             ingestion_source plugins.replication replication segment_replication xpack""");
 
+    /** The known settings in which two clusters may differ. Any other difference could make a copy inexact. */
+    static final List<String> OWN = List.of("analysis", "auto_expand_replicas", "codec", "indexing.slowlog", "merge",
+            "number_of_replicas", "priority", "refresh_interval", "routing.allocation", "search.slowlog", "unassigned");
+
     private IndexSettings() {}
 
     private static Set<String> names(String text) {
@@ -105,6 +112,15 @@ public final class IndexSettings {
         return isCopied(setting) && !isIn(SECTIONS, setting) && !isIn(List.of("codec"), setting);
     }
 
+    /** Whether it defines an analyzer, or a part of one. It then only makes sense together with its neighbours. */
+    public static boolean isAnalysis(String setting) {
+        return isIn(List.of("analysis"), setting);
+    }
+
+    static boolean mayBeOwn(String setting) {
+        return isIn(OWN, setting) || kindOf(setting) == Kind.UNKNOWN;
+    }
+
     private static boolean isIn(Collection<String> names, String setting) {
         return names.stream().anyMatch(name -> setting.equals(name) || setting.startsWith(name + "."));
     }
@@ -123,5 +139,27 @@ public final class IndexSettings {
             }
         });
         return flat;
+    }
+
+    /**
+     * Returns a changed copy of the settings.
+     *
+     * @param changes by their dotted names. Null removes a setting
+     */
+    public static JsonNode with(JsonNode settings, Map<String, @Nullable JsonNode> changes) {
+        var changed = settings instanceof ObjectNode object ? object.deepCopy() : JsonNodeFactory.instance.objectNode();
+        changes.forEach((name, value) -> set(changed, name, value));
+        return changed;
+    }
+
+    private static void set(ObjectNode settings, String name, @Nullable JsonNode value) {
+        String[] parts = name.split("\\.", 2);
+        if (parts.length == 2 && settings.get(parts[0]) instanceof ObjectNode below) {
+            set(below, parts[1], value);
+        } else if (value == null) {
+            settings.remove(name);
+        } else {
+            settings.set(name, value);
+        }
     }
 }

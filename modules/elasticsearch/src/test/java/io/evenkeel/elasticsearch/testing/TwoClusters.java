@@ -104,10 +104,16 @@ public final class TwoClusters implements AutoCloseable {
 
     /** A third cluster, with the engine of the primary. Returns when it is green. */
     public ElasticsearchNode startAnother(ElasticsearchNodeSpec spec) {
-        var node = new ElasticsearchNode(spec, distributions.getFirst(), processes);
-        node.start();
-        ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(5), _ -> {});
-        return node;
+        return startAnother(List.of(spec)).getFirst();
+    }
+
+    /** The same for a cluster of several nodes. */
+    public List<ElasticsearchNode> startAnother(List<ElasticsearchNodeSpec> specs) {
+        var started =
+                specs.stream().map(spec -> new ElasticsearchNode(spec, distributions.getFirst(), processes)).toList();
+        started.forEach(ElasticsearchNode::start);
+        ElasticsearchHealth.awaitGreen(started, Duration.ofMinutes(5), _ -> {});
+        return started;
     }
 
     public Engine engine(ClusterId cluster) {

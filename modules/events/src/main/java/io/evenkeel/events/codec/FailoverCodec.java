@@ -59,6 +59,8 @@ final class FailoverCodec {
                 .setMarks(status.marks().stream().map(FailoverCodec::encode).toList())
                 .setRewind(rewind == null ? null : rewind.mode().name())
                 .setRewindReason(rewind == null ? null : rewind.reason())
+                .setExpiryBlocker(rewind == null ? null : rewind.expiryBlocker())
+                .setCloseBlocker(rewind == null ? null : rewind.closeBlocker())
                 .setMovedAtMicros(move == null ? null : AvroValues.micros(move.at()))
                 .setMoveVerified(move != null && move.isVerified())
                 .setReadiness(readiness == null
@@ -97,7 +99,8 @@ final class FailoverCodec {
     /** A mode of a newer version starts no rewind. */
     private static RewindPermit rewind(io.evenkeel.events.avro.ServiceStatus avro) {
         var mode = Arrays.stream(RewindPermit.Mode.values()).filter(each -> each.name().equals(avro.getRewind()));
-        return new RewindPermit(mode.findFirst().orElse(RewindPermit.Mode.STOPPED), avro.getRewindReason());
+        return new RewindPermit(mode.findFirst().orElse(RewindPermit.Mode.STOPPED), avro.getRewindReason(),
+                avro.getExpiryBlocker(), avro.getCloseBlocker());
     }
 
     private static io.evenkeel.events.avro.Mark encode(Mark mark) {

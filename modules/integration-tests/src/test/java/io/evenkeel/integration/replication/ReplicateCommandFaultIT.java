@@ -117,4 +117,19 @@ final class ReplicateCommandFaultIT extends ShopFixture {
 
         assertThat(shop.log()).contains("The same command continues from here");
     }
+
+    @Test
+    void aStaticSettingNeedsAnOptionAndTheTargetMayHaveItsOwnSettings() throws IOException {
+        replication.createAndCatchUp(10);
+        shop.changeStatic(PRIMARY, "@", "{'analysis.analyzer.own.tokenizer': 'standard'}");
+        assertThat(commands.replicate(1, "--once")).contains("closes a copy only with --allow-close");
+
+        assertThat(commands.replicate(0, "--once", "--allow-close", "--keep-deleted", "7d", "--standby-setting",
+                "@*:refresh_interval=30s")).contains("@: closed, changed");
+
+        assertThat(shop.get(STANDBY, "/@/_settings").findPath("refresh_interval").asText()).isEqualTo("30s");
+        assertThat(commands.replicate(2, "--standby-setting", "number_of_shards=1"))
+                .contains("cannot be set per cluster");
+        assertThat(commands.replicate(2, "--keep-deleted", "7m")).contains("--keep-deleted must be 1h to");
+    }
 }

@@ -13,6 +13,8 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.facts.ReplicationReading.State;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.replication.cluster.StateStore;
+import io.evenkeel.replication.rules.Closure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.Shop;
@@ -21,7 +23,9 @@ import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.testkit.process.FreePorts;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -285,5 +289,24 @@ final class ReplicateServiceFaultIT extends ShopServiceFixture {
         } finally {
             empty.kill9();
         }
+    }
+
+    /** The other cluster is dead, so the writer cannot even start to replicate. */
+    @Test
+    void aCopyThatWasLeftClosedIsReopenedAfterTheTrafficHasMovedToIt() throws Exception {
+        start(10).kill9();
+        shop.changeStatic(PRIMARY, "@", "{'analysis.analyzer.own.tokenizer': 'standard'}");
+        String uuid = shop.get(STANDBY, "/@/_settings").findPath("uuid").asText();
+        try (var standby = replication.connectAsSuperuser(STANDBY)) {
+            new StateStore(standby)
+                    .update(registry -> registry.withClosure(shop.name, new Closure(uuid, Instant.now(), "{}")));
+        }
+        shop.call(STANDBY, "POST", "/@/_close", "");
+        service.moveTo(STANDBY, AUTOMATIC);
+
+        service.startWriter(URI.create("http://127.0.0.1:1"));
+
+        shop.awaitLog("@: reopened in standby");
+        assertThat(shop.count(STANDBY, "@")).isEqualTo(10);
     }
 }

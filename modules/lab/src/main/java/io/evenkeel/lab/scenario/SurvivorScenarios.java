@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -66,6 +67,7 @@ final class SurvivorScenarios {
         awaitCopied(CLOSED, LOST);
         var client = new ItemClient(orders::resolve);
         try (client) {
+            changeAnalyzer();
             stage.act("an old index is closed", () -> primary("POST", CLOSED + "/_close", ""));
             orders.awaitSuccess("a switch would still start", switchDryRun());
             stage.act("an empty index is refused", this::createRefusedIndex);
@@ -81,13 +83,27 @@ final class SurvivorScenarios {
         }
         stage.act("the primary returns", lab::restartPrimary);
         orders.awaitSuccess("an operator confirms the rewind", List.of("rewind", SERVICE, "--yes"));
-        stage.act("an operator closes the old index in the standby too", () -> standby("POST", CLOSED + "/_close", ""));
-        stage.act("and deletes the refused one", () -> primary("DELETE", REFUSED, ""));
+
+        stage.act("and deletes the refused index", () -> primary("DELETE", REFUSED, ""));
         comeBack(client);
         primary("DELETE", ITEMS + "/_doc/stray", "");
-        Stream.of(lab.primaryUrl(), lab.standby().url())
-                .forEach(url -> Indices.call(url, "POST", CLOSED + "/_open", ""));
+
         Stream.of(CLOSED, LOST).forEach(index -> primary("DELETE", index, ""));
+    }
+
+    /** Case 223. The writer must close the copy, which no search may meet. */
+    private void changeAnalyzer() throws InterruptedException {
+        stage.await("the standby has the fallback alias", this::hasFallbackAlias, WITHIN);
+        stage.act("an index gets a new analyzer", () -> {
+            primary("POST", CLOSED + "/_close", "");
+            primary("PUT", CLOSED + "/_settings", "{\"analysis.analyzer.own.tokenizer\": \"standard\"}");
+            primary("POST", CLOSED + "/_open?wait_for_active_shards=1", "");
+        });
+        BooleanSupplier hasFollowed = () -> standby("GET", CLOSED + "/_settings", "").contains("analyzer");
+        stage.await("the alias is withdrawn first", () -> !hasFallbackAlias(), WITHIN);
+        stage.stays("clients get time to notice that", () -> !hasFollowed.getAsBoolean(), Duration.ofSeconds(5));
+        stage.await("the copy follows, and the alias returns", () -> hasFollowed.getAsBoolean() && hasFallbackAlias(),
+                WITHIN);
     }
 
     void diesAfterSwitch() throws InterruptedException {

@@ -7,6 +7,7 @@ import io.evenkeel.elasticsearch.client.Answer;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.client.Sources;
 import io.evenkeel.elasticsearch.definition.ClusterMetadata;
+import io.evenkeel.elasticsearch.definition.OwnSettings;
 import io.evenkeel.elasticsearch.index.IndexClient;
 import io.evenkeel.elasticsearch.index.IndexStats;
 import io.evenkeel.elasticsearch.index.ShardStats;
@@ -23,6 +24,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -50,6 +52,8 @@ public final class Cluster {
      */
     private static final Duration LONGEST_LAG = Duration.ofMinutes(2);
 
+    private static final long DEFAULT_SHARDS_PER_NODE = 1_000;
+
     /** The first line of a request may have 4 KiB. */
     private static final int LONGEST_PATH = 3_000;
 
@@ -58,6 +62,7 @@ public final class Cluster {
 
     private final ClusterClient client;
     private final Login documents;
+    private final OwnSettings ownSettings;
     private volatile @Nullable Cached cached;
 
     private final AtomicReference<@Nullable Newest> newest = new AtomicReference<>();
@@ -73,13 +78,18 @@ public final class Cluster {
     private record Cached(Set<String> names, Catalog catalog) {}
 
     public Cluster(ClusterClient client) {
-        this(client, client.login());
+        this(client, OwnSettings.NONE);
     }
 
-    /** @param documents the login for writes of documents. It need not be allowed to create an index */
-    public Cluster(ClusterClient client, Login documents) {
+    public Cluster(ClusterClient client, OwnSettings ownSettings) {
+        this(client, client.login(), ownSettings);
+    }
+
+    /** @param documents the credentials for writes of documents. They need not be allowed to create an index */
+    public Cluster(ClusterClient client, Login documents, OwnSettings ownSettings) {
         this.client = client;
         this.documents = documents;
+        this.ownSettings = ownSettings;
     }
 
     /** Sends it once, without ingest pipelines. It checks the index first, because the request would create one. */
@@ -89,6 +99,10 @@ public final class Cluster {
 
     public ClusterClient client() {
         return client;
+    }
+
+    public OwnSettings ownSettings() {
+        return ownSettings;
     }
 
     /** If nothing has changed, it costs one small request. */
@@ -184,6 +198,11 @@ public final class Cluster {
         return Definition.of(described);
     }
 
+    /** At least as new as each catalog that was read before, so a missing template has really been deleted. */
+    public ClusterMetadata readTemplates() throws ClusterException {
+        return new ClusterMetadata(readMetadata("", ClusterMetadata.FIELDS).path("metadata"));
+    }
+
     /** The active primaries, by the UUID of the index and the number of the shard. */
     public Map<String, Map<Integer, ShardStats>> readStats(Collection<IndexMetadata> indices) throws ClusterException {
         var found = new HashMap<String, Map<Integer, ShardStats>>();
@@ -222,6 +241,18 @@ public final class Cluster {
                                     .collect(Collectors.toSet())));
         }
         return found;
+    }
+
+    /** The error of a primary that a node has failed to start, such as one whose analyzer cannot be loaded. */
+    public Optional<String> findFailedPrimary(IndexMetadata index) throws ClusterException {
+        return readState(STATE + ",routing_table" + path(index.name()) + "?" + STATE_FIELDS + "," + ROUTING
+                + ",routing_table.indices.*.shards.*.unassigned_info").findParents("primary")
+                .stream()
+                .filter(copy -> copy.path("primary").asBoolean())
+                .map(copy -> copy.path("unassigned_info"))
+                .filter(info -> info.path("reason").asText().equals("ALLOCATION_FAILED"))
+                .map(info -> info.path("details").asText().lines().findFirst().orElse("a shard has failed"))
+                .findFirst();
     }
 
     private static boolean isActivePrimary(JsonNode copy) {
@@ -336,6 +367,28 @@ public final class Cluster {
                 .mapToDouble(node -> node.path("disk.percent").asDouble() / 100)
                 .max()
                 .orElse(0);
+    }
+
+    /** The share of {@code cluster.max_shards_per_node} that the open indices use, with their replicas. */
+    public double readShardsUsed() throws ClusterException {
+        var settings =
+                client.get("/_cluster/settings?include_defaults=true&filter_path=error,*.cluster.max_shards_per_node")
+                        .orThrow();
+        long perNode = Stream.of("transient", "persistent", "defaults")
+                .map(level -> settings.path(level).at("/cluster/max_shards_per_node").asLong())
+                .filter(limit -> limit > 0)
+                .findFirst()
+                .orElse(DEFAULT_SHARDS_PER_NODE);
+        long nodes = client.get("/_cluster/health").orThrow().path("number_of_data_nodes").asLong();
+        long shards = readMetadata("/*", "metadata.indices.*.state,metadata.indices.*.settings.index.number_of_*")
+                .at("/metadata/indices")
+                .valueStream()
+                .filter(index -> index.path("state").asText().equals("open"))
+                .map(index -> index.at("/settings/index"))
+                .mapToLong(index -> index.path("number_of_shards").asLong()
+                        * (1 + index.path("number_of_replicas").asLong()))
+                .sum();
+        return (double) shards / Math.max(1, perNode * nodes);
     }
 
     public IndexClient index(String name) {

@@ -72,7 +72,7 @@ public final class Limits {
         isStopping = true;
     }
 
-    void requireRunning() throws ClusterException {
+    public void requireRunning() throws ClusterException {
         if (isStopping) {
             throw FailureCode.TRANSIENT.exception("the process is stopping");
         }

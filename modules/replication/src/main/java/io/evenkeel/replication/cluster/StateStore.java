@@ -129,6 +129,16 @@ public final class StateStore {
         return read(positionId(copyUuid, shard), Position.class, known);
     }
 
+    /** In the order of the shards. A shard that has no position is left out. */
+    public List<Position> readPositions(IndexMetadata copy) throws ClusterException {
+        var positions = new ArrayList<Position>();
+        for (int shard = 0; shard < copy.shards(); shard++) {
+            Optional.ofNullable(readPosition(copy.uuid(), shard, null))
+                    .ifPresent(stored -> positions.add(stored.value()));
+        }
+        return positions;
+    }
+
     public static String positionId(String copyUuid, int shard) {
         return copyUuid + "-" + shard;
     }

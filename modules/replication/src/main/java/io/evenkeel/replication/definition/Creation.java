@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Creation(Clusters clusters, Consumer<String> events) {
 
+    /** The advice if the target rejects the definition of an index. */
+    static final String CHECK_TARGET = "Check that the target has the version, the plugins and the files of the source."
+            + " If a file has another path there, name it in indexSettings, or with --standby-setting";
+
     /** Each has an even chance, at most, of hiding another function for routing. */
     private static final int ROUTINGS_CHECKED = 12;
 
@@ -34,7 +38,7 @@ public record Creation(Clusters clusters, Consumer<String> events) {
      */
     public Definition check(Step.Create step, IndexRules rules) throws ClusterException {
         String name = step.source().name();
-        var definition = IndexDefinition.readCopyable(clusters.source(), step.source());
+        var definition = clusters.forCopy(name, IndexDefinition.readCopyable(clusters.source(), step.source()), null);
         var occupant = step.occupant();
         if (!rules.registry().links().containsKey(name)) {
             if (isCopyOf(rules.target(), name)) {
@@ -48,7 +52,20 @@ public record Creation(Clusters clusters, Consumer<String> events) {
         return definition;
     }
 
-    /** If the login may not read that, swapped URLs still meet other data. */
+    /**
+     * Changes nothing.
+     *
+     * @throws ClusterException if the target would reject an index with this definition
+     */
+    public void simulate(Definition definition) throws ClusterException {
+        var error = new TemporaryTemplates(clusters.target()).findError(definition);
+        if (error.isPresent()) {
+            throw FailureCode.UNSUPPORTED_INDEX
+                    .exception("the target cannot create it: " + error.get() + ". " + CHECK_TARGET);
+        }
+    }
+
+    /** If the user may not read that, swapped URLs still meet other data. */
     private boolean isCopyOf(Catalog target, String name) throws ClusterException {
         return StateStore.readIfAllowed(clusters.source(), StateStore::readRegistry)
                 .map(registry -> registry.links().get(name))
@@ -64,6 +81,10 @@ public record Creation(Clusters clusters, Consumer<String> events) {
     public void create(Step.Create step, IndexRules rules) throws ClusterException {
         var definition = check(step, rules);
         String name = step.source().name();
+        if (step.occupant() != null && !rules.registry().links().containsKey(name)) {
+            // The empty index that an operator has prepared stays, unless a copy can take its place.
+            simulate(definition);
+        }
         // The link comes first, so that no process mistakes the new index for that of another program.
         var link = rules.registry().links().containsKey(name)
                 ? rules.registry().links().get(name)
@@ -143,9 +164,8 @@ public record Creation(Clusters clusters, Consumer<String> events) {
         if (answer.exceedsShardLimit()) {
             return FailureCode.BLOCKED.exception(error);
         }
-        return FailureCode.UNSUPPORTED_INDEX.exception(answer.errorType().equals("validation_exception")
-                ? error
-                : error + ". Check that the target has the version, the plugins and the files of the source");
+        return FailureCode.UNSUPPORTED_INDEX
+                .exception(answer.errorType().equals("validation_exception") ? error : error + ". " + CHECK_TARGET);
     }
 
     private Answer createWithoutTemplates(String name, String body) throws ClusterException {

@@ -24,7 +24,7 @@ public final class IndexDefinition {
     private static final ClusterId TARGET = new ClusterId("target");
 
     private record Followed(long sourceVersion, long targetVersion, Format format, List<String> differences,
-            List<String> pipelines) {}
+            List<String> pipelines, boolean hasLeftovers) {}
 
     private final Clusters clusters;
     private volatile @Nullable Followed followed;
@@ -56,11 +56,25 @@ public final class IndexDefinition {
         return last == null ? List.of() : last.pipelines();
     }
 
-    /** Call it between reading documents and writing them, so that the target never guesses the type of a field. */
+    /**
+     * Whether the copy had an analyzer or another static setting at the last {@link #follow} that the source has
+     * removed. Documents can still be copied, but only {@link Closing} can remove it.
+     */
+    public boolean hasLeftovers() {
+        var last = followed;
+        return last != null && last.hasLeftovers();
+    }
+
+    /**
+     * Call it between reading documents and writing them, so that the target never guesses the type of a field.
+     *
+     * @throws ClusterException with {@link FailureCode#STATIC_SETTING_CHANGED} if {@link Closing} must act first
+     */
     public synchronized Format follow(IndexMetadata source, IndexMetadata copy) throws ClusterException {
         if (!isCurrent(source, copy)) {
-            var wanted = readCopyable(clusters.source(), source);
+            var original = readCopyable(clusters.source(), source);
             var actual = clusters.target().readDefinition(copy);
+            var wanted = clusters.forCopy(copy.name(), original, actual);
             var settings = wanted.changesFor(actual);
             if (!settings.isEmpty()) {
                 change(copy, "settings", settings);
@@ -77,7 +91,8 @@ public final class IndexDefinition {
                 actual = clusters.target().readDefinition(copy);
             }
             followed = new Followed(source.version(), copy.version(), format(wanted, source, copy),
-                    describeDifferences(wanted, actual), ClusterMetadata.findPipelines(wanted.tree()).toList());
+                    describeDifferences(wanted, actual), ClusterMetadata.findPipelines(wanted.tree()).toList(),
+                    !wanted.changesForClosed(actual).equals(wanted.changesFor(actual)));
         }
         return requireNonNull(followed).format();
     }
@@ -121,6 +136,9 @@ public final class IndexDefinition {
 
     private void change(IndexMetadata copy, String part, JsonNode body) throws ClusterException {
         var answer = clusters.target().client().send("PUT", Cluster.path(copy.name()) + "/_" + part, body.toString());
+        if (answer.needsClosedIndex()) {
+            throw FailureCode.STATIC_SETTING_CHANGED.exception("the copy must be closed to change a static setting");
+        }
         if (answer.status() == 400) {
             throw FailureCode.DEFINITION_CONFLICT
                     .exception("the target cannot change the " + part + " of the copy in place: " + answer.error()

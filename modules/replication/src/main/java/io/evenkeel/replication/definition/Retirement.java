@@ -1,23 +1,17 @@
 package io.evenkeel.replication.definition;
 
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Expiry;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
-import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Link;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.replication.rules.Step;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +27,7 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
             {"settings": {"index.hidden": true, "index.blocks.write": true, "index.auto_expand_replicas": "0-1"}}""";
 
     /** After the source has deleted an index, or has created it again. */
-    public void afterDeletion(String name, Step.Retire step) throws ClusterException {
+    public void afterDeletion(String name, Step.Retire step) throws ClusterException, InterruptedException {
         var link = step.link();
         var answer = clusters.source().client().get(Cluster.path(name) + "/_settings/index.uuid");
         boolean isGone = answer.isIndexNotFound()
@@ -45,13 +39,24 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
         }
         var copy = step.target();
         if (copy != null) {
-            var stopped = readPositions(copy).stream().map(Position::stopped).filter(Objects::nonNull).findFirst();
+            var stopped = clusters.store()
+                    .readPositions(copy)
+                    .stream()
+                    .map(Position::stopped)
+                    .filter(Objects::nonNull)
+                    .findFirst();
             if (stopped.isPresent()) {
                 throw stopped.get().exception();
             }
-            retire(copy, link, link);
+            var registry = clusters.store().readRegistry();
+            var closure = registry.findClosure(copy);
+            if (closure.isPresent()) {
+                // Only an open index can be cloned.
+                var _ = Reopening.finish(clusters.target(), clusters.store(), copy, closure.get());
+            }
+            retire(copy, link, Expiry.atDeletion(link, registry));
         }
-        clusters.store().update(registry -> registry.replaceLink(name, link, null));
+        clusters.store().update(stored -> stored.replaceLink(name, link, null));
     }
 
     /**
@@ -59,7 +64,7 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
      * @param deleted see {@link RetiredCopy}
      */
     void retire(IndexMetadata index, @Nullable Link expected, @Nullable Link deleted) throws ClusterException {
-        var wanted = new RetiredCopy(index.name(), index.uuid(), clusters.clock().instant(), deleted, false);
+        var wanted = RetiredCopy.of(index, clusters.clock().instant(), deleted);
         var stored = clusters.store().update(registry -> registry.retire(wanted, expected)).findRetired(index.uuid());
         if (stored.isPresent()) {
             finish(stored.get());
@@ -94,8 +99,8 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
         if (!target.client().send("PUT", path + "/_block/write", "").orThrow().path("acknowledged").asBoolean()) {
             throw FailureCode.TRANSIENT.exception("the target has not blocked the writes of the old copy yet");
         }
-        if (copy.deleted() != null && hasOnlyOwnWrites(index)) {
-            clusters.store().update(registry -> registry.allowExpiry(copy));
+        if (copy.deleted() != null && clusters.hasOnlyOwnWrites(index)) {
+            clusters.store().update(registry -> registry.changeRetired(copy.uuid(), RetiredCopy::expiring));
         }
         boolean isEmpty = target.count(copy.name()) == 0;
         if (!isEmpty) {
@@ -109,20 +114,6 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
                 : ": the target keeps the old copy as " + copy.keptAs()));
     }
 
-    private List<Position> readPositions(IndexMetadata copy) throws ClusterException {
-        var positions = new ArrayList<Position>();
-        for (int shard = 0; shard < copy.shards(); shard++) {
-            Optional.ofNullable(clusters.store().readPosition(copy.uuid(), shard, null))
-                    .ifPresent(stored -> positions.add(stored.value()));
-        }
-        return positions;
-    }
-
-    private boolean hasOnlyOwnWrites(IndexMetadata copy) throws ClusterException {
-        var own = readPositions(copy).stream().map(position -> position.target().ownUpTo()).toList();
-        return own.equals(clusters.target().readStats(copy).stream().map(ShardStats::maxSeqNo).toList());
-    }
-
     /** Returns only if the clone has each document. */
     private void cloneIndex(IndexMetadata index, String name) throws ClusterException {
         var target = clusters.target();
@@ -133,34 +124,6 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
         }
         if (target.count(name) != target.count(index.name())) {
             throw FailureCode.TRANSIENT.exception("the clone " + name + " is not complete yet");
-        }
-    }
-
-    /**
-     * Deletes the copies that have expired, and forgets those that a person has deleted.
-     *
-     * @param isCaughtUp by the name of an index
-     */
-    public void expire(IndexRules rules, Predicate<String> isCaughtUp) throws ClusterException {
-        var target = clusters.target();
-        for (var copy : rules.registry().retired()) {
-            if (rules.target().find(copy.name(), copy.uuid()) != null) {
-                continue;
-            }
-            if (!rules.target().indices().containsKey(copy.keptAs())) {
-                clusters.store().update(registry -> registry.forget(copy));
-                continue;
-            }
-            var successor = Expiry.findSuccessors(copy, rules.target(), rules.registry())
-                    .stream()
-                    .filter(isCaughtUp)
-                    .findFirst();
-            if (successor.isPresent() && rules.selection().covers(copy)
-                    && Expiry.isDue(copy, clusters.clock().instant(), target.readDiskUsed())
-                    && Expiry.isComplete(target.count(successor.get()), target.count(copy.keptAs()))) {
-                target.client().send("DELETE", Cluster.path(copy.keptAs()), "").orThrow();
-                events.accept(copy.keptAs() + ": expired and deleted, because " + successor.get() + " has replaced it");
-            }
         }
     }
 }

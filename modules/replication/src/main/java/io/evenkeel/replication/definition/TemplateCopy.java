@@ -8,6 +8,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.Sources;
 import io.evenkeel.elasticsearch.definition.Canonical;
 import io.evenkeel.elasticsearch.definition.ClusterMetadata;
+import io.evenkeel.elasticsearch.definition.IndexSettings;
 import io.evenkeel.elasticsearch.definition.ReservedNames;
 import io.evenkeel.elasticsearch.index.Digester;
 import io.evenkeel.replication.cluster.Cluster;
@@ -25,6 +26,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -35,7 +37,8 @@ import java.util.stream.Stream;
  * <p>
  * Templates and pipelines are shared by a whole cluster, so it takes care that no other index of the target is
  * affected. It copies a template only if all its patterns are inside the selection. It replaces only what it has
- * written itself, and nothing that indices or templates outside the selection use.
+ * written itself, and nothing that indices or templates outside the selection use. It deletes a template that the
+ * source has deleted only if it has written it, and if it is unchanged.
  */
 public final class TemplateCopy {
 
@@ -49,22 +52,23 @@ public final class TemplateCopy {
 
     /**
      * @param copied the paths, such as {@code index_template.shop}
+     * @param deleted the paths of the templates that it has deleted, because the source has
      * @param current the paths that the target now has as the source has them, with all that they use
      * @param problems why some could not be copied, and what to do
      */
-    public record Result(List<String> copied, Set<String> current, List<String> problems) {}
+    public record Result(List<String> copied, List<String> deleted, Set<String> current, List<String> problems) {}
 
     private final Clusters clusters;
     private final Selection selection;
     private final ClusterMetadata source;
     private final ClusterMetadata target;
-    private final Result result = new Result(new ArrayList<>(), new HashSet<>(), new ArrayList<>());
+    private final Result result = new Result(new ArrayList<>(), new ArrayList<>(), new HashSet<>(), new ArrayList<>());
 
     public TemplateCopy(Clusters clusters, Selection selection) throws ClusterException {
         this.clusters = clusters;
         this.selection = selection;
-        source = ClusterMetadata.read(clusters.source().client());
-        target = ClusterMetadata.read(clusters.target().client());
+        source = clusters.source().readTemplates();
+        target = clusters.target().readTemplates();
     }
 
     /** @param indices those that have a copy. Without any, the URLs may be swapped, so it copies nothing */
@@ -72,6 +76,8 @@ public final class TemplateCopy {
         if (indices.isEmpty()) {
             return result;
         }
+        // First, because the target refuses a new template that has the patterns and the priority of an old one.
+        deleteOrphans(target.listTemplates(), isDryRun);
         // The patterns and the templates inside them stand for future indices.
         var applied = Stream.concat(indices.stream(), selection.patterns().stream()).flatMap(source::findTemplates);
         var templates = Stream.concat(applied, source.listTemplates().filter(path -> isInside(source, path)))
@@ -97,7 +103,39 @@ public final class TemplateCopy {
             }
         }
         templates.stream().filter(path -> !paths.contains(path)).forEach(path -> reportOutside(path, paths));
+        var remaining = target.listTemplates().filter(path -> !result.deleted().contains(path));
+        var used = target.withDependencies(remaining);
+        deleteOrphans(target.listComponents().filter(path -> !used.contains(path)), isDryRun);
         return result;
+    }
+
+    private void deleteOrphans(Stream<String> paths, boolean isDryRun) throws ClusterException {
+        var registry = clusters.store().readRegistry();
+        for (String path : paths.filter(each -> isOrphan(each, registry) && isUnchanged(each, registry)).toList()) {
+            if (!isDryRun) {
+                var response = clusters.target().client().send("DELETE", url(path), "");
+                if (!response.isSuccess() && response.status() != 404) {
+                    result.problems().add(path + " is not deleted: " + response.failure().getMessage());
+                    continue;
+                }
+                clusters.store().update(stored -> stored.withDefinition(path, null));
+            }
+            result.deleted().add(path);
+        }
+    }
+
+    private boolean isOrphan(String path, Registry registry) {
+        return registry.definitions().containsKey(path) && source.find(path).isMissingNode() && isInside(target, path);
+    }
+
+    /** The digest covers only what replication writes, so it misses a setting that an operator has added. */
+    private boolean isUnchanged(String path, Registry registry) {
+        var own = clusters.target().ownSettings().find(target.findScope(path));
+        return registry.definitions().getOrDefault(path, List.of()).contains(digest(path, findInTarget(path)))
+                && content(findInTarget(path)).settings()
+                        .keySet()
+                        .stream()
+                        .allMatch(name -> IndexSettings.isCopied(name) || own.containsKey(name));
     }
 
     /** Templates for logs would bring their lifecycle and their data stream, which replication leaves out. */
@@ -110,13 +148,12 @@ public final class TemplateCopy {
                         .noneMatch(part -> part.has("data_stream") || content(part).findRefusal().isPresent());
     }
 
-    /** Names the templates that replication has copied, and that the source has deleted since. */
+    /** Names the templates that the source has deleted, and that {@link #copy} has left in the target. */
     public List<String> findOrphans(Registry registry) {
         return target.listTemplates()
-                .filter(path -> registry.definitions().containsKey(path) && source.find(path).isMissingNode()
-                        && isInside(target, path))
+                .filter(path -> isOrphan(path, registry) && !isUnchanged(path, registry))
                 .map(path -> "the source has deleted " + path
-                        + ", but its copy still applies in the target. Delete it there")
+                        + ", but its copy was changed in the target, and so still applies. Delete it there")
                 .toList();
     }
 
@@ -140,8 +177,8 @@ public final class TemplateCopy {
     }
 
     private boolean differs(String path) {
-        var wanted = find(source, path);
-        var actual = find(target, path);
+        var wanted = findWanted(path);
+        var actual = findInTarget(path);
         // Each engine installs its own version of a built-in one. But if the target has none, a copy cannot work.
         boolean isBuiltIn = Canonical.isBuiltIn(wanted) && !actual.isMissingNode();
         return !wanted.isMissingNode() && !isBuiltIn && !ReservedNames.contains(ClusterMetadata.nameOf(path))
@@ -149,9 +186,9 @@ public final class TemplateCopy {
     }
 
     private void copy(String path, Collection<String> indices, boolean isDryRun) throws ClusterException {
-        var wanted = find(source, path);
-        var actual = find(target, path);
-        if (differs(path)) {
+        var wanted = findWanted(path);
+        var actual = findInTarget(path);
+        if (differs(path) || lacksOwnSettings(path)) {
             var digests = Stream.of(actual, wanted)
                     .filter(definition -> !definition.isMissingNode())
                     .map(definition -> digest(path, definition))
@@ -172,6 +209,20 @@ public final class TemplateCopy {
                     .add(path + " has settings that replication does not know, and so does not copy: "
                             + String.join(", ", unknown) + ". Add them to the template in the target");
         }
+    }
+
+    /** Own settings such as replicas are no part of the digest. A template of the target's own may lack them. */
+    private boolean lacksOwnSettings(String path) throws ClusterException {
+        var wanted = content(findWanted(path)).settings();
+        var actual = findInTarget(path);
+        return findOwnOfTarget(path).keySet()
+                .stream()
+                .anyMatch(name -> !Objects.equals(wanted.get(name), content(actual).settings().get(name)))
+                && clusters.store()
+                        .readRegistry()
+                        .definitions()
+                        .getOrDefault(path, List.of())
+                        .contains(digest(path, actual));
     }
 
     private void requireOwn(String path, long digest) throws ClusterException {
@@ -210,16 +261,41 @@ public final class TemplateCopy {
         if (ClusterMetadata.kindOf(path).equals("templates") || request.has("template")) {
             var body = request.has("template") ? request.withObjectProperty("template") : request;
             var content = content(definition);
-            body.set("settings", content.copiedSettings());
+            body.set("settings",
+                    new Definition(content.tree(), content.mapping(), findOwnOfTarget(path).keySet()).copiedSettings());
             body.set("mappings", content.mapping().isObject() ? content.mapping() : body.objectNode());
             body.set("aliases", Canonical.aliases(body.path("aliases")));
         }
-        String url = APIS.get(ClusterMetadata.kindOf(path)) + Cluster.path(ClusterMetadata.nameOf(path));
-        clusters.target().client().send("PUT", url, request.toString()).orThrow();
+        clusters.target().client().send("PUT", url(path), request.toString()).orThrow();
     }
 
-    private static JsonNode find(ClusterMetadata cluster, String path) {
-        return Sources.asTree(cluster.find(path));
+    private static String url(String path) {
+        return APIS.get(ClusterMetadata.kindOf(path)) + Cluster.path(ClusterMetadata.nameOf(path));
+    }
+
+    private JsonNode findInTarget(String path) {
+        return Sources.asTree(target.find(path));
+    }
+
+    /** What the source has, with the own settings of the target. */
+    private JsonNode findWanted(String path) {
+        JsonNode wanted = Sources.asTree(source.find(path)).deepCopy();
+        if (Canonical.content(wanted).path("settings") instanceof ObjectNode settings) {
+            var actual = findInTarget(path);
+            settings.set("index",
+                    content(wanted)
+                            .forCopy(clusters.source().ownSettings().find(source.findScope(path)),
+                                    findOwnOfTarget(path), actual.isMissingNode() ? null : content(actual))
+                            .tree());
+        }
+        return wanted;
+    }
+
+    /** An index can have several templates, so an own setting only replaces a value that this one has. */
+    private Map<String, String> findOwnOfTarget(String path) {
+        var own = clusters.target().ownSettings().find(source.findScope(path));
+        own.keySet().retainAll(content(source.find(path)).settings().keySet());
+        return own;
     }
 
     /** Covers only what {@link #put} writes. */
@@ -231,6 +307,6 @@ public final class TemplateCopy {
     }
 
     private static Definition content(JsonNode template) {
-        return Definition.of(template.has("template") ? template.path("template") : template);
+        return Definition.of(Canonical.content(template));
     }
 }

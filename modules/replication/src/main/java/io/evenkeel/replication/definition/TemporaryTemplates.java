@@ -1,15 +1,19 @@
 package io.evenkeel.replication.definition;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.Answer;
 import io.evenkeel.elasticsearch.client.Sources;
 import io.evenkeel.elasticsearch.definition.ClusterMetadata;
 import io.evenkeel.elasticsearch.definition.ReservedNames;
 import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.FailureCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -33,6 +37,20 @@ public record TemporaryTemplates(Cluster cluster) {
         if (!answer.orThrow().path("acknowledged").asBoolean()) {
             throw FailureCode.TRANSIENT.exception(cluster.client().name() + " has not stored a template yet");
         }
+    }
+
+    /**
+     * Why the cluster would reject an index with this definition, for example for a missing synonym file. It only
+     * simulates a template, and so changes nothing.
+     */
+    Optional<String> findError(Definition definition) throws ClusterException {
+        var template = JsonNodeFactory.instance.objectNode().put("priority", Long.MAX_VALUE);
+        template.putArray("index_patterns").add(ReservedNames.TEMPORARY_PREFIX + "simulation");
+        var content = template.putObject("template");
+        content.set("settings", definition.copiedSettings());
+        content.set("mappings", definition.mapping().isObject() ? definition.mapping() : content.objectNode());
+        var response = cluster.client().send("POST", API + "/_simulate?filter_path=error", template.toString());
+        return Optional.of(response).filter(found -> found.status() == 400).map(Answer::error);
     }
 
     void remove(String index) throws ClusterException {

@@ -33,7 +33,7 @@ record HiddenIndex(Clusters clusters, ServiceId service, IndexMetadata index, lo
     /** One entry for the whole index. Its key is the same if the rewind is repeated. */
     Map<String, UnreplicatedWrite> describe(String reason) {
         var now = clusters.clock().instant();
-        String keptAs = new RetiredCopy(index.name(), index.uuid(), now, null, false).keptAs();
+        String keptAs = RetiredCopy.of(index, now, null).keptAs();
         return Map.of(index.uuid(), UnreplicatedWrite.ofIndex(service, index.name(), now,
                 reason + ". The old cluster keeps its " + Counts.exact(documents, "document") + " in " + keptAs));
     }

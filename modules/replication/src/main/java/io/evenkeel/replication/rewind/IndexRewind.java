@@ -13,6 +13,7 @@ import io.evenkeel.replication.cluster.Primary;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.IndexDefinition;
+import io.evenkeel.replication.rules.Closure;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
@@ -243,9 +244,20 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         stopFormerDirection(back);
 
         long saved = rewindShards(null, proceed);
+        reverseClosure();
         replaceLink(clusters.store(), null, back.reversed(clusters.source().readCatalog(target.name())));
         replaceLink(sourceStore(), back.turned(true), null);
         return saved;
+    }
+
+    /** An index that was closed while it was the source becomes a copy that opens when its new source is open. */
+    private void reverseClosure() throws ClusterException {
+        var closure = target.isOpen() ? null : Closure.withSource(target, clusters.clock().instant());
+        clusters.store().update(registry -> registry.withClosure(target.name(), closure));
+        sourceStore().update(registry -> Optional.ofNullable(registry.closures().get(target.name()))
+                .filter(old -> !old.isTemporary())
+                .map(old -> registry.withoutClosure(target.name(), old))
+                .orElse(registry));
     }
 
     private void replaceLink(StateStore store, @Nullable Link expected, @Nullable Link next) throws ClusterException {

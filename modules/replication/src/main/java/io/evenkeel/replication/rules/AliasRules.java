@@ -91,16 +91,20 @@ public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps
         var step = steps.get(index);
         return step instanceof Step.Follow
                 ? hasIt || isReady.test(index)
-                : hasIt && step instanceof Step.Wait(var failure) && failure.code() == FailureCode.INDEX_CLOSED;
+                : hasIt && (step instanceof Step.Close
+                        || (step instanceof Step.Wait(var failure) && failure.code() == FailureCode.INDEX_CLOSED));
     }
 
     private static boolean mayLoseAliases(Step step) {
         return switch (step) {
             case Step.Follow _,
+                    Step.Close _,
+                    Step.Open _,
                     Step.Wait _,
                     Step.AwaitSuccessor _,
                     Step.Retire _,
-                    Step.FinishRetiring _ -> true;
+                    Step.FinishRetiring _ ->
+                true;
             case Step.Refuse _,
                     Step.Stop _,
                     Step.Create _ -> false;

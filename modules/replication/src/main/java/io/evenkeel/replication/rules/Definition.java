@@ -3,22 +3,28 @@ package io.evenkeel.replication.rules;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.evenkeel.elasticsearch.client.Sources;
 import io.evenkeel.elasticsearch.definition.IndexSettings;
+import io.evenkeel.elasticsearch.definition.OwnSettings;
 import io.evenkeel.elasticsearch.index.Storage;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings and the mapping of an index or a template.
  *
  * @param tree the settings below {@code index}, as the cluster has returned them
+ * @param own the names of the {@link OwnSettings} that a copy gets too; empty except after {@link #forCopy}
  */
-public record Definition(JsonNode tree, JsonNode mapping) {
+public record Definition(JsonNode tree, JsonNode mapping, Set<String> own) {
 
     private static final Pattern LIFECYCLE = Pattern.compile(
             "lifecycle\\.name|(plugins|opendistro)\\.index_state_management\\.(policy_id|rollover_alias|auto_manage)");
@@ -31,7 +37,29 @@ public record Definition(JsonNode tree, JsonNode mapping) {
     public static Definition of(JsonNode described) {
         var tree = Sources.asTree(described);
         var mappings = tree.path("mappings");
-        return new Definition(tree.at("/settings/index"), mappings.has("_doc") ? mappings.path("_doc") : mappings);
+        return new Definition(tree.at("/settings/index"), mappings.has("_doc") ? mappings.path("_doc") : mappings,
+                Set.of());
+    }
+
+    /**
+     * Returns what the copy of this index or template must have. A setting that only the source has for itself stays as
+     * it is in the copy, so that a failover does not carry it to the other cluster.
+     *
+     * @param ofSource the {@link OwnSettings} that apply to it in the source; likewise {@code ofTarget}
+     * @param copy null if it does not exist yet
+     */
+    public Definition forCopy(Map<String, String> ofSource, Map<String, String> ofTarget, @Nullable Definition copy) {
+        var inSource = settings();
+        var inCopy = copy == null ? Map.<String, JsonNode>of() : copy.settings();
+        var changes = new HashMap<String, @Nullable JsonNode>();
+        // A filter cannot do without its file. If the path of the source is wrong for the target, the target says so.
+        ofSource.keySet()
+                .stream()
+                .filter(name -> !IndexSettings.isAnalysis(name) || inCopy.containsKey(name))
+                .forEach(name -> changes.put(name, inCopy.get(name)));
+        ofTarget.forEach((name, value) -> changes.put(name, TextNode.valueOf(value)));
+        changes.keySet().removeIf(name -> IndexSettings.isAnalysis(name) && !inSource.containsKey(name));
+        return new Definition(IndexSettings.with(tree, changes), mapping, Set.copyOf(ofTarget.keySet()));
     }
 
     /** By their names below {@code index}, such as {@code sort.field}. */
@@ -90,7 +118,7 @@ public record Definition(JsonNode tree, JsonNode mapping) {
     public ObjectNode copiedSettings() {
         var copied = JsonNodeFactory.instance.objectNode();
         settings().forEach((name, value) -> {
-            if (IndexSettings.isCopied(name)) {
+            if (IndexSettings.isCopied(name) || own.contains(name)) {
                 copied.set("index." + name, value);
             }
         });
@@ -119,11 +147,38 @@ public record Definition(JsonNode tree, JsonNode mapping) {
                 changes.putNull("index." + name);
             }
         });
+        // The target would change the number again at once.
+        if (copy.is("auto_expand_replicas", "(?!false$).+")) {
+            changes.remove("index.number_of_replicas");
+        }
         // Otherwise a crash of the target could lose writes that a position already counts.
         if (copy.is("translog.durability", "async")) {
             changes.put("index.translog.durability", "request");
         }
         return changes;
+    }
+
+    /**
+     * The {@linkplain #changesFor changes} for a closed copy. They also remove the analyzers, similarities and codec
+     * that this index no longer has.
+     */
+    public ObjectNode changesForClosed(Definition copy) {
+        var changes = changesFor(copy);
+        var settings = settings();
+        copy.settings()
+                .keySet()
+                .stream()
+                .filter(name -> IndexSettings.isCopied(name) && !settings.containsKey(name))
+                .forEach(name -> changes.putNull("index." + name));
+        return changes;
+    }
+
+    /** The changes that undo these ones. Both use the full names of the settings, and null to remove one. */
+    public ObjectNode undo(ObjectNode changes) {
+        var settings = settings();
+        var undo = changes.objectNode();
+        changes.forEachEntry((name, _) -> undo.set(name, settings.get(name.substring("index.".length()))));
+        return undo;
     }
 
     /** The body of the request that gives a copy this mapping. Empty if it has it. */

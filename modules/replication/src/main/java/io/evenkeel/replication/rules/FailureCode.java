@@ -16,6 +16,8 @@ public enum FailureCode {
     SHARD_UNAVAILABLE(Effect.RETRY),
     /** The target has not accepted a batch, for example because it is busy. */
     BATCH_DEFERRED(Effect.RETRY),
+    /** The source has a new static setting. No document is copied until the copy has been closed and changed. */
+    STATIC_SETTING_CHANGED(Effect.RETRY),
     /** Another process has changed the stored state of the index. */
     TAKEN_OVER(Effect.YIELD),
 

@@ -138,15 +138,25 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
                 : new Step.Wait(FailureCode.INDEX_CLOSED.because("it is closed in the source"));
     }
 
-    private static Step follow(IndexMetadata original, @Nullable IndexMetadata copy) {
+    private Step follow(IndexMetadata original, @Nullable IndexMetadata copy) {
         if (copy == null) {
             return new Step.Stop(
                     FailureCode.FOREIGN_WRITE.because("another program has deleted the copy in the target"));
         }
-        return original.isOpen() && copy.isOpen()
+        var closure = registry.findClosure(copy).orElse(null);
+        if (closure != null && closure.isTemporary() && !(original.isOpen() && copy.isOpen())) {
+            return new Step.Wait(FailureCode.TRANSIENT.because("the copy is closed to change a static setting"));
+        }
+        if (!original.isOpen()) {
+            return new Step.Close(original, copy);
+        }
+        if (closure != null && !closure.isTemporary()) {
+            return new Step.Open(copy, closure);
+        }
+        return copy.isOpen()
                 ? new Step.Follow(original, copy)
                 : new Step.Wait(FailureCode.INDEX_CLOSED
-                        .because("it is closed in the " + (original.isOpen() ? "target" : "source")));
+                        .because("it is closed in the target. Replication has not closed it, so open it yourself"));
     }
 
     private Step afterDeletion(String name, Link link, @Nullable IndexMetadata recreated, @Nullable IndexMetadata copy,

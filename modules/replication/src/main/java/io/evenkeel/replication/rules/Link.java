@@ -64,8 +64,12 @@ public record Link(String selectedBy, String sourceCluster, long sourceVersion, 
     public Link withSoleAlias(String alias) {
         var all = new TreeSet<>(soleAliases);
         all.add(alias);
+        return withSoleAliases(all);
+    }
+
+    Link withSoleAliases(Set<String> next) {
         return new Link(selectedBy, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, targetUuid,
-                targetCreatedAt, all, aliases, isTurned);
+                targetCreatedAt, next, aliases, isTurned);
     }
 
     public Link withAliases(Set<String> next) {

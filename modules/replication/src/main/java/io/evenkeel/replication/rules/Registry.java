@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,19 +18,22 @@ import org.jspecify.annotations.Nullable;
  * @param links by the name of the index
  * @param definitions by the path of a template or a pipeline, the digests of its last two versions that replication has
  *     written
+ * @param closures by the name of the index
  */
-public record Registry(Map<String, Link> links, List<RetiredCopy> retired, Map<String, List<Long>> definitions) {
+public record Registry(Map<String, Link> links, List<RetiredCopy> retired, Map<String, List<Long>> definitions,
+        Map<String, Closure> closures) {
 
     /** The hidden index that has the registry and the positions. */
     public static final String INDEX = ReservedNames.REPLICATION_STATE;
     /** The hidden index in which a rewind saves the writes that it undoes. */
     public static final String UNREPLICATED = ReservedNames.UNREPLICATED_WRITES;
-    public static final Registry EMPTY = new Registry(Map.of(), List.of(), Map.of());
+    public static final Registry EMPTY = new Registry(Map.of(), List.of(), Map.of(), Map.of());
 
     public Registry {
         requireNonNull(links);
         requireNonNull(retired);
         requireNonNull(definitions);
+        requireNonNull(closures);
     }
 
     /** Changes nothing if another process was faster. Null stands for no link. */
@@ -39,23 +43,30 @@ public record Registry(Map<String, Link> links, List<RetiredCopy> retired, Map<S
         }
         var changed = new TreeMap<>(links);
         changed.compute(name, (_, _) -> next);
-        return new Registry(changed, retired, definitions);
+        boolean hasReturned = expected == null && next != null;
+        return new Registry(changed,
+                retired.stream()
+                        .map(copy -> hasReturned && copy.name().equals(name) ? copy.awaitingSuccessor(true) : copy)
+                        .toList(),
+                definitions, closures);
     }
 
     /** Changes nothing if another process has changed the link, or has retired the copy. */
     public Registry retire(RetiredCopy copy, @Nullable Link expected) {
         return findRetired(copy.uuid()).isPresent() || !Objects.equals(links.get(copy.name()), expected)
                 ? this
-                : new Registry(links, Stream.concat(retired.stream(), Stream.of(copy)).toList(), definitions);
+                : new Registry(links, Stream.concat(retired.stream(), Stream.of(copy)).toList(), definitions, closures);
     }
 
-    public Registry allowExpiry(RetiredCopy copy) {
-        return new Registry(links, retired.stream().map(each -> each.equals(copy) ? copy.expiring() : each).toList(),
-                definitions);
+    /** @param uuid that the copy had under its own name */
+    public Registry changeRetired(String uuid, UnaryOperator<RetiredCopy> change) {
+        return new Registry(links,
+                retired.stream().map(copy -> copy.uuid().equals(uuid) ? change.apply(copy) : copy).toList(),
+                definitions, closures);
     }
 
     public Registry forget(RetiredCopy copy) {
-        return new Registry(links, retired.stream().filter(each -> !each.equals(copy)).toList(), definitions);
+        return new Registry(links, retired.stream().filter(each -> !each.equals(copy)).toList(), definitions, closures);
     }
 
     /** @param uuid that it had under its own name */
@@ -63,9 +74,26 @@ public record Registry(Map<String, Link> links, List<RetiredCopy> retired, Map<S
         return retired.stream().filter(copy -> copy.uuid().equals(uuid)).findFirst();
     }
 
-    public Registry withDefinition(String path, List<Long> digests) {
+    /** @param digests null if replication has deleted it */
+    public Registry withDefinition(String path, @Nullable List<Long> digests) {
         var changed = new TreeMap<>(definitions);
-        changed.put(path, digests);
-        return new Registry(links, retired, changed);
+        changed.compute(path, (_, _) -> digests);
+        return new Registry(links, retired, changed, closures);
+    }
+
+    public Optional<Closure> findClosure(IndexMetadata copy) {
+        return Optional.ofNullable(closures.get(copy.name())).filter(closure -> closure.uuid().equals(copy.uuid()));
+    }
+
+    /** @param closure null to remove it */
+    public Registry withClosure(String name, @Nullable Closure closure) {
+        var changed = new TreeMap<>(closures);
+        changed.compute(name, (_, _) -> closure);
+        return new Registry(links, retired, definitions, changed);
+    }
+
+    /** Changes nothing if another process has replaced the closure. */
+    public Registry withoutClosure(String name, Closure expected) {
+        return expected.equals(closures.get(name)) ? withClosure(name, null) : this;
     }
 }

@@ -13,8 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param name that it had, and likewise {@code uuid}
  * @param deleted its link if the source has deleted it
  * @param mayExpire whether it is proved to have nothing but copies of that deleted index
+ * @param awaitsSuccessor whether its name has returned, but not yet with half of its documents. It then outlasts any
+ *     retention, even if the new index is deleted too
  */
-public record RetiredCopy(String name, String uuid, Instant at, @Nullable Link deleted, boolean mayExpire) {
+public record RetiredCopy(String name, String uuid, Instant at, @Nullable Link deleted, boolean mayExpire,
+        boolean awaitsSuccessor) {
 
     public static final String PREFIX = ReservedNames.RETIRED_PREFIX;
 
@@ -27,8 +30,17 @@ public record RetiredCopy(String name, String uuid, Instant at, @Nullable Link d
         requireNonNull(at);
     }
 
+    /** A copy that has just been retired, and is not yet known to be expendable. */
+    public static RetiredCopy of(IndexMetadata index, Instant now, @Nullable Link deleted) {
+        return new RetiredCopy(index.name(), index.uuid(), now, deleted, false, false);
+    }
+
     public RetiredCopy expiring() {
-        return new RetiredCopy(name, uuid, at, deleted, true);
+        return new RetiredCopy(name, uuid, at, deleted, true, awaitsSuccessor);
+    }
+
+    public RetiredCopy awaitingSuccessor(boolean next) {
+        return new RetiredCopy(name, uuid, at, deleted, mayExpire, next);
     }
 
     /**

@@ -18,6 +18,12 @@ public sealed interface Step {
 
     record Follow(IndexMetadata source, IndexMetadata target) implements Step {}
 
+    /** The source has closed the index. Its copy may be open or closed. */
+    record Close(IndexMetadata source, IndexMetadata target) implements Step {}
+
+    /** The source has opened the index, whose copy was closed with it. */
+    record Open(IndexMetadata target, Closure closure) implements Step {}
+
     /** The source has deleted the index, but searches in the target still need its copy. */
     record AwaitSuccessor() implements Step {}
 

@@ -8,14 +8,9 @@ import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
-import io.evenkeel.replication.rules.Failure;
-import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
-import io.evenkeel.replication.rules.IndexRules;
-import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,9 +26,12 @@ record CatchUp(Clusters clusters, Selection selection) {
                 case Step.Follow(var source, var copy) -> findMissing(source, copy);
                 case Step.Refuse(var failure) -> Optional.of(failure.message());
                 case Step.Stop(var failure) -> Optional.of(failure.message());
-                case Step.Wait(var failure) -> isClosedAndComplete(rules, name, failure)
-                        ? Optional.<String>empty()
-                        : Optional.of(failure.message());
+                case Step.Wait(var failure) -> Optional.of(failure.message());
+                // A closed index takes no writes, and no search uses it. So it is enough that its copy has its
+                // documents.
+                case Step.Close(var source, var copy) ->
+                    clusters.findMissingDocuments(source, copy).map("it is closed in the source, and "::concat);
+                case Step.Open _ -> Optional.of("its copy is not opened yet");
                 case Step.Create _ -> Optional.of("it is not copied yet");
                 case Step.AwaitSuccessor _,
                         Step.Retire _,
@@ -47,47 +45,15 @@ record CatchUp(Clusters clusters, Selection selection) {
         return Optional.empty();
     }
 
-    /** A closed index takes no writes, and no search uses it. So it is enough that its copy has its documents. */
-    private boolean isClosedAndComplete(IndexRules rules, String name, Failure failure) throws ClusterException {
-        var source = rules.source().indices().get(name);
-        var link = rules.registry().links().get(name);
-        var copy = link == null ? null : rules.target().find(name, link.targetUuid());
-        return failure.code() == FailureCode.INDEX_CLOSED && source != null && !source.isOpen() && copy != null
-                && findMissingDocuments(source, copy).isEmpty();
-    }
-
     private Optional<String> findMissing(IndexMetadata source, IndexMetadata copy) throws ClusterException {
-        var missing = findMissingDocuments(source, copy);
+        var missing = clusters.findMissingDocuments(source, copy);
         return missing.isPresent() ? missing : findMissingDefinition(source, copy);
-    }
-
-    private Optional<String> findMissingDocuments(IndexMetadata source, IndexMetadata copy) throws ClusterException {
-        var positions = new ArrayList<Position>();
-        for (int shard = 0; shard < copy.shards(); shard++) {
-            var stored = clusters.store().readPosition(copy.uuid(), shard, null);
-            if (stored == null) {
-                return Optional.of("it is not copied yet");
-            }
-            positions.add(stored.value());
-        }
-        var inSource = clusters.source().readStats(source);
-        var inTarget = clusters.target().readStats(copy);
-        for (int shard = 0; shard < copy.shards(); shard++) {
-            var position = positions.get(shard);
-            // Closing an index raises its term, and replication cannot follow that until it is opened.
-            long term = source.isOpen() ? source.primaryTerms().get(shard) : position.source().term();
-            var missing = position.findMissing(inSource.get(shard), term, inTarget.get(shard));
-            if (missing.isPresent()) {
-                return missing;
-            }
-        }
-        return Optional.empty();
     }
 
     /** What only the copy has, or what replication does not copy, is no reason to delay a switch. */
     private Optional<String> findMissingDefinition(IndexMetadata source, IndexMetadata copy) throws ClusterException {
-        var wanted = clusters.source().readDefinition(source);
         var actual = clusters.target().readDefinition(copy);
+        var wanted = clusters.forCopy(copy.name(), clusters.source().readDefinition(source), actual);
         if (!wanted.changesFor(actual).isEmpty()
                 || DefinitionComparison.compare(wanted.tree(), wanted.mapping(), actual.tree(), actual.mapping())
                         .stream()

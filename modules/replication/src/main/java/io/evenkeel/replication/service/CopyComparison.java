@@ -173,7 +173,8 @@ public final class CopyComparison {
             boolean isCompared = now.status()
                     .indices()
                     .stream()
-                    .allMatch(index -> results.containsKey(index.index()) || index.failure() != null);
+                    .allMatch(index -> results.containsKey(index.index()) || index.failure() != null
+                            || index.state() == IndexStatus.State.CLOSED);
             return Optional.of(problems.noDifference()).filter(_ -> isCompared && !results.isEmpty());
         }
         var findings = differing.entrySet()

@@ -2,6 +2,8 @@ package io.evenkeel.replication.service;
 
 import static java.util.Objects.requireNonNull;
 
+import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.alert.ReplicationProblems;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServiceStatus;
@@ -41,7 +43,7 @@ final class Direction implements AutoCloseable {
     private final ReplicatedService service;
     private final ClusterId active;
     private final @Nullable TrafficMove move;
-    private final Supplier<RewindPermit> permit;
+    private final ServicePermit permit;
     private final InstantSource clock;
     private final Clusters clusters;
     private final Reversal reversal;
@@ -58,19 +60,20 @@ final class Direction implements AutoCloseable {
     private Deadline nextCheck = Deadline.after(Duration.ZERO);
 
     /**
-     * @param permit the newest one
+     * @param current the newest state of the service; empty if that is too old to rely on
      * @param quiet for how long the other cluster must have got no write before it is rewound
      */
-    Direction(ReplicatedService service, ServiceStatus status, Supplier<RewindPermit> permit, Duration quiet,
-            InstantSource clock) {
+    Direction(ReplicatedService service, ServiceStatus status, Supplier<Optional<ServiceStatus>> current,
+            Duration quiet, InstantSource clock) {
         this.service = service;
-        this.permit = permit;
+
         this.clock = clock;
         active = status.active();
         move = status.move();
+        permit = new ServicePermit(service, active, current, clock);
         clusters = service.from(active, clock);
         target = new TargetCheck(clusters, service.selection());
-        reversal = new Reversal(permit,
+        reversal = new Reversal(permit::rewind,
                 move != null && move.isVerified() ? ReplicatedData.leftBy(move, service.service()) : null, quiet, clock,
                 this::store);
     }
@@ -85,13 +88,20 @@ final class Direction implements AutoCloseable {
         return Optional.ofNullable(replicator).map(running -> new CopyComparison.Running(active, running.status()));
     }
 
+    /** The alert about copies that never expire, or its resolution. Any thread may call it. */
+    Optional<ProblemReported> findCapacityProblem() {
+        return Optional.ofNullable(replicator)
+                .flatMap(Replicator::capacity)
+                .map(capacity -> new ReplicationProblems(service.id()).retiredCopies(capacity.warning()));
+    }
+
     /** Does what is due, and stores the report. */
     void advance() throws ClusterException, InterruptedException {
         var earlier = readReport();
         if (earlier == null) {
             forgetInventory();
         }
-        if (earlier == null || (!earlier.hasCaughtUp() && permit.get().mode() == RewindPermit.Mode.STOPPED)
+        if (earlier == null || (!earlier.hasCaughtUp() && permit.rewind().mode() == RewindPermit.Mode.STOPPED)
                 || hasMissedTurn(earlier)) {
             close();
         }
@@ -142,8 +152,8 @@ final class Direction implements AutoCloseable {
 
     private void store(Report report) throws ClusterException {
         clusters.store()
-                .writeReport(service.id(), service.selection(),
-                        inventory == null ? report : report.withClosedInBoth(inventory.closedInBoth()));
+                .writeReport(service.id(), service.selection(), permit
+                        .announce(inventory == null ? report : report.withClosedInBoth(inventory.closedInBoth())));
         hasReported = true;
     }
 
@@ -181,14 +191,14 @@ final class Direction implements AutoCloseable {
 
     private Report follow(Report earlier) throws ClusterException, InterruptedException {
         reporter = new Reporter(earlier);
-        var now = permit.get();
+        var now = permit.rewind();
         if (!earlier.hasCaughtUp() && now.mode() == RewindPermit.Mode.STOPPED) {
             return Report.waiting(clock.instant(), ReplicationReading.State.COPYING, String.valueOf(now.reason()))
                     .with(Objects.requireNonNullElseGet(checkData(earlier),
                             () -> ReplicatedData.unusable(Cause.INITIAL_SYNC, clock.instant())));
         }
         clusters.store().addOwner(service.id(), service.selection());
-        var started = service.replicator(active, clock, this::log);
+        var started = service.replicator(active, permit, clock, this::log);
         replicator = started;
         try {
             started.start();

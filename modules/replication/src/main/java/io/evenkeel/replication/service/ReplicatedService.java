@@ -14,8 +14,11 @@ import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
+import io.evenkeel.replication.definition.Permit;
+import io.evenkeel.replication.definition.RetiredCopies;
 import io.evenkeel.replication.rules.Report;
 import io.evenkeel.replication.rules.Selection;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +30,10 @@ import java.util.function.Consumer;
  * The entries of a service with {@code filledBy: replication}, and the clients of its two clusters.
  *
  * @param clusters by id
+ * @param retention see {@link RetiredCopies}
  */
-public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, Cluster> clusters)
-        implements AutoCloseable {
+public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, Cluster> clusters,
+        Map<String, Duration> retention) implements AutoCloseable {
 
     private static final int PARALLEL = 4;
 
@@ -50,9 +54,9 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, C
         return new Clusters(cluster(active), cluster(service.other(active)), PARALLEL, clock);
     }
 
-    Replicator replicator(ClusterId active, InstantSource clock, Consumer<String> events) {
+    Replicator replicator(ClusterId active, Permit permit, InstantSource clock, Consumer<String> events) {
         return new Replicator(cluster(active), cluster(service.other(active)),
-                new Replicator.Settings(selection(), List.of(), PARALLEL, false), clock, events);
+                new Replicator.Settings(selection(), List.of(), PARALLEL, retention, permit), clock, events);
     }
 
     /** What the cluster stores about the replication into it. It changes nothing. */

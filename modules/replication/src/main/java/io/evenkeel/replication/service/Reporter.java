@@ -84,7 +84,7 @@ final class Reporter {
             case STOPPED ->
                 STOPS.getOrDefault(requireNonNull(index.failure()).code(), ReplicationReading.State.STOPPED);
             case REFUSED -> ReplicationReading.State.REFUSED;
-            case FILLING, FOLLOWING, INCOMPLETE, DELETED, WAITING ->
+            case FILLING, FOLLOWING, INCOMPLETE, CLOSED, DELETED, WAITING ->
                 index.hasFewRejected() ? ReplicationReading.State.COPYING : ReplicationReading.State.REFUSED;
         };
     }

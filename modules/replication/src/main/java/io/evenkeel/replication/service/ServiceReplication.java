@@ -1,18 +1,19 @@
 package io.evenkeel.replication.service;
 
-import static java.util.Objects.requireNonNull;
-
+import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.RestartingWorker;
 import io.evenkeel.events.kafka.TopicReader;
 import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.replication.definition.Reopening;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +37,7 @@ public final class ServiceReplication implements AutoCloseable {
     private final InstantSource clock = InstantSource.system();
     private final TopicReader states;
     private final Ownership ownership;
+    private final List<RestartingWorker> reopenings;
     private final Thread thread;
 
     private volatile @Nullable Seen newest;
@@ -66,7 +68,35 @@ public final class ServiceReplication implements AutoCloseable {
                 })
                 .start();
         ownership = new Ownership(service, kafka, topics);
+        reopenings = service.clusters().keySet().stream().map(this::startReopening).toList();
         thread = Thread.ofPlatform().name("replication-" + service.id()).daemon().start(this::run);
+    }
+
+    /** Every writer does this in both clusters, because the owner, the other cluster or Kafka may be dead. */
+    private RestartingWorker startReopening(ClusterId cluster) {
+        var reopening = new Reopening(service.cluster(cluster), service.selection(),
+                event -> LOG.atWarn()
+                        .addKeyValue("service", service.id())
+                        .addKeyValue("event", event)
+                        .log("replication has found a copy that was left closed"));
+        var worker = RestartingWorker.repeating("reopening-" + service.id() + "-" + cluster, Reopening.INTERVAL, () -> {
+            try {
+                var seen = newest;
+                reopening.finishAbandoned(seen != null && seen.status().active().equals(cluster));
+            } catch (ClusterException failed) {
+                // Alerts report a cluster that is down, and a copy that stays closed.
+                LOG.atDebug().addKeyValue("error", failed.getMessage()).log("failed to reopen the copies");
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        worker.start();
+        return worker;
+    }
+
+    /** The alert about copies that never expire, or its resolution. Empty unless this process has checked them. */
+    public Optional<ProblemReported> findCapacityProblem() {
+        return Optional.ofNullable(direction).flatMap(Direction::findCapacityProblem);
     }
 
     /** Empty unless this process is copying the indices of the service. */
@@ -132,7 +162,7 @@ public final class ServiceReplication implements AutoCloseable {
         }
         if (direction == null && status != null) {
             var active = status.active();
-            direction = new Direction(service, status, () -> permit(active), quiet, clock);
+            direction = new Direction(service, status, this::findCurrent, quiet, clock);
             LOG.atInfo()
                     .addKeyValue("service", service.id())
                     .addKeyValue("source", active)
@@ -140,16 +170,10 @@ public final class ServiceReplication implements AutoCloseable {
         }
     }
 
-    /** Without a current state, the traffic may have moved again. */
-    private RewindPermit permit(ClusterId active) {
-        var seen = requireNonNull(newest);
-        var permit = seen.status().rewind();
-        if (permit == null || !seen.status().active().equals(active)
-                || seen.at().plus(ServiceStatus.MAX_AGE).isBefore(clock.instant())) {
-            return new RewindPermit(RewindPermit.Mode.STOPPED,
-                    "no 'evenkeel run' confirms that " + active + " is active, and that its indices are replicated");
-        }
-        return permit;
+    private Optional<ServiceStatus> findCurrent() {
+        return Optional.ofNullable(newest)
+                .filter(seen -> !seen.at().plus(ServiceStatus.MAX_AGE).isBefore(clock.instant()))
+                .map(Seen::status);
     }
 
     /** Leaves the group last, so that the next owner finds no batch in flight. */
@@ -157,6 +181,7 @@ public final class ServiceReplication implements AutoCloseable {
     public void close() {
         isClosed = true;
         thread.interrupt();
+        reopenings.forEach(RestartingWorker::close);
         try (ownership; states) {
             var _ = thread.join(READ_WITHIN);
         } catch (InterruptedException _) {

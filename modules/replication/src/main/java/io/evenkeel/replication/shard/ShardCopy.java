@@ -134,7 +134,7 @@ public final class ShardCopy {
     /** Stops if another program has written to the target. */
     public void audit(Primary source, Primary target) throws ClusterException, InterruptedException {
         if (target.stats().maxSeqNo() > writer.position().target().ownUpTo()) {
-            writer.audit(target.index(), definition.follow(source.index(), target.index()));
+            writer.audit(target.index(), definition.readFormat(source.index(), target.index()));
         }
     }
 

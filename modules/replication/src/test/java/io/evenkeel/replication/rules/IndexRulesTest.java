@@ -90,7 +90,7 @@ final class IndexRulesTest {
 
     @Test
     void onlyAnIndexThatHasTakenOverANameAloneIsASuccessor() {
-        var retired = new RetiredCopy("shop-1", "copy", CREATED, LINK, true);
+        var retired = new RetiredCopy("shop-1", "copy", CREATED, LINK, true, false);
         var registry = Registry.EMPTY.replaceLink("shop-2", null,
                 Link.to("shop*", cluster("source"), SUCCESSOR).withCopy(SUCCESSOR));
 
@@ -99,13 +99,13 @@ final class IndexRulesTest {
                 Expiry.findSuccessors(retired, cluster("target", SUCCESSOR, index("shop-3", "", 3, "shop")), registry))
                 .isEmpty();
         assertThat(Expiry.findSuccessors(retired, cluster("target", SUCCESSOR), Registry.EMPTY)).isEmpty();
-        assertThat(Expiry.findSuccessors(new RetiredCopy("shop-1", "copy", CREATED, LINK, false),
+        assertThat(Expiry.findSuccessors(new RetiredCopy("shop-1", "copy", CREATED, LINK, false, false),
                 cluster("target", SUCCESSOR), registry)).isEmpty();
     }
 
     @Test
     void aCopyIsDueAfterADayOrWhenTheDiskRunsShort() {
-        var retired = new RetiredCopy("shop-1", "copy", CREATED, LINK, true);
+        var retired = new RetiredCopy("shop-1", "copy", CREATED, LINK, true, false);
 
         assertThat(Expiry.isDue(retired, CREATED.plus(Duration.ofHours(23)), 0.8)).isFalse();
         assertThat(Expiry.isDue(retired, CREATED.plus(Duration.ofHours(24)), 0.8)).isTrue();

@@ -36,7 +36,8 @@ final class CopyComparisonFaultIT extends ShopFixture {
     private final ReplicatedService service =
             new ReplicatedService(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY),
                     Map.of(PRIMARY, new Cluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
-                            new Cluster(replication.connectAsSuperuser(STANDBY))));
+                            new Cluster(replication.connectAsSuperuser(STANDBY))),
+                    Map.of());
     private final AtomicReference<ReplicationStatus> status = new AtomicReference<>();
     private final CopyComparison comparison = new CopyComparison(service,
             () -> Optional.of(new CopyComparison.Running(PRIMARY, status.get())), InstantSource.system());

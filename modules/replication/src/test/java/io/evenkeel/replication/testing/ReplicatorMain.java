@@ -9,12 +9,14 @@ import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.testkit.elasticsearch.NodeLogin;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -29,6 +31,8 @@ final class ReplicatorMain {
     /** The environment variables with the {@code Authorization} header for each cluster. */
     static final String SOURCE_AUTHORIZATION = "SOURCE_AUTHORIZATION";
     static final String TARGET_AUTHORIZATION = "TARGET_AUTHORIZATION";
+    static final String ALLOW_CLOSE = "ALLOW_CLOSE";
+
     static final ObjectMapper JSON = JsonMapper.builder().addModule(new JavaTimeModule()).build();
 
     private ReplicatorMain() {}
@@ -36,7 +40,8 @@ final class ReplicatorMain {
     public static void main(String[] arguments) throws Exception {
         var source = connect(URI.create(arguments[0]), System.getenv(SOURCE_AUTHORIZATION), "the source");
         var target = connect(URI.create(arguments[1]), System.getenv(TARGET_AUTHORIZATION), "the target");
-        var settings = settings(Stream.of(arguments).skip(2).toList(), List.of());
+        var settings = new Replicator.Settings(new Selection(Stream.of(arguments).skip(2).toList(), Set.of()),
+                List.of(), 4, Map.of(), new Permit.ByHand(Boolean.parseBoolean(System.getenv(ALLOW_CLOSE))));
         var replicator = new Replicator(new Cluster(source), new Cluster(target), settings, InstantSource.system(),
                 System.out::println);
         replicator.start();
@@ -53,7 +58,8 @@ final class ReplicatorMain {
 
     /** The defaults of {@code evenkeel replicate}. */
     static Replicator.Settings settings(List<String> patterns, List<String> resync) {
-        return new Replicator.Settings(new Selection(patterns, Set.of()), resync, 4, true);
+        return new Replicator.Settings(new Selection(patterns, Set.of()), resync, 4, Map.of(),
+                new Permit.ByHand(false));
     }
 
     static ClusterClient connect(URI url, String authorization, String name) {

@@ -104,6 +104,39 @@ public final class Shop implements AutoCloseable {
         target = isReversed ? primary : standby;
     }
 
+    public boolean isReversed() {
+        return isReversed;
+    }
+
+    public boolean isOpen(ClusterId cluster, String index) {
+        return get(cluster, "/_cluster/state/metadata/" + index).findPath("state").asText().equals("open");
+    }
+
+    /** Closes an index, changes its settings, and opens it. */
+    public void changeStatic(ClusterId cluster, String index, String settings) {
+        call(cluster, "POST", "/" + index + "/_close", "");
+        call(cluster, "PUT", "/" + index + "/_settings", settings);
+        call(cluster, "POST", "/" + index + "/_open?wait_for_active_shards=1", "");
+    }
+
+    /** The sorted ids that a query string finds after a refresh. */
+    public List<String> search(ClusterId cluster, String indices, String query) {
+        call(cluster, "POST", "/" + indices + "/_refresh", "");
+        return call(cluster, "POST", "/" + indices + "/_search",
+                "{'size': 1000, 'query': {'query_string': {'query': '" + query + "'}}}").at("/hits/hits")
+                .valueStream()
+                .map(hit -> hit.path("_id").asText())
+                .sorted()
+                .toList();
+    }
+
+    /** Writes a file into the configuration directory of the node behind the URL of a cluster, and returns its path. */
+    public Path writeConfigFile(ClusterId cluster, String file, String text) throws IOException {
+        var data = get(cluster, "/_nodes/_local/stats/fs").findPath("data").findPath("path").asText();
+        var node = Path.of(data.substring(0, data.lastIndexOf("/data")));
+        return Files.writeString(node.resolve("config").resolve(expand(file)), text);
+    }
+
     public String expand(String text) {
         return text.replace('\'', '"').replace("@", name);
     }

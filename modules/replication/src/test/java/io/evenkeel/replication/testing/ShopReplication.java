@@ -15,6 +15,7 @@ import io.evenkeel.elasticsearch.compare.DirectComparison;
 import io.evenkeel.elasticsearch.compare.DirectComparisons;
 import io.evenkeel.elasticsearch.compare.IndexResult;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
+import io.evenkeel.elasticsearch.definition.OwnSettings;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.ReplicationStatus;
@@ -22,6 +23,7 @@ import io.evenkeel.replication.ReplicationStatus.Outcome;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.rewind.Recovery;
 import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rules.Failure;
@@ -50,6 +52,9 @@ public final class ShopReplication {
 
     private final Shop shop;
     private final List<String> patterns;
+    private Map<ClusterId, OwnSettings> ownSettings = Map.of();
+    private Map<String, Duration> retention = Map.of();
+    private boolean allowsClose;
 
     /** Selects all indices of the shop. */
     public ShopReplication(Shop shop) {
@@ -59,6 +64,32 @@ public final class ShopReplication {
     private ShopReplication(Shop shop, List<String> patterns) {
         this.shop = shop;
         this.patterns = patterns;
+    }
+
+    /** As {@code --allow-close} does, from now on. */
+    public void allowClose() {
+        allowsClose = true;
+    }
+
+    /** As {@code --keep-deleted} does, from now on. It does not apply to a process that {@link #start} starts. */
+    public void keepDeleted(Duration time) {
+        retention = Map.of(patterns.getFirst(), time);
+    }
+
+    /** The settings that each cluster has for itself from now on, except in a process that {@link #start} starts. */
+    public void useOwnSettings(Map<String, String> ofPrimary, Map<String, String> ofStandby) {
+        ownSettings = Map.of(PRIMARY, forAllIndices(ofPrimary), STANDBY, forAllIndices(ofStandby));
+    }
+
+    private static OwnSettings forAllIndices(Map<String, String> settings) {
+        return new OwnSettings(settings.entrySet()
+                .stream()
+                .map(setting -> new OwnSettings.Entry("*", setting.getKey(), setting.getValue()))
+                .toList());
+    }
+
+    private OwnSettings ownSettings(boolean ofSource) {
+        return ownSettings.getOrDefault(ofSource == shop.isReversed() ? STANDBY : PRIMARY, OwnSettings.NONE);
     }
 
     /** The same with other patterns. */
@@ -88,8 +119,8 @@ public final class ShopReplication {
     }
 
     /** Runs with a clock that is so far ahead, whatever the outcome is. */
-    public void onceAfter(Duration time) {
-        settle(List.of(), time);
+    public ReplicationStatus onceAfter(Duration time) {
+        return settle(List.of(), time);
     }
 
     /** Runs until the status is settled, and checks that the index {@code @} has failed with this code. */
@@ -112,9 +143,11 @@ public final class ShopReplication {
     private ReplicationStatus settle(List<String> resync, Duration ahead) {
         try (var source = connectToSource();
                 var target = connectToTarget();
-                var replicator = new Replicator(new Cluster(source), new Cluster(target),
-                        ReplicatorMain.settings(patterns, resync), InstantSource.offset(InstantSource.system(), ahead),
-                        System.out::println)) {
+                var replicator =
+                        new Replicator(new Cluster(source, ownSettings(true)), new Cluster(target, ownSettings(false)),
+                                new Replicator.Settings(selection(), resync, 4, retention,
+                                        new Permit.ByHand(allowsClose)),
+                                InstantSource.offset(InstantSource.system(), ahead), System.out::println)) {
             replicator.start();
             var status = await().atMost(Shop.LIMIT)
                     .pollInterval(Duration.ofMillis(20))
@@ -129,8 +162,9 @@ public final class ShopReplication {
     /** Starts a process that replicates until the test ends. */
     public ChildProcess start() {
         var arguments = Stream.concat(Stream.of(shop.source, shop.target).map(URI::toString), patterns.stream());
-        return shop.launch(ReplicatorMain.class, arguments.toList(), Map.of(ReplicatorMain.SOURCE_AUTHORIZATION,
-                authorization(PRIMARY), ReplicatorMain.TARGET_AUTHORIZATION, authorization(STANDBY)));
+        return shop.launch(ReplicatorMain.class, arguments.toList(),
+                Map.of(ReplicatorMain.SOURCE_AUTHORIZATION, authorization(PRIMARY), ReplicatorMain.TARGET_AUTHORIZATION,
+                        authorization(STANDBY), ReplicatorMain.ALLOW_CLOSE, String.valueOf(allowsClose)));
     }
 
     /** Waits until any started process has reported such a status. */
@@ -174,7 +208,7 @@ public final class ShopReplication {
 
     public DefinitionComparison.Result compareDefinitions() {
         try (var source = connectToSource(); var target = connectToTarget()) {
-            return new DefinitionComparison(source, target).compare(patterns);
+            return new DefinitionComparison(source, ownSettings(true), target, ownSettings(false)).compare(patterns);
         } catch (ClusterException failed) {
             throw new AssertionError(failed);
         }

@@ -13,6 +13,7 @@ import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.time.Durations;
+import io.evenkeel.elasticsearch.definition.OwnSettings;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.registry.RegistryClient;
 import io.evenkeel.events.registry.RegistrySettings;
@@ -92,7 +93,8 @@ final class ConfigReader {
             failovers.read(services.getLast().id(), section);
         }
         var health = health(clusterSections, clusters, services, replaceAfter, failovers);
-        var writes = WritesReader.read(root.section("writer"), indices.finish(services), clusters);
+        var writes =
+                WritesReader.read(root.section("writer"), indices.finish(services), indices.keepDeleted(), clusters);
         var decision = decision(decisionSection, replaceAfter, services, writes, failovers);
         var actions = actions(root.section("actions"));
         var alertsReader = new AlertsReader(decision.services(), kafka.topicPrefix());
@@ -190,6 +192,17 @@ final class ConfigReader {
         return policies;
     }
 
+    private static OwnSettings indexSettings(Section cluster) {
+        var entries = new ArrayList<OwnSettings.Entry>();
+        var patterns = cluster.section("indexSettings");
+        for (String pattern : cluster.sectionMap("indexSettings").keySet()) {
+            patterns.textMap(pattern)
+                    .forEach((name, value) -> entries.addAll(checked(patterns.section(pattern), name, value,
+                            text -> List.of(new OwnSettings.Entry(pattern, name, text)), List.of())));
+        }
+        return new OwnSettings(entries);
+    }
+
     private static Cluster cluster(Section section) {
         var id = checked(section, "id", section.text("id"), ClusterId::new, new ClusterId("missing"));
         var pace = pace(section.section("probe"));
@@ -200,7 +213,7 @@ final class ConfigReader {
                 aws(section.section("aws")), section.text("canaryIndex", Mark.CANARY_INDEX), pace,
                 ClusterLogin.read(section, endpointOnly), ClusterLogin.read(section.section("admin"), endpointOnly),
                 section.optionalText("caCertificate").map(Path::of), clientCertificate(section),
-                section.optionalUrl("endpoint"));
+                section.optionalUrl("endpoint"), indexSettings(section));
         if (cluster.urls().isEmpty()) {
             section.complain("seeds", "must list at least one address, unless 'nodes' or 'endpoint' is set");
         } else if (endpointOnly && !cluster.autoScalingGroups().isEmpty()) {

@@ -11,6 +11,7 @@ import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.elasticsearch.definition.OwnSettings;
 import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.signing.Admission;
@@ -61,6 +62,11 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
         return clusters.stream().map(Cluster::id).toList();
     }
 
+    /** The cluster with this id, which the file must have. */
+    public Cluster cluster(ClusterId id) {
+        return clusters.stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
+    }
+
     /** The direct indices of all services that use this cluster. */
     public List<DirectIndex> directIn(ClusterId cluster) {
         return services.stream()
@@ -105,10 +111,12 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
      * @param pace of its probes
      * @param admin the login that blocks writes and moves shards
      * @param endpoint the load balancer that its clients use
+     * @param indexSettings those in which it may differ from the other cluster of a service
      */
     public record Cluster(ClusterId id, @Nullable String clusterName, List<URI> seeds, List<StaticNode> nodes,
             List<String> autoScalingGroups, AwsPlace aws, String canaryIndex, ProbePace pace, Login login, Login admin,
-            Optional<Path> caCertificate, Optional<ClientCertificate> clientCertificate, Optional<URI> endpoint) {
+            Optional<Path> caCertificate, Optional<ClientCertificate> clientCertificate, Optional<URI> endpoint,
+            OwnSettings indexSettings) {
 
         /** How to connect with one of its logins, which goes to its configured URLs. */
         public Credentials credentials(Login as) {

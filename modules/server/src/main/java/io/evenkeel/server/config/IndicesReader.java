@@ -8,6 +8,7 @@ import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
+import io.evenkeel.replication.rules.Expiry;
 import io.evenkeel.writer.IndexCopy;
 import io.evenkeel.writer.QueuedIndex;
 import java.time.Duration;
@@ -32,6 +33,7 @@ final class IndicesReader {
     private final Map<Section, QueuedIndex> queues = new LinkedHashMap<>();
     private final Map<Section, Replicated> replicated = new LinkedHashMap<>();
     private final Set<String> copies = new HashSet<>();
+    private final Map<ServiceId, Map<String, Duration>> keepDeleted = new HashMap<>();
 
     private record Replicated(DirectIndex index, ServiceId service, List<ClusterId> clusters) {}
 
@@ -47,6 +49,11 @@ final class IndicesReader {
         queues.forEach((entry, index) -> requireOneSource(entry, index, services));
         replicated.forEach((entry, index) -> requireOneSource(entry, index, services));
         return List.copyOf(queues.values());
+    }
+
+    /** See {@link Writes#keepDeleted}. */
+    Map<ServiceId, Map<String, Duration>> keepDeleted() {
+        return Map.copyOf(keepDeleted);
     }
 
     /** Returns the direct indices of the service, and keeps its queued ones. */
@@ -122,6 +129,11 @@ final class IndicesReader {
             List<ClusterId> clusters) {
         var index = DirectIndex.replicated(directName(entry, earlier, true), entry.duration("maxLag",
                 DecisionPolicy.MAX_LAG, ReplicationReading.INTERVAL.multipliedBy(3), Duration.ofDays(1)));
+        if (entry.has("keepDeleted")) {
+            keepDeleted.computeIfAbsent(service, _ -> new HashMap<>())
+                    .put(index.pattern().inclusion(), entry.duration("keepDeleted", Expiry.LONGEST_RETENTION,
+                            Expiry.SHORTEST_RETENTION, Expiry.LONGEST_RETENTION));
+        }
         replicated.put(entry, new Replicated(index, service, clusters));
         return index;
     }

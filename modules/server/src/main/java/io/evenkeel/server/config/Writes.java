@@ -10,6 +10,7 @@ import io.evenkeel.probe.http.ClientCertificate;
 import io.evenkeel.writer.QueuedIndex;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,11 +19,12 @@ import java.util.stream.Stream;
 /**
  * The queued indices of all services, and the section {@code writer}.
  *
+ * @param keepDeleted per service and pattern, the retention for the copies of deleted indices
  * @param targets how to write to each cluster of the file
  * @param batchSize the most documents that replication, a rewind or a comparison reads in one request
  */
-public record Writes(List<QueuedIndex> indices, Map<ClusterId, Target> targets, int batchSize,
-        EvenkeelConfig.Metrics metrics) {
+public record Writes(List<QueuedIndex> indices, Map<ServiceId, Map<String, Duration>> keepDeleted,
+        Map<ClusterId, Target> targets, int batchSize, EvenkeelConfig.Metrics metrics) {
 
     /**
      * @param login of the writer, which should not be allowed to create an index

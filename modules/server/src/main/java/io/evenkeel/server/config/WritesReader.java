@@ -1,9 +1,11 @@
 package io.evenkeel.server.config;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.server.config.EvenkeelConfig.Cluster;
 import io.evenkeel.writer.QueuedIndex;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,12 +17,13 @@ final class WritesReader {
 
     private WritesReader() {}
 
-    static Writes read(Section section, List<QueuedIndex> indices, List<Cluster> clusters) {
+    static Writes read(Section section, List<QueuedIndex> indices, Map<ServiceId, Map<String, Duration>> keepDeleted,
+            List<Cluster> clusters) {
         var targets = new HashMap<ClusterId, Writes.Target>();
         clusters.forEach(cluster -> targets.put(cluster.id(),
                 target(section.section("clusters").section(cluster.id().value()), cluster)));
         int batchSize = section.integer("batchSize", ClusterAccess.DEFAULT_BATCH_SIZE, 1, ClusterAccess.MAX_BATCH_SIZE);
-        return new Writes(indices, Map.copyOf(targets), batchSize,
+        return new Writes(indices, keepDeleted, Map.copyOf(targets), batchSize,
                 ConfigReader.metrics(section.section("metrics"), METRICS_PORT));
     }
 

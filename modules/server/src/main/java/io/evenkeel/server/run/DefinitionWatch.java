@@ -63,7 +63,8 @@ final class DefinitionWatch implements AutoCloseable {
         try (var clusters =
                 ClusterPair.of(service.primary(), service.standby(), id -> WriterSetup.readAccess(config, id))) {
             listener.accept(DefinitionReading.of(service.id(),
-                    clusters.compareDefinitions(service.indexNames()).differences()));
+                    clusters.compareDefinitions(service.indexNames(), id -> config.cluster(id).indexSettings())
+                            .differences()));
             return true;
         } catch (ClusterException | RuntimeException failed) {
             LOG.atDebug()

@@ -6,6 +6,7 @@ import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.compare.DirectComparison;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
+import io.evenkeel.elasticsearch.definition.OwnSettings;
 import java.util.List;
 import java.util.function.Function;
 
@@ -21,8 +22,10 @@ public record ClusterPair(DirectComparison.Names names, ClusterClient primary, C
     }
 
     /** @param indices names or patterns */
-    public DefinitionComparison.Result compareDefinitions(List<String> indices) throws ClusterException {
-        return new DefinitionComparison(primary, standby).compare(indices);
+    public DefinitionComparison.Result compareDefinitions(List<String> indices, Function<ClusterId, OwnSettings> own)
+            throws ClusterException {
+        return new DefinitionComparison(primary, own.apply(names.primary()), standby, own.apply(names.standby()))
+                .compare(indices);
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,11 +70,12 @@ final class Replications implements AutoCloseable {
         return members.stream().map(Member::task).toList();
     }
 
-    /** The alerts of the comparisons, and their resolutions. */
+    /** The alerts about the comparisons and the retired copies, and their resolutions. */
     List<ProblemReported> problems() {
         return members.stream()
-                .flatMap(each -> Stream.concat(each.comparison.findDifferences().stream(),
-                        Stream.ofNullable(each.comparisonFailure)))
+                .flatMap(each -> Stream.of(each.comparison.findDifferences(),
+                        Optional.ofNullable(each.comparisonFailure), each.replication.findCapacityProblem()))
+                .flatMap(Optional::stream)
                 .toList();
     }
 

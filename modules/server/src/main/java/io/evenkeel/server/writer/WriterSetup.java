@@ -40,7 +40,7 @@ public final class WriterSetup {
 
     /** With the login of the agents. */
     public static ClusterAccess readAccess(EvenkeelConfig config, ClusterId id) {
-        var cluster = config.clusters().stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
+        var cluster = config.cluster(id);
         return access(config, cluster.urls(), cluster.credentials(cluster.login()));
     }
 
@@ -70,18 +70,22 @@ public final class WriterSetup {
 
     /** With the login {@code manage}. Only documents are written with that of the writer. The caller closes it. */
     public static ReplicatedService forReplication(EvenkeelConfig config, DecisionPolicy.Service service) {
-        return connect(service,
-                id -> new Cluster(new ClusterClient(manageAccess(config, id), id.value()), target(config, id).login()));
+        return connect(config, service, id -> new Cluster(new ClusterClient(manageAccess(config, id), id.value()),
+                target(config, id).login(), config.cluster(id).indexSettings()));
     }
 
     /** With the logins of the agents. The caller closes it. */
     public static ReplicatedService forReading(EvenkeelConfig config, DecisionPolicy.Service service) {
-        return connect(service, id -> new Cluster(new ClusterClient(readAccess(config, id), id.value())));
+        return connect(config, service, id -> new Cluster(new ClusterClient(readAccess(config, id), id.value()),
+                config.cluster(id).indexSettings()));
     }
 
-    private static ReplicatedService connect(DecisionPolicy.Service service, Function<ClusterId, Cluster> cluster) {
-        return new ReplicatedService(service, Map.of(service.primary(), cluster.apply(service.primary()),
-                service.standby(), cluster.apply(service.standby())));
+    private static ReplicatedService connect(EvenkeelConfig config, DecisionPolicy.Service service,
+            Function<ClusterId, Cluster> cluster) {
+        return new ReplicatedService(service,
+                Map.of(service.primary(), cluster.apply(service.primary()), service.standby(),
+                        cluster.apply(service.standby())),
+                config.writes().keepDeleted().getOrDefault(service.id(), Map.of()));
     }
 
     private static Writes.Target target(EvenkeelConfig config, ClusterId id) {

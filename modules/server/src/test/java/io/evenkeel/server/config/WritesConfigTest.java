@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.WriteQueue;
+import io.evenkeel.elasticsearch.definition.OwnSettings;
 import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
@@ -184,5 +186,45 @@ final class WritesConfigTest {
         assertThat(WriterSetup.readAccess(config, PRIMARY).batchSize()).isEqualTo(7);
         assertThatThrownBy(() -> file("{name: p, filledBy: replication}", "{batchSize: 0}"))
                 .hasMessageContaining("batchSize");
+    }
+
+    @Test
+    void aRetentionBelongsToThePatternOfItsEntry() {
+        assertThat(parse("{name: 'day-*,-day-tmp', filledBy: replication, keepDeleted: 7d}").keepDeleted())
+                .isEqualTo(Map.of(new ServiceId("search"), Map.of("day-*", Duration.ofDays(7))));
+        assertThatThrownBy(() -> parse("{name: p, filledBy: replication, keepDeleted: 7m}"))
+                .hasMessageContaining("keepDeleted: must be a duration from 1h");
+    }
+
+    private static OwnSettings parseIndexSettings(String settings) {
+        return ConfigFile.parse("test.yaml", """
+                kafka: {bootstrapServers: "k:9092"}
+                schemaRegistry: {url: "http://r"}
+                vantages: [{name: a, zone: a}]
+                clusters: [{id: a, seeds: ["http://a"], indexSettings: %s}]""".formatted(settings))
+                .cluster(PRIMARY)
+                .indexSettings();
+    }
+
+    @Test
+    void theLaterPatternDecidesASettingOfACluster() {
+        var settings = parseIndexSettings(
+                "{'*': {index.number_of_replicas: 0, refresh_interval: 5s}, 'shop-*': {refresh_interval: 30s}}");
+
+        assertThat(settings.find(List.of("shop-1")))
+                .isEqualTo(Map.of("number_of_replicas", "0", "refresh_interval", "30s"));
+        assertThat(settings.find(List.of("shop-*", "log-*"))).containsEntry("refresh_interval", "5s");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {'*': {number_of_shards: 3}}         | number_of_shards cannot be set per cluster
+            {'*': {translog.durability: async}}  | cannot be set per cluster
+            {'*': {refresh_interval: ''}}        | needs a name and a value
+            {'a,b': {refresh_interval: 1s}}      | one name or pattern
+            {'*': {analysis: {filter: x}}}       | must be a single value
+            {number_of_replicas: 0}              | must be a mapping""")
+    void aWrongSettingOfAClusterIsNamed(String settings, String complaint) {
+        assertThatThrownBy(() -> parseIndexSettings(settings)).hasMessageContaining(complaint);
     }
 }

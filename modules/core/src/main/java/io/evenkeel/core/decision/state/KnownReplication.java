@@ -61,6 +61,15 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
         return data().stream().flatMap(data -> data.flaws().stream()).anyMatch(flaw -> flaw.missing() > 0);
     }
 
+    /** Present while the writer waits for the fallback alias to be withdrawn, or has closed a copy for a moment. */
+    public Optional<String> describeClosing() {
+        return data().stream()
+                .flatMap(data -> data.flaws().stream())
+                .filter(flaw -> flaw.cause() == ReplicatedData.Cause.CLOSING)
+                .findFirst()
+                .map(flaw -> toFact(flaw).detail());
+    }
+
     /** Whether an initial sync or a rewind is making progress. */
     public boolean isSyncing(Instant now) {
         return data().map(ReplicatedData::progressAt).filter(now.minus(PROGRESS_WITHIN)::isBefore).isPresent();
@@ -94,6 +103,8 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
                 lacksAll(reading.cluster() + " has no copy of " + flaw.index() + ", which has documents");
             case DELETED -> lacksAll(copy + " was deleted");
             case CLOSED -> lacksAll(copy + " is closed, but its source is open. Open the copy, or close the source");
+            case CLOSING ->
+                new DataFact.Missing(0, 0, copy + " is about to be closed for a moment, to change a setting");
             case FOREIGN_WRITES -> new DataFact.Missing(flaw.missing(), flaw.documents(),
                     "another program has written to " + copy + (flaw.missing() == 0 ? "" : ", which lacks " + amount));
             case REJECTED -> new DataFact.Missing(flaw.missing(), flaw.documents(), copy + " has rejected " + amount);

@@ -1,0 +1,83 @@
+package io.evenkeel.elasticsearch.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.decision.policy.IndexPattern;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The index settings that one cluster has for itself, such as its replicas or the path of its synonym file. Replication
+ * gives them to the copies in that cluster, and never copies them to the other one. A comparison ignores them. No I/O.
+ *
+ * <p>
+ * All names are below {@code index}, and all trees are the settings below {@code index} as a cluster returns them.
+ *
+ * @param entries if two of them set the same name for an index, the later one applies
+ */
+public record OwnSettings(List<Entry> entries) {
+
+    public static final OwnSettings NONE = new OwnSettings(List.of());
+
+    /**
+     * @param pattern the name of an index, in which {@code *} stands for any text. It is not matched against aliases
+     */
+    public record Entry(String pattern, String name, String value) {
+
+        /** @throws IllegalArgumentException with a message for the user, if the entry is not allowed */
+        public Entry {
+            name = name.replaceFirst("^index\\.", "");
+            if (!pattern.matches("[a-z0-9*][a-z0-9._*-]*")) {
+                throw new IllegalArgumentException(
+                        "the indices must be one name or pattern, such as shop-*; was '" + pattern + "'");
+            }
+            if (!name.matches("[\\w-]+(\\.[\\w-]+)*") || value.isBlank()) {
+                throw new IllegalArgumentException(
+                        "a setting needs a name and a value, such as refresh_interval and 30s; was '" + name + "'");
+            }
+            if (!IndexSettings.mayBeOwn(name)) {
+                throw new IllegalArgumentException(name + " cannot be set per cluster. These can: "
+                        + String.join(", ", IndexSettings.OWN) + ", and settings of plugins");
+            }
+        }
+    }
+
+    /**
+     * The values by name.
+     *
+     * @param indices names or patterns, all of which an entry must cover
+     */
+    public SortedMap<String, String> find(Collection<String> indices) {
+        var found = new TreeMap<String, String>();
+        entries.stream()
+                .filter(entry -> indices.stream().allMatch(index -> IndexPattern.matches(entry.pattern(), index)))
+                .forEach(entry -> found.put(entry.name(), entry.value()));
+        return found;
+    }
+
+    /**
+     * Returns the settings of both clusters without the values that they may differ in. If a cluster lacks the value
+     * that it should have, both values stay, so that the difference is reported.
+     */
+    static List<JsonNode> hide(JsonNode one, Map<String, String> ownOfOne, JsonNode other,
+            Map<String, String> ownOfOther) {
+        var hidden = new HashMap<String, @Nullable JsonNode>();
+        Stream.concat(ownOfOne.keySet().stream(), ownOfOther.keySet().stream())
+                .filter(name -> hasOwnValue(one, name, ownOfOne) && hasOwnValue(other, name, ownOfOther))
+                // Without this condition, an index that has lost the setting would equal one that has it.
+                .filter(name -> !IndexSettings.isAnalysis(name)
+                        || Stream.of(one, other).allMatch(tree -> IndexSettings.flatten(tree).containsKey(name)))
+                .forEach(name -> hidden.put(name, null));
+        return List.of(IndexSettings.with(one, hidden), IndexSettings.with(other, hidden));
+    }
+
+    private static boolean hasOwnValue(JsonNode tree, String name, Map<String, String> own) {
+        var value = IndexSettings.flatten(tree).get(name);
+        return value == null || !own.containsKey(name) || value.asText().equals(own.get(name));
+    }
+}

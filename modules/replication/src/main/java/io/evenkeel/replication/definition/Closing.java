@@ -1,0 +1,208 @@
+package io.evenkeel.replication.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.client.Answer;
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.rules.Closure;
+import io.evenkeel.replication.rules.Definition;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.Step;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Closes and opens the copy of one index: together with its source, or for a moment to change a static setting. For one
+ * thread at a time. Decision 0115 has the design.
+ *
+ * <p>
+ * A closed copy serves no search, so a temporary close takes these steps. It checks that the target accepts the new
+ * settings. It waits until no search falls back to the target. It stores a {@link Closure} with the old settings, so
+ * that {@link Reopening} can finish the work after a crash. Only then does it close, change and open the copy.
+ */
+public final class Closing {
+
+    private static final Duration WITHDRAWN_WITHIN = Duration.ofMinutes(1);
+    private static final Duration POLL = Duration.ofMillis(500);
+
+    /** Each attempt interrupts the searches of the copy, so settings that have failed are rarely tried again. */
+    private static final Duration RETRY_AFTER = Duration.ofMinutes(10);
+
+    private record Failed(JsonNode changes, Failure failure, Deadline retry) {}
+
+    private final Clusters clusters;
+    private final Permit permit;
+    private final Consumer<String> events;
+
+    private @Nullable Failed failed;
+
+    /** @param events gets a sentence for each change of the target */
+    public Closing(Clusters clusters, Permit permit, Consumer<String> events) {
+        this.clusters = clusters;
+        this.permit = permit;
+        this.events = events;
+    }
+
+    /** Returns when the copy is complete and closed. An incomplete copy stays open. */
+    public void close(Step.Close step) throws ClusterException {
+        var copy = step.target();
+        var missing = clusters.findMissingDocuments(step.source(), copy);
+        if (missing.isPresent()) {
+            throw FailureCode.INDEX_CLOSED.exception("it is closed in the source, and " + missing.get()
+                    + ". Open it there until the copy has caught up");
+        }
+        var closure = Closure.withSource(copy, clusters.clock().instant());
+        clusters.store()
+                .update(registry -> registry.findClosure(copy).isPresent()
+                        ? registry
+                        : registry.withClosure(copy.name(), closure));
+        if (copy.isOpen()) {
+            requirePermit("it is closed in the source");
+            Reopening.close(clusters.target(), copy);
+            events.accept(copy.name() + ": closed, as in the source");
+        }
+    }
+
+    public void open(Step.Open step) throws ClusterException, InterruptedException {
+        var _ = Reopening.finish(clusters.target(), clusters.store(), step.target(), step.closure());
+        events.accept(step.target().name() + ": opened, as in the source");
+    }
+
+    /**
+     * Gives an open copy the static settings of its source.
+     *
+     * @param isIdle whether this process has no write to the copy in flight
+     * @throws ClusterException if the copy still has its old settings
+     */
+    public void changeSettings(IndexMetadata source, IndexMetadata copy, BooleanSupplier isIdle)
+            throws ClusterException, InterruptedException {
+        var actual = clusters.target().readDefinition(copy);
+        var wanted = clusters.forCopy(copy.name(), IndexDefinition.readCopyable(clusters.source(), source), actual);
+        var changes = wanted.changesForClosed(actual);
+        if (changes.isEmpty()) {
+            return;
+        }
+        if (failed != null && failed.changes().equals(changes) && !failed.retry().hasPassed()) {
+            throw failed.failure().exception();
+        }
+        String need = "the copy must be closed to change " + describe(changes);
+        requirePermit(need);
+        requireReopenable(actual, new Definition(wanted.tree(), actual.mapping(), wanted.own()), need);
+        try (var withdrawal = permit.withdrawFallback(copy.name())) {
+            awaitUnused(withdrawal, isIdle, need);
+            requireUnchanged(source, copy);
+            requirePermit(need);
+            var error = closeAndChange(copy, changes, actual.undo(changes));
+            if (error.isPresent()) {
+                var failure = conflict(describe(changes) + " has failed in the target: " + error.get());
+                failed = new Failed(changes, failure, Deadline.after(RETRY_AFTER));
+                throw failure.exception();
+            }
+        }
+        events.accept(copy.name() + ": closed, changed " + describe(changes) + ", and opened");
+    }
+
+    private void requirePermit(String need) throws ClusterException {
+        var blocker = permit.findCloseBlocker();
+        if (blocker.isPresent()) {
+            throw blocker.get().code().exception(need + ", but " + blocker.get().message());
+        }
+    }
+
+    /** Finds the failures that it can without closing the copy. */
+    private void requireReopenable(Definition actual, Definition wanted, String need) throws ClusterException {
+        var templates = new TemporaryTemplates(clusters.target());
+        var error = templates.findError(wanted);
+        if (error.isPresent()) {
+            throw conflict("the target rejects the new settings: " + error.get()).exception();
+        }
+        // An open index keeps working after one of its files was deleted. Once closed, it can be neither changed nor
+        // opened.
+        error = templates.findError(actual);
+        if (error.isPresent()) {
+            throw FailureCode.DEFINITION_CONFLICT
+                    .exception(need + ", but the target cannot load its current settings again: " + error.get()
+                            + ". Put the old file back until the change is done");
+        }
+        if (clusters.target().readShardsUsed() > 1) {
+            throw FailureCode.BLOCKED.exception(need + ", but the target could not open it again, because it is above"
+                    + " its shard limit. Delete indices there, or raise cluster.max_shards_per_node");
+        }
+    }
+
+    private static Failure conflict(String cause) {
+        return FailureCode.DEFINITION_CONFLICT
+                .because(cause + ". The copy has its old settings. " + Creation.CHECK_TARGET);
+    }
+
+    private void awaitUnused(Permit.Withdrawal withdrawal, BooleanSupplier isIdle, String need)
+            throws ClusterException, InterruptedException {
+        var deadline = Deadline.after(WITHDRAWN_WITHIN);
+        while (!withdrawal.isDone() || !isIdle.getAsBoolean()) {
+            clusters.limits().requireRunning();
+            requirePermit(need);
+            if (deadline.hasPassed()) {
+                throw FailureCode.BLOCKED.exception(need + ", but "
+                        + (isIdle.getAsBoolean()
+                                ? "the target still has the fallback alias. Check that 'evenkeel run' can remove it"
+                                : "documents are still being copied"));
+            }
+            Thread.sleep(POLL);
+        }
+    }
+
+    /** A write of another program can mean that the traffic has moved to the target. */
+    private void requireUnchanged(IndexMetadata source, IndexMetadata copy) throws ClusterException {
+        clusters.limits().requireRunning();
+        if (clusters.source().reread(source).version() != source.version()
+                || clusters.target().reread(copy).version() != copy.version() || !clusters.hasOnlyOwnWrites(copy)) {
+            throw FailureCode.TRANSIENT.exception("it has just changed in one of the clusters");
+        }
+    }
+
+    /** Returns why the copy has its old settings again. Whatever fails, it tries to reopen the copy. */
+    private Optional<String> closeAndChange(IndexMetadata copy, JsonNode changes, JsonNode undo)
+            throws ClusterException, InterruptedException {
+        var closure = new Closure(copy.uuid(), clusters.clock().instant(), undo.toString());
+        if (!clusters.store()
+                .update(registry -> registry.findClosure(copy).isPresent()
+                        ? registry
+                        : registry.withClosure(copy.name(), closure))
+                .findClosure(copy)
+                .equals(Optional.of(closure))) {
+            throw FailureCode.TRANSIENT.exception("another process is closing the copy");
+        }
+        Answer response;
+        Optional<String> error;
+        try {
+            Reopening.close(clusters.target(), copy);
+            // After a slow close, another process may have taken the closure for abandoned.
+            clusters.store().update(registry -> registry.withClosure(copy.name(), closure));
+            response = clusters.target()
+                    .client()
+                    .send("PUT", Cluster.path(copy.name()) + "/_settings", changes.toString());
+        } finally {
+            error = Reopening.finish(clusters.target(), clusters.store(), copy, closure);
+        }
+        if (response.needsClosedIndex()) {
+            throw FailureCode.TRANSIENT.exception("another process has reopened the copy");
+        }
+        if (response.status() == 400) {
+            return Optional.of(response.error());
+        }
+        response.orThrow();
+        return error;
+    }
+
+    /** Names no value, because a list of synonyms can be long. */
+    private static String describe(JsonNode changes) {
+        return changes.fieldNames().next() + (changes.size() > 1 ? " and " + (changes.size() - 1) + " more" : "");
+    }
+}

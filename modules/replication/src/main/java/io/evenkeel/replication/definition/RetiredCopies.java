@@ -1,0 +1,100 @@
+package io.evenkeel.replication.definition;
+
+import io.evenkeel.core.time.Durations;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.rules.Expiry;
+import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.RetiredCopy;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes the retired copies that have {@linkplain Expiry expired}, and warns of those that never will.
+ *
+ * @param retention for the copies that have no successor, by the pattern that has selected their index
+ * @param events gets a sentence for each change of the target
+ */
+public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Duration> retention,
+        Consumer<String> events) {
+
+    /** @param warning null unless disk or shards of the target are running out, and a retention would free some */
+    public record Capacity(@Nullable String warning) {}
+
+    /**
+     * Also forgets the copies that an operator has deleted.
+     *
+     * @param isCaughtUp by the name of an index
+     */
+    public void expire(Predicate<String> isCaughtUp) throws ClusterException {
+        for (var copy : rules.registry().retired()) {
+            if (rules.target().find(copy.name(), copy.uuid()) != null) {
+                continue;
+            }
+            if (!rules.target().indices().containsKey(copy.keptAs())) {
+                clusters.store().update(registry -> registry.forget(copy));
+            } else if (rules.selection().covers(copy)) {
+                expire(copy, isCaughtUp);
+            }
+        }
+    }
+
+    private void expire(RetiredCopy copy, Predicate<String> isCaughtUp) throws ClusterException {
+        var now = clusters.clock().instant();
+        var keptFor = findRetention(copy).filter(time -> Expiry.isOlder(copy, time, now));
+        if (keptFor.isPresent() && Expiry.needsRetention(copy, rules)) {
+            delete(copy,
+                    "the source has deleted " + copy.name() + " more than " + Durations.text(keptFor.get()) + " ago");
+            return;
+        }
+        var target = clusters.target();
+        var successor =
+                Expiry.findSuccessors(copy, rules.target(), rules.registry()).stream().filter(isCaughtUp).findFirst();
+        boolean isDue = successor.isPresent() && Expiry.isDue(copy, now, target.readDiskUsed());
+        if (successor.isPresent() && (isDue || copy.awaitsSuccessor())
+                && Expiry.isComplete(target.count(successor.get()), target.count(copy.keptAs()))) {
+            if (isDue) {
+                delete(copy, successor.get() + " has replaced it");
+            } else {
+                clusters.store()
+                        .update(registry -> registry.changeRetired(copy.uuid(), each -> each.awaitingSuccessor(false)));
+            }
+        }
+    }
+
+    private Optional<Duration> findRetention(RetiredCopy copy) {
+        return Optional.ofNullable(copy.deleted()).map(link -> retention.get(link.selectedBy()));
+    }
+
+    private void delete(RetiredCopy copy, String reason) throws ClusterException {
+        clusters.target().client().send("DELETE", Cluster.path(copy.keptAs()), "").orThrow();
+        events.accept(copy.keptAs() + ": expired and deleted, because " + reason);
+    }
+
+    public Capacity checkCapacity() throws ClusterException {
+        boolean hasLasting = rules.registry()
+                .retired()
+                .stream()
+                .anyMatch(copy -> rules.selection().covers(copy) && rules.target().indices().containsKey(copy.keptAs())
+                        && findRetention(copy).isEmpty() && Expiry.needsRetention(copy, rules));
+        if (!hasLasting) {
+            return new Capacity(null);
+        }
+        var target = clusters.target();
+        double disk = target.readDiskUsed();
+        double shards = target.readShardsUsed();
+        if (!Expiry.isRunningOut(disk, shards)) {
+            return new Capacity(null);
+        }
+        return new Capacity(
+                "%s keeps the copies of deleted indices for ever, and uses %d %% of its fullest disk and %d %% of its shard limit."
+                        .formatted(target.client().name(), Math.round(100 * disk), Math.round(100 * shards))
+                        + " Set a retention: keepDeleted: 7d in the entry of the service, or --keep-deleted 7d for 'evenkeel replicate'."
+                        + " Or delete " + RetiredCopy.PREFIX + "* indices yourself");
+    }
+}

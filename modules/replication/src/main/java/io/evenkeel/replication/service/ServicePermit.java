@@ -1,0 +1,110 @@
+package io.evenkeel.replication.service;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.RewindPermit;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.facts.ReplicatedData.Cause;
+import io.evenkeel.core.facts.ReplicatedData.Flaw;
+import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.replication.definition.Permit;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.Report;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the writer may do to the inactive cluster, according to the newest state of the service. Thread-safe.
+ *
+ * <p>
+ * The writer does not remove the fallback alias itself, because every {@code evenkeel run} would set it again. It
+ * announces a temporary close in its report, DECISION withdraws the alias for as long as the announcement lasts, and
+ * the writer waits until it sees the result.
+ */
+final class ServicePermit implements Permit {
+
+    /**
+     * For how long the alias must have been withdrawn. DECISION has then read the announcement even if an earlier one
+     * has caused the withdrawal, and the clients, which trust an alias for 5 s, have noticed it.
+     */
+    private static final Duration WITHDRAWN_FOR = ReplicationReading.INTERVAL.plusSeconds(5);
+
+    private final ReplicatedService service;
+    private final ClusterId active;
+    private final Supplier<Optional<ServiceStatus>> current;
+    private final InstantSource clock;
+    private final Set<String> announced = new ConcurrentSkipListSet<>();
+
+    /** @param current empty if the newest state is too old to rely on */
+    ServicePermit(ReplicatedService service, ClusterId active, Supplier<Optional<ServiceStatus>> current,
+            InstantSource clock) {
+        this.service = service;
+        this.active = active;
+        this.current = current;
+        this.clock = clock;
+    }
+
+    /** Without a current state, the traffic may have moved again. */
+    RewindPermit rewind() {
+        return current.get()
+                .filter(status -> status.active().equals(active))
+                .map(ServiceStatus::rewind)
+                .orElseGet(() -> new RewindPermit(RewindPermit.Mode.STOPPED, "no 'evenkeel run' confirms that " + active
+                        + " is active, and that its indices are replicated"));
+    }
+
+    @Override
+    public Optional<Failure> findCloseBlocker() {
+        return Optional.ofNullable(rewind().closeBlocker()).map(FailureCode.BLOCKED::because);
+    }
+
+    @Override
+    public boolean allowsExpiry() {
+        return rewind().expiryBlocker() == null;
+    }
+
+    /** Adds the temporary closes that are pending to what the writer reports. */
+    Report announce(Report report) {
+        var data = report.data();
+        var flaw = announced.stream().findFirst().map(index -> new Flaw(Cause.CLOSING, index));
+        return data == null || flaw.isEmpty() ? report : report.with(data.with(flaw.get()));
+    }
+
+    @Override
+    public Withdrawal withdrawFallback(String index) {
+        announced.add(index);
+        return new Withdrawal() {
+
+            private @Nullable Instant since;
+
+            @Override
+            public boolean isDone() throws ClusterException {
+                var now = clock.instant();
+                since = isWithdrawn() ? Objects.requireNonNullElse(since, now) : null;
+                return since != null && !now.isBefore(since.plus(WITHDRAWN_FOR));
+            }
+
+            @Override
+            public void close() {
+                announced.remove(index);
+            }
+        };
+    }
+
+    private boolean isWithdrawn() throws ClusterException {
+        var target = service.service().other(active);
+        return current.get()
+                .flatMap(status -> status.mark(target))
+                .filter(mark -> mark.wish() == Mark.Wish.REMOVE)
+                .isPresent() && service.cluster(target).readCatalog(Mark.alias(service.id())).indices().isEmpty();
+    }
+}
