@@ -38,6 +38,7 @@ part nightly commands 'the processes and their commands' 'tagged commands'
 part nightly secured 'the pipeline with TLS, authentication and least privileges' 'tagged secured'
 part nightly pipeline-faults '20 kills of run, lost state, stalls, a broker restart, and 20,000 nodes' 'alone tagged pipeline-faults'
 part nightly three-brokers-more 'the other zones, a rolling restart, and slow commits' 'on_msk tagged three-brokers-more'
+part nightly kafka-3-9 'three-brokers and the broker restart on Kafka 3.9' 'BROKER_VERSION=3.9.1 on_msk alone tagged on-kafka-3-9'
 part nightly clients 'Java, Python and HAProxy under faults, and their latency' 'tagged clients && alone tagged fallback -Dtest.compiler='
 part nightly libraries 'each row of docs/start/libraries.md: healthy, with a dead primary, and while it boots' 'libraries'
 part nightly applications 'Django, Wagtail, LangChain and Spring Data with replication' 'applications'
@@ -83,10 +84,11 @@ alone() { "$@" -Dslow.forks=1; }
 # On two cores, the load makes healthy nodes miss the lab's usual probe timeout of 1 s.
 on_busy_machine() { EVENKEEL_LAB_SLOW=true "$@"; }
 
+# The brokers have the version that Terraform creates, unless BROKER_VERSION names another one.
 on_msk() {
-  local jars=$HOME/.cache/evenkeel/msk.classpath code=0
-  maven -q -f modules/testkit/src/test/msk validate "-Dmdep.outputFile=$jars" || return
-  "$@" "-Dmsk.classpath=$jars" || code=$?
+  local jars=$HOME/.cache/evenkeel/msk.classpath code=0 version=(${BROKER_VERSION:+"-Dbroker.version=$BROKER_VERSION"})
+  maven -q -f modules/testkit/src/test/msk validate "-Dmdep.outputFile=$jars" "${version[@]}" || return
+  "$@" "-Dmsk.classpath=$jars" "${version[@]}" || code=$?
   sed -n 's/^times: //p' modules/lab/target/failsafe-reports/*ThreeBrokersFaultIT-output.txt
   return $code
 }

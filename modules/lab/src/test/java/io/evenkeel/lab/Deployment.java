@@ -18,7 +18,6 @@ import io.evenkeel.testkit.process.FreePorts;
 import io.evenkeel.testkit.process.LabProcesses;
 import io.evenkeel.testkit.receiver.LabPager;
 import io.evenkeel.testkit.receiver.LabReceiver;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -101,16 +100,21 @@ final class Deployment implements AutoCloseable {
 
     private KafkaCluster startKafka() throws IOException {
         String terraform = Files.readString(TERRAFORM);
-        String jars = Files.readString(Path.of(System.getProperty("msk.classpath"))).strip();
-        assertThat(jars).as("the version that Terraform creates")
-                .contains("kafka_2.13-" + terraform.split("kafka_version += \"", -1)[1].split("x", -1)[0]);
+
         var settings = terraform.split("PROPERTIES", -1)[1].strip()
                 .lines()
                 .map(line -> line.strip().split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
         // MSK allows these too. More threads would only compete for the cores.
         settings.putAll(Map.of("num.io.threads", "2", "num.network.threads", "1"));
-        return KafkaCluster.stock(processes, List.of(jars.split(File.pathSeparator, -1)), settings);
+        var cluster = KafkaCluster.stock(processes, settings);
+        String version =
+                System.getProperty("broker.version", terraform.split("kafka_version += \"", -1)[1].split("x", -1)[0]);
+        for (var broker : cluster.brokers()) {
+            assertThat(broker.version()).as("broker.version, or the version that Terraform creates")
+                    .startsWith(version);
+        }
+        return cluster;
     }
 
     private String configuration(int registryPort, int healthPort) {

@@ -84,8 +84,10 @@ final class ThreeBrokersFaultIT {
     @TestFactory
     @Tag("long")
     @Tag("three-brokers")
+    @Tag("on-kafka-3-9")
     Stream<DynamicTest> theFirstZoneOrTheRegistryIsLost() {
         var cases = zoneLosses(0);
+        cases.put("doctor", _ -> doctorAcceptsTheBrokers());
         cases.put("start without the registry", ThreeBrokersFaultIT::processesStartWithoutTheRegistry);
         return toTests(cases);
     }
@@ -223,6 +225,20 @@ final class ThreeBrokersFaultIT {
         assertThat(times.page()).isLessThan(PAGE_AIM.multipliedBy(2));
         assertThat(times.move()).isBetween(Deployment.FAIL_OVER_AFTER, MOVE_AIM.multipliedBy(2));
         return times;
+    }
+
+    private static void doctorAcceptsTheBrokers() throws Exception {
+        // The check of Route 53 must not call the real AWS.
+        System.setProperty("aws.endpointUrl", lab.aws.uri().toString());
+        try {
+            var report = lab.call("doctor --timeout 1m --output json").json();
+            for (String group : List.of("kafka", "pipeline", "vantages")) {
+                assertThat(report.path(group).findValuesAsText("level")).as("%s in %s", group, report)
+                        .containsOnly("OK");
+            }
+        } finally {
+            System.clearProperty("aws.endpointUrl");
+        }
     }
 
     private static void aHealthyDayIsQuiet() throws Exception {

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Kills the only broker under an armed {@code run}. The primary dies while the broker is down. */
 @Tag("long")
 @Tag("pipeline-faults")
+@Tag("on-kafka-3-9")
 final class BrokerRestartFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);

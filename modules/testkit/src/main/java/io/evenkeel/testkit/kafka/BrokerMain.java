@@ -6,9 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Properties;
+import org.apache.kafka.common.utils.AppInfoParser;
 
 /** The main class of the broker's process. It formats a new folder and runs until SIGTERM. */
 public final class BrokerMain {
+
+    static final String VERSION = "Kafka version: ";
 
     private BrokerMain() {}
 
@@ -21,6 +24,7 @@ public final class BrokerMain {
         if (args.length != 1) {
             throw new IllegalArgumentException("one argument expected, the properties file, got " + args.length);
         }
+        System.out.println(VERSION + AppInfoParser.getVersion());
         var properties = new Properties();
         try (var reader = Files.newBufferedReader(Path.of(args[0]))) {
             properties.load(reader);

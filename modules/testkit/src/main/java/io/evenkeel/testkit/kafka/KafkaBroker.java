@@ -79,18 +79,14 @@ public final class KafkaBroker {
     }
 
     /**
-     * One of several brokers of another version, with Kafka's defaults.
-     *
-     * @param jars of that version
+     * One of several brokers, with Kafka's defaults.
      */
-    static KafkaBroker stock(LabProcesses processes, List<String> jars, Map<String, String> configuration, int id,
+    static KafkaBroker stock(LabProcesses processes, Map<String, String> configuration, int id,
             List<Integer> controllerPorts) {
-        String kafka = String.join(File.separator, "org", "apache", "kafka");
-        var path = Stream.concat(jars.stream(), classPath().filter(entry -> !entry.contains(kafka)));
-        return new KafkaBroker(
-                processes, base -> merged(base.identity(), configuration), List.of("-Xms512m", "-Xmx768m",
-                        "-XX:TieredStopAtLevel=4", "-cp", path.collect(Collectors.joining(File.pathSeparator))),
-                List.of(), id, controllerPorts);
+
+        return new KafkaBroker(processes, base -> merged(base.identity(), configuration),
+                List.of("-Xms512m", "-Xmx768m", "-XX:TieredStopAtLevel=4", "-cp", classPath()), List.of(), id,
+                controllerPorts);
     }
 
     private static Function<BrokerSettings, Map<String, String>> small(Map<String, String> extraSettings) {
@@ -104,7 +100,7 @@ public final class KafkaBroker {
     }
 
     private static List<String> smallJvm() {
-        return List.of("-Xmx256m", "-cp", classPath().collect(Collectors.joining(File.pathSeparator)));
+        return List.of("-Xmx256m", "-cp", classPath());
     }
 
     private KafkaBroker(LabProcesses processes, Function<BrokerSettings, Map<String, String>> settings,
@@ -132,6 +128,16 @@ public final class KafkaBroker {
     /** The broker's log. */
     public Path log() {
         return processes.log("kafka-" + id);
+    }
+
+    /** The version of Kafka that the broker's process logged at its start, such as "3.9.1". */
+    public String version() throws IOException {
+        return Files.readAllLines(log())
+                .stream()
+                .filter(line -> line.startsWith(BrokerMain.VERSION))
+                .findFirst()
+                .orElseThrow()
+                .substring(BrokerMain.VERSION.length());
     }
 
     public synchronized boolean isAlive() {
@@ -165,10 +171,26 @@ public final class KafkaBroker {
         awaitAnswer(started);
     }
 
-    /** The lab's own; absolute, for the broker runs in another folder. */
-    private static Stream<String> classPath() {
-        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+    /**
+     * Returns this JVM's class path, with absolute paths because the broker runs in another directory. To test another
+     * version of Kafka, the system property {@code msk.classpath} names a file that lists the jars of that version.
+     */
+    private static String classPath() {
+        var own = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .map(entry -> Path.of(entry).toAbsolutePath().toString());
+        String jars = System.getProperty("msk.classpath");
+        if (jars == null) {
+            return own.collect(Collectors.joining(File.pathSeparator));
+        }
+        String kafka = String.join(File.separator, "org", "apache", "kafka");
+        try {
+            return Stream
+                    .concat(Stream.of(Files.readString(Path.of(jars)).strip()),
+                            own.filter(entry -> !entry.contains(kafka)))
+                    .collect(Collectors.joining(File.pathSeparator));
+        } catch (IOException e) {
+            throw new LabException("failed to read msk.classpath=" + jars + ": run this test with .ci/full", e);
+        }
     }
 
     /** SIGKILL. */

@@ -35,13 +35,9 @@ public final class KafkaCluster implements AutoCloseable {
         admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()));
     }
 
-    /**
-     * Starts three brokers that have Kafka's defaults, apart from this configuration.
-     *
-     * @param jars of their version, with its dependencies
-     */
-    public static KafkaCluster stock(LabProcesses processes, List<String> jars, Map<String, String> configuration) {
-        return new KafkaCluster(3, (id, ports) -> KafkaBroker.stock(processes, jars, configuration, id, ports));
+    /** Starts three brokers that have Kafka's defaults, apart from this configuration. */
+    public static KafkaCluster stock(LabProcesses processes, Map<String, String> configuration) {
+        return new KafkaCluster(3, (id, ports) -> KafkaBroker.stock(processes, configuration, id, ports));
     }
 
     public List<KafkaBroker> brokers() {
