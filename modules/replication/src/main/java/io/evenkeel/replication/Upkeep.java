@@ -121,24 +121,34 @@ final class Upkeep {
         var caughtUp = aliases.steps().keySet().stream().filter(aliases.isReady()).collect(Collectors.toSet());
         var state = List.of(rules.source().stateUuid(), rules.target().stateUuid(), caughtUp, mayExpire);
         if (due.hasPassed() || (!state.equals(restDoneFor) && (isUrgent || notBefore.hasPassed()))) {
+            otherProblems = List.of();
+            restDoneFor = state;
             try {
-                otherProblems = List.of();
+                copyTemplates(rules, aliases.steps());
+            } catch (ClusterException failed) {
+                noteFailure("failed to copy templates: ", failed);
+            }
+            try {
                 var retired = new RetiredCopies(clusters, rules, settings.retention(), events);
-                // First, because a target that is full may refuse everything else.
                 if (mayExpire) {
                     retired.expire(caughtUp::contains);
                 }
                 capacity = retired.checkCapacity();
-                copyTemplates(rules, aliases.steps());
-                restDoneFor = state;
             } catch (ClusterException failed) {
-                otherProblems = List.of("failed to copy templates, or to expire old copies: " + failed.getMessage());
-                restDoneFor = Failure.of(failed).effect() == Effect.WAIT ? state : List.of();
+                noteFailure("failed to expire old copies: ", failed);
             }
             notBefore = Deadline.after(SHORTEST_INTERVAL);
             due = Deadline.after(LONGEST_INTERVAL);
         }
         return state.equals(restDoneFor);
+    }
+
+    /** What needs an operator is tried again only after a minute, or after a change in a cluster. */
+    private void noteFailure(String what, ClusterException failed) {
+        otherProblems = Stream.concat(otherProblems.stream(), Stream.of(what + failed.getMessage())).toList();
+        if (Failure.of(failed).effect() != Effect.WAIT) {
+            restDoneFor = List.of();
+        }
     }
 
     private void copyTemplates(IndexRules rules, Map<String, Step> steps) throws ClusterException {

@@ -167,4 +167,23 @@ final class ReplicateRetentionFaultIT extends ShopFixture {
         assertThat(shop.get(STANDBY, "/_template/@*")).isEmpty();
         assertThat(status.warnings()).filteredOn(warning -> warning.contains(shop.name)).hasSize(2);
     }
+
+    @Test
+    void aClosedSuccessorCannotBeCountedSoItsPredecessorStays() throws IOException {
+        replication.allowClose();
+        copyAndDelete();
+        shop.write("@", IntStream.range(0, 4), 1);
+        replication.start();
+        replication.awaitIndex(index -> index.index().equals("@") && index.state() == IndexStatus.State.FOLLOWING);
+
+        shop.call(PRIMARY, "POST", "/@/_close", "");
+        replication.awaitIndex(index -> index.state() == IndexStatus.State.CLOSED);
+        shop.call(PRIMARY, "PUT", "/_template/@", "{'index_patterns': ['@-later-*']}");
+        shop.awaitLog("templates.@: copied");
+        shop.write("@-later-1", IntStream.of(1), 1);
+        replication.awaitIndex(index -> index.index().equals("@-later-1"));
+
+        assertThat(replication.readStatuses().getLast().problems()).isEmpty();
+        assertThat(shop.retired()).hasSize(1);
+    }
 }

@@ -1,5 +1,7 @@
 package io.evenkeel.replication.definition;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.Cluster;
@@ -53,8 +55,12 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
             return;
         }
         var target = clusters.target();
-        var successor =
-                Expiry.findSuccessors(copy, rules.target(), rules.registry()).stream().filter(isCaughtUp).findFirst();
+        var successor = Expiry.findSuccessors(copy, rules.target(), rules.registry())
+                .stream()
+                .filter(isCaughtUp)
+                // A closed index cannot be counted.
+                .filter(name -> requireNonNull(rules.target().indices().get(name)).isOpen())
+                .findFirst();
         boolean isDue = successor.isPresent() && Expiry.isDue(copy, now, target.readDiskUsed());
         if (successor.isPresent() && (isDue || copy.awaitsSuccessor())
                 && Expiry.isComplete(target.count(successor.get()), target.count(copy.keptAs()))) {
