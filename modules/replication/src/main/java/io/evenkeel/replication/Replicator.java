@@ -6,6 +6,7 @@ import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.index.ShardStats;
+import io.evenkeel.replication.cluster.ApiCheck;
 import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
@@ -202,6 +203,10 @@ public final class Replicator implements AutoCloseable {
 
     private IndexRules readRules() throws ClusterException {
         var rules = catalogs.read();
+        if (isFirstPoll) {
+            new ApiCheck(clusters.source().client()).requireSource();
+            new ApiCheck(clusters.target().client()).requireTarget();
+        }
         if (settings.isByHand()) {
             owners.require(rules);
         }

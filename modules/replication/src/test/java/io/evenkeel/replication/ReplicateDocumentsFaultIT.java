@@ -254,7 +254,9 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
             await().atMost(Shop.LIMIT).until(() -> paths.stream().filter(path -> path.contains("_stats")).count() > 20);
             process.stop(Shop.LIMIT);
 
-            assertThat(paths).noneMatch(path -> path.matches(".*/_(search|refresh|pit|bulk).*"));
+            // The check of the APIs runs only once, and reads no index.
+            assertThat(paths).filteredOn(path -> !path.matches("/evenkeel-api-check/.*|/_pit|/_search/point_in_time"))
+                    .noneMatch(path -> path.matches(".*/_(search|refresh|pit|bulk).*"));
         }
     }
 }

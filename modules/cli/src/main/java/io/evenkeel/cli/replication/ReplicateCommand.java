@@ -41,7 +41,8 @@ import picocli.CommandLine.Spec;
         target stores the positions, so a new start continues where the last one ended. The options --standby-* are \
         for the target.""", exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:the target has caught up, or the plan has no problem",
-                " 1:an index, a document or a definition was not copied", " 2:wrong command line or configuration",
+                " 1:an index, a document or a definition was not copied",
+                " 2:wrong command line or configuration, or an unsupported cluster",
                 " 4:a cluster or an index does not answer, or refuses the login"},
         footer = """
                 evenkeel replicate http://a:9200 http://b:9200 --index 'shop-*'

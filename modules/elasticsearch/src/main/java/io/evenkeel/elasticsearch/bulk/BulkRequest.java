@@ -7,10 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.Answer;
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -23,7 +25,32 @@ public record BulkRequest(List<Write> writes, String index, boolean appends) {
 
     /** Logins, missing indices, load and timeouts. A proxy answers 502 or 504 for a node that is gone. */
     private static final Set<Integer> NEVER_THE_DOCUMENT = Set.of(401, 403, 404, 408, 429, 502, 503, 504);
+    /** It leaves room for the line that precedes each document. */
+    private static final int PART_BYTES = 6 << 20;
     private static final Pattern STORED_VERSION = Pattern.compile("(?s).*current version \\[(\\d+)]");
+
+    /**
+     * Divides documents among requests that the smaller instance types of Amazon OpenSearch Service accept. Their limit
+     * is 10 MiB. A document that is too large to share a request gets its own.
+     *
+     * @return at least one part, which is empty if there is no document
+     */
+    public static <T> List<List<T>> split(List<T> documents, ToIntFunction<T> bytes) {
+        var parts = new ArrayList<List<T>>();
+        int start = 0;
+        long size = 0;
+        for (int i = 0; i < documents.size(); i++) {
+            int own = bytes.applyAsInt(documents.get(i));
+            if (i > start && size + own > PART_BYTES) {
+                parts.add(documents.subList(start, i));
+                start = i;
+                size = 0;
+            }
+            size += own;
+        }
+        parts.add(documents.subList(start, documents.size()));
+        return parts;
+    }
 
     public byte[] body() {
         var body = new ByteArrayOutputStream();
@@ -150,7 +177,7 @@ public record BulkRequest(List<Write> writes, String index, boolean appends) {
 
     private static WriteOutcome failure(Answer answer, Write write) {
         String reason = answer.status() == 413
-                ? "413: the document is larger than http.max_content_length of the cluster"
+                ? "413: the document is larger than " + Answer.REQUEST_LIMIT
                 : Redaction.of(answer, write.source());
         if (!isNeverTheDocument(answer)) {
             return new WriteOutcome.Refused(reason);

@@ -13,6 +13,10 @@ import java.util.StringJoiner;
  */
 public record Answer(int status, JsonNode body, String cluster) {
 
+    /** For errors about status 413. */
+    public static final String REQUEST_LIMIT =
+            "http.max_content_length of the cluster, or the limit of its instance type on Amazon";
+
     static final String UNNAMED = "the cluster";
 
     private static final int LONGEST_ERROR = 2_000;
@@ -47,7 +51,8 @@ public record Answer(int status, JsonNode body, String cluster) {
     /** Status, type, reason and causes. The answer to a write may quote the document. */
     public String error() {
         if (errorType().isEmpty()) {
-            return AwsRefusal.in(status, body).orElse("HTTP " + status);
+            return AwsRefusal.in(status, body)
+                    .orElse("HTTP " + status + (status == 413 ? ": the request is larger than " + REQUEST_LIMIT : ""));
         }
         var text = new StringJoiner(", caused by ", status + " ", "");
         for (var error = body.path("error"); error.isObject(); error = error.path("caused_by")) {

@@ -2,6 +2,7 @@ package io.evenkeel.elasticsearch.index;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.NodePreferenceException;
 import io.evenkeel.elasticsearch.UnreadableResponseException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class MultiGet {
                 : withSource(index);
     }
 
-    /** Reads only the shard copies on the node with this id. */
+    /** Reads only the shard copies on the node with this id, or throws {@link NodePreferenceException}. */
     public MultiGet onNode(String node) {
         return new MultiGet(index, readsSource, parameters + "&preference=_only_nodes:" + node, ignoredErrors);
     }

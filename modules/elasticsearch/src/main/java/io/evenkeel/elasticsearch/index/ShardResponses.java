@@ -2,6 +2,7 @@ package io.evenkeel.elasticsearch.index;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.NodePreferenceException;
 import io.evenkeel.elasticsearch.UnreadableResponseException;
 import io.evenkeel.elasticsearch.client.Answer;
 import java.util.List;
@@ -52,6 +53,9 @@ public final class ShardResponses {
                 .map(document -> document.at("/error/type").asText())
                 .filter(type -> !ignoredErrors.contains(type))
                 .findFirst();
+        if (error.filter(NodePreferenceException.TYPE::equals).isPresent()) {
+            throw new NodePreferenceException(answer.cluster());
+        }
         if (error.isPresent() || documents.size() != requested) {
             throw ClusterException.Kind.UNAVAILABLE
                     .exception(describePartial(answer, index) + error.map(": "::concat).orElse(""));

@@ -89,4 +89,11 @@ final class BulkRequestTest {
                 .evaluate(new Answer(status, TestJson.tree("{}")))).hasOnlyElementsOfType(WriteOutcome.Deferred.class)
                 .hasSize(2);
     }
+
+    @Test
+    void splitKeepsTheOrderAndGivesALargeDocumentItsOwnRequest() {
+        assertThat(BulkRequest.split(List.of(9, 1, 5, 1, 9, 2), mebibytes -> mebibytes << 20))
+                .containsExactly(List.of(9), List.of(1, 5), List.of(1), List.of(9), List.of(2));
+        assertThat(BulkRequest.split(List.<Integer>of(), bytes -> bytes)).containsExactly(List.of());
+    }
 }

@@ -71,9 +71,14 @@ public final class TwoClusters implements AutoCloseable {
 
     /** @param limits further settings of the nodes */
     public TwoClusters(Path folder, Map<String, String> limits) throws IOException {
+        this(folder, limits, chosen("engine", Engine.ELASTICSEARCH_9),
+                chosen("standbyEngine", chosen("engine", Engine.ELASTICSEARCH_9)));
+    }
+
+    /** For a test that needs these engines, whatever the system properties choose. */
+    public TwoClusters(Path folder, Map<String, String> limits, Engine engine, Engine standbyEngine)
+            throws IOException {
         processes = LabProcesses.over(folder);
-        String engine = System.getProperty("engine", "elasticsearch-9");
-        String standbyEngine = System.getProperty("standbyEngine", engine);
         var first = unpack(folder, engine);
         distributions = List.of(first,
                 standbyEngine.equals(engine)
@@ -97,9 +102,13 @@ public final class TwoClusters implements AutoCloseable {
         urls = nodes.stream().map(ElasticsearchNode::url).toList();
     }
 
-    private static ElasticsearchDistribution unpack(Path folder, String engine) {
-        return ElasticsearchDistribution.unpack(folder,
-                Engine.valueOf(engine.toUpperCase(Locale.ROOT).replace('-', '_')), List.of("127.0.0.1"));
+    private static Engine chosen(String property, Engine otherwise) {
+        return Engine
+                .valueOf(System.getProperty(property, otherwise.name()).toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
+    private static ElasticsearchDistribution unpack(Path folder, Engine engine) {
+        return ElasticsearchDistribution.unpack(folder, engine, List.of("127.0.0.1"));
     }
 
     /** A third cluster, with the engine of the primary. Returns when it is green. */

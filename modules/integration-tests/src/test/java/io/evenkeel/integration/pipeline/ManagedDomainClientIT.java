@@ -4,38 +4,68 @@ import static io.evenkeel.elasticsearch.testing.TwoClusters.BOTH;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static io.evenkeel.integration.pipeline.PipelineBench.call;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.evenkeel.actions.aws.SigV4Login;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.DocumentReader;
 import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.events.Topics;
+import io.evenkeel.integration.pipeline.ManagedDomains.Domain;
+import io.evenkeel.integration.pipeline.ManagedDomains.Role;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
 import io.evenkeel.probe.http.TlsTrust;
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Limits;
+import io.evenkeel.replication.cluster.PointInTime;
+import io.evenkeel.replication.cluster.Primary;
+import io.evenkeel.replication.cluster.Searchable;
+import io.evenkeel.replication.cluster.UnreplicatedStore;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.ReplicationException;
+import io.evenkeel.replication.rules.UnreplicatedWrite;
+import io.evenkeel.replication.testing.FaultyProxy;
+import io.evenkeel.replication.testing.Shop;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.doctor.Doctor;
+import io.evenkeel.server.doctor.Finding.Level;
 import io.evenkeel.testkit.dns.DnsServer;
 import io.evenkeel.testkit.kafka.SharedKafka;
-import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.testkit.process.ChildProcess;
-import io.evenkeel.testkit.process.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -43,9 +73,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two real nodes behind {@code domain.py}, which hides their addresses and lets botocore check each signature. */
+/** The commands and the pipeline on two {@link ManagedDomains}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
@@ -53,40 +84,138 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ManagedDomainClientIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
-    private static final String PYTHON = System.getProperty("user.home") + "/.cache/evenkeel/python/bin/python";
-    private static final Map<String, String> KEYS =
-            Map.of("aws.accessKeyId", "test", "aws.secretAccessKey", "test", "aws.sessionToken", "secret-token");
+    private static final String MAPPING = "{'mappings': {'dynamic': false, 'properties': {'price': {'type': 'long'}}}}";
 
-    private record Domain(String url, String region, ChildProcess proxy) {}
-
-    private final Path folder = Files.createTempDirectory("evenkeel-domains");
-    private final TwoClusters clusters = new TwoClusters(folder);
-    private final int port = FreePorts.find(List.of("127.0.0.1", "127.0.0.2"));
-    private final Domain primary = domain(PRIMARY, "127.0.0.1", "us-east-1");
-    private final Domain standby = domain(STANDBY, "127.0.0.2", "us-west-2");
+    private final ManagedDomains domains = new ManagedDomains();
+    private final TwoClusters clusters = domains.clusters;
+    private final Domain primary = domains.primary;
+    private final Domain standby = domains.standby;
+    private Shop shop;
 
     ManagedDomainClientIT() throws IOException {
-        KEYS.forEach(System::setProperty);
-        clusters.awaitGreen();
         for (var cluster : BOTH) {
-            for (String index : List.of("evenkeel-canary", "orders-1", "products")) {
+            for (String index : List.of("orders-1", "products")) {
                 clusters.call(cluster, "PUT", "/" + index,
                         "{\"mappings\": {\"properties\": {\"at\": {\"type\": \"date\"}}}}");
             }
         }
     }
 
-    private Domain domain(ClusterId cluster, String host, String region) {
-        var command = List.of(PYTHON, Path.of("src/test/python/domain.py").toAbsolutePath().toString(), host,
-                String.valueOf(port), clusters.url(cluster).toString(), region);
-        return new Domain("http://" + host + ":" + port, region, clusters.processes()
-                .start(new ChildCommand(region, command, Map.of(), folder, folder.resolve(region + ".log"))));
+    @BeforeEach
+    void openShop() {
+        domains.assume(Role.RUN);
+        shop = new Shop(clusters);
+        shop.call(PRIMARY, "PUT", "/@", "{'settings': {'number_of_shards': 2}, " + MAPPING.substring(1));
     }
 
     @AfterAll
     void stop() {
-        KEYS.keySet().forEach(System::clearProperty);
-        clusters.close();
+        domains.close();
+    }
+
+    /** Runs {@code replicate} or {@code compare} from the primary to the standby. */
+    private String run(Role role, int exit, String command, String... options) {
+        domains.assume(role);
+        var arguments = Stream.concat(Stream.of(command, primary.url(), standby.url(), "--index", shop.name + "*",
+                "--sigv4", primary.region(), "--standby-sigv4", standby.region()), Stream.of(options));
+        return assertTimeoutPreemptively(LIMIT, () -> call(exit, arguments.toArray(String[]::new)));
+    }
+
+    /** Stores a document of about this size in the primary. Its text is random, and so hard to compress. */
+    private void putLarge(String id, int bytes) {
+        var text = new StringBuilder();
+        new Random(bytes).ints(bytes, 'a', 'z' + 1).forEach(text::appendCodePoint);
+        assertThat(shop.put(id, ("{\"price\":7,\"text\":\"" + text + "\"}").getBytes(UTF_8))).isTrue();
+    }
+
+    @Test
+    @Order(1)
+    void prepareCreatesTheIndicesOfADomainThatHasOnlyAnIamPolicy() throws IOException {
+        var file = Files.writeString(domains.directory.resolve("prepare.yaml"),
+                """
+                        kafka: {bootstrapServers: "127.0.0.1:1"}
+                        schemaRegistry: {url: "http://127.0.0.1:1"}
+                        vantages: [{name: a, zone: a}]
+                        clusters:
+                        %s
+                        services:
+                          - {name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
+                             indices: [{name: evenkeel-drill, filledBy: replication}]}
+                        writer: {clusters: {primary: {sigv4: {region: us-east-1}}, standby: {sigv4: {region: us-west-2}}}}
+                        """
+                        .formatted(item(PRIMARY, primary) + item(STANDBY, standby)));
+        domains.assume(Role.PREPARE);
+
+        call(0, "prepare", "--yes", "--sigv4", primary.region(), "--standby-sigv4", standby.region(), "--config",
+                file.toString());
+
+        BOTH.forEach(cluster -> assertThat(shop.count(cluster, "evenkeel-canary")).isOne());
+        assertThat(shop.count(PRIMARY, "evenkeel-drill")).isZero();
+    }
+
+    @Test
+    void replicateCopiesWritesAndDeletesAndRetiresADeletedIndex() {
+        shop.write("@", IntStream.range(0, 5_000), 1);
+        run(Role.TARGET, 0, "replicate", "--dry-run");
+        run(Role.TARGET, 0, "replicate", "--once");
+        shop.change(PRIMARY, "1=2 2= a=3");
+        run(Role.TARGET, 0, "replicate", "--once");
+
+        assertThat(shop.changes(STANDBY, 5_000)).isEqualTo("1=2 2= a=3");
+        run(Role.READER, 0, "compare", "--full");
+
+        shop.call(PRIMARY, "DELETE", "/@", "");
+        shop.call(PRIMARY, "PUT", "/@", MAPPING);
+        run(Role.TARGET, 0, "replicate", "--once");
+        assertThat(shop.count(STANDBY, shop.retired().getFirst())).isEqualTo(5_000);
+    }
+
+    @Test
+    void onlyADocumentAboveTheLimitOfARequestIsRejected() {
+        shop.write("@", IntStream.range(0, 500), 1);
+        IntStream.range(0, 24).forEach(id -> putLarge("medium-" + id, 1_000_000));
+        putLarge("near", 9_990_000);
+        putLarge("above", 10_100_000);
+        shop.change(PRIMARY, "last=1");
+
+        assertThat(run(Role.TARGET, 1, "replicate", "--once")).contains("above", "413");
+        assertThat(shop.count(STANDBY, "@")).isEqualTo(526);
+
+        shop.change(PRIMARY, "above=1");
+        run(Role.TARGET, 0, "replicate", "--once");
+        run(Role.READER, 0, "compare", "--full");
+    }
+
+    /** Without Delete, each search for deletes would leave a point in time open, until the domain refuses more. */
+    @ParameterizedTest
+    @CsvSource({"AGENT, es:ESHttpPost", "QUEUE_WRITER, es:ESHttpDelete", "READER, es:ESHttpPut"})
+    void replicateNamesAMissingPermissionBeforeItStarts(Role role, String missing) {
+        assertThat(run(role, 4, "replicate", "--dry-run")).contains(missing);
+        assertThat(run(role, 4, "replicate", "--once")).contains(missing);
+        assertThat(shop.get(STANDBY, "/@").path("status").asInt()).isEqualTo(404);
+    }
+
+    /** A node with an outdated cluster state sends a search for {@code _primary} to the former primary. */
+    @Test
+    void aResponseOfAnotherNodeThanThePrimaryCountsForNothing() throws Exception {
+        shop.write("@", IntStream.range(0, 10), 1);
+        try (var proxy = new FaultyProxy(clusters.url(PRIMARY));
+                var client = new ClusterClient(
+                        new ClusterAccess(List.of(proxy.url()), Login.NONE, TlsTrust.context(Credentials.NONE)))) {
+            var cluster = new Cluster(client);
+            var shard = Primary.read(cluster, cluster.readCatalog(shop.name).indices().get(shop.name), 0);
+            var ids = IntStream.range(0, 10).mapToObj(id -> new DocumentId(String.valueOf(id), null)).toList();
+            List<ThrowingCallable> reads =
+                    List.of(() -> shard.get(ids, 3), () -> shard.findSeqNos(Searchable.query(List.of("missing")), 1),
+                            () -> new PointInTime(shard, 10, new Limits(1)).close());
+            assertThat(shard.get(ids, 3)).isNotEmpty().hasSize(shard.findSeqNos(DocumentReader.ALL, 10).size());
+            reads.forEach(read -> assertThatCode(read).doesNotThrowAnyException());
+
+            proxy.rewrite = body -> body.replace("[" + shard.stats().node() + "]", "[former]");
+
+            reads.forEach(read -> assertThatThrownBy(read).hasMessage(shard.replaced().getMessage()));
+            assertThat(shop.get(PRIMARY, "/_search/point_in_time/_all").path("pits")).isEmpty();
+        }
     }
 
     private ProbeResponse probe(Login login, String path) {
@@ -118,21 +247,24 @@ final class ManagedDomainClientIT {
 
     @Test
     void watchGivesNoAdviceAboutNodes() {
+        domains.assume(Role.AGENT);
         assertThat(call(2, "watch", standby.url())).contains("--sigv4 REGION");
         assertThat(call(0, "watch", standby.url(), "--sigv4", standby.region(), "--once"))
                 .contains("is HEALTHY", "endpoint only")
                 .doesNotContain("EC2", "nodes are up");
     }
 
-    /** Runs first, because it allows no refused request. */
+    /** It allows no refused request of the pipeline, and needs the canary of {@code prepare}. */
     @Test
-    @Order(1)
-    void aServiceSwitchesAndFailsOverWithoutAWordAboutNodes() throws Exception {
+    @Order(2)
+    void aServiceSwitchesFailsOverAndRewindsWithoutAWordAboutNodes() throws Exception {
+        shop.write("@", IntStream.range(0, 100), 1);
         var topics = new Topics(SharedKafka.topicPrefix());
-        try (var bench = new PipelineBench(folder.resolve("bench"), topics, List.of());
+        try (var bench = new PipelineBench(domains.directory.resolve("bench"), topics, List.of());
                 var dns = DnsServer.start(bench.aws().publishedZones(), 0)) {
             bench.repeatDiscovery();
-            String config = start(bench, dns);
+            String config = domains.directory.resolve("bench/run.yaml").toString();
+            var writer = start(bench, dns, config);
             await().atMost(LIMIT).untilAsserted(() -> call(0, "can-failover", "--config", config));
             queueOneWrite(topics);
             // The text is the subject here: it must not count nodes.
@@ -144,35 +276,67 @@ final class ManagedDomainClientIT {
                     .findValuesAsText("verdict")).contains("ACT");
 
             for (String side : List.of("standby", "primary")) {
-                call(0, "switch", "search", "--to", side, "--reason", "test", "--config", config);
+                // The gate blocks the way back until replication has reversed.
+                await().atMost(LIMIT)
+                        .pollInterval(Duration.ofSeconds(3))
+                        .untilAsserted(() -> call(0, "switch", "search", "--to", side, "--reason", "test", "--config",
+                                config));
                 call(0, "switch", "search", "--unblock", "--reason", "test", "--config", config);
             }
+            shop.change(PRIMARY, "0=2");
+            shop.awaitEqual("@");
             await().atMost(LIMIT).untilAsserted(() -> call(0, "can-failover", "--config", config));
+            assertThat(new Doctor(ConfigFile.read(Path.of(config)), true, LIMIT).check().get("replication"))
+                    .extracting("level")
+                    .containsExactly(Level.OK, Level.OK);
+            writer.pause();
+            shop.change(PRIMARY, "1=2 2=");
+            putLarge("near", 9_990_000);
             clusters.node(PRIMARY).kill9();
+            writer.resume();
 
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(bench.aws().journal().calls()).extracting("action")
                             .filteredOn("UpdateHealthCheck"::equals)
                             .hasSize(3));
             clusters.call(STANDBY, "POST", "/orders-1/_doc", "{}");
+            shop.change(STANDBY, "3=3");
+            rewindPrimary(config);
             for (var domain : List.of(primary, standby)) {
-                assertThat(domain.proxy().log()).content()
-                        .contains("_block/write", "_bulk")
-                        .doesNotContain("answered 401", "answered 403");
+                assertThat(Files.readAllLines(domain.proxy().log())).anyMatch(line -> line.contains("_block/write"))
+                        .filteredOn(line -> line.matches("(RUN|WRITER|AGENT) (denied|413).*"))
+                        .isEmpty();
             }
         }
     }
 
-    /** Starts all processes, and returns the path of their file. */
-    private String start(PipelineBench bench, DnsServer dns) throws IOException {
+    private void rewindPrimary(String config) {
+        clusters.node(PRIMARY).start();
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofSeconds(2))
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(shop.changes(PRIMARY, 100)).isEqualTo("0=2 3=3"));
+
+        call(0, "writes", "unreplicated", "search", "--apply", "--create", "--config", config);
+
+        await().atMost(LIMIT)
+                .untilAsserted(() -> BOTH
+                        .forEach(cluster -> assertThat(shop.changes(cluster, 100)).isEqualTo("0=2 1=2 2= 3=3 near=7")));
+        call(0, "compare", "search", "--index", shop.name + "*", "--full", "--config", config);
+    }
+
+    /** Starts all processes, and returns the writer. */
+    private ChildProcess start(PipelineBench bench, DnsServer dns, String config) throws IOException {
         try (var route53 = bench.route53()) {
             String zone = RehearsalFaultIT.zone(route53, "public");
             String check = PipelineBench.healthCheck(route53, "search");
             RehearsalFaultIT.create(route53, zone, "search.lab", check);
+            bench.signWith(Role.RUN.name());
             bench.run("run", "{name: a, zone: a}", item(PRIMARY, primary) + item(STANDBY, standby),
                     """
                             services:
-                              - {name: search, primary: primary, standby: standby, indices: [{name: orders-*, filledBy: external, timeField: at, maxLag: 20s}, {name: products, filledBy: queue, partitions: 1}],
+                              - {name: search, primary: primary, standby: standby, indices: [{name: orders-*, filledBy: external, timeField: at, maxLag: 20s}, {name: products, filledBy: queue, partitions: 1},
+                                   {name: "%s*", filledBy: replication, maxLag: 2m}],
                                  dns: {strategy: health-check, healthCheckId: %s, hostedZoneId: %s, recordName: search.lab, resolver: "127.0.0.1:%d"}}
                             writer:
                               clusters: {primary: {sigv4: {region: us-east-1}}, standby: {sigv4: {region: us-west-2}}}
@@ -180,12 +344,12 @@ final class ManagedDomainClientIT {
                             agent: {health: {enabled: false}, metrics: {enabled: false}}
                             decision: {armed: true, standbyHealthyFor: 0s, failOverAfter: 0s, failOverCoolDown: 0s}
                             """
-                            .formatted(check, zone, dns.address().getPort()));
+                            .formatted(shop.name, check, zone, dns.address().getPort()));
         }
-        String config = folder.resolve("bench/run.yaml").toString();
-        bench.evenkeel("writer", List.of("writer", "--config", config));
+        bench.signWith(Role.AGENT.name());
         bench.evenkeel("agent", List.of("agent", "--vantage", "a", "--config", config));
-        return config;
+        bench.signWith(Role.WRITER.name());
+        return bench.evenkeel("writer", List.of("writer", "--config", config));
     }
 
     private static String item(ClusterId id, Domain domain) {
@@ -202,5 +366,33 @@ final class ManagedDomainClientIT {
         }
         BOTH.forEach(cluster -> await().atMost(LIMIT)
                 .until(() -> clusters.call(cluster, "GET", "/products/_count", "").path("count").asInt() == 1));
+    }
+
+    /** The saved writes are a third larger than the documents, so a page that was read does not fit into a request. */
+    @Test
+    void aLargeBatchOfUnreplicatedWritesIsSavedInParts() throws Exception {
+        var service = new ServiceId(shop.name);
+        var writes = new HashMap<String, UnreplicatedWrite>();
+        IntStream.range(0, 9).forEach(id -> writes.put(shop.name + id, unreplicated("medium-" + id, 900_000)));
+        try (var client = new ClusterClient(new ClusterAccess(List.of(URI.create(standby.url())),
+                new SigV4Login(standby.region()), TlsTrust.context(Credentials.NONE)))) {
+            var store = new UnreplicatedStore(new Cluster(client));
+
+            store.save(writes);
+
+            assertThat(store.count(service)).isEqualTo(9);
+            assertThatThrownBy(() -> store.save(Map.of(shop.name, unreplicated("above", 8_000_000))))
+                    .isInstanceOfSatisfying(ReplicationException.class,
+                            refused -> assertThat(Failure.of(refused).code()).isEqualTo(FailureCode.REWIND_IMPOSSIBLE))
+                    .hasMessageContaining("document above");
+        }
+    }
+
+    /** Its content cannot be compressed at all. */
+    private UnreplicatedWrite unreplicated(String id, int bytes) {
+        byte[] source = new byte[bytes];
+        new Random(bytes).nextBytes(source);
+        return new UnreplicatedWrite(shop.name, shop.name, Set.of(), id, null, source, null, null, true, Instant.now(),
+                null);
     }
 }

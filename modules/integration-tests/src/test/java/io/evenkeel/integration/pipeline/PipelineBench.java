@@ -61,6 +61,7 @@ final class PipelineBench implements AutoCloseable {
     private final List<String> clusters;
     private final int metricsPort = FreePorts.find();
     private String discoveryInterval = "1h";
+    private String accessKey = "test";
 
     /**
      * Uses the broker that all tests share.
@@ -245,7 +246,12 @@ final class PipelineBench implements AutoCloseable {
     /** Starts a command of {@code evenkeel} as a process. */
     ChildProcess evenkeel(String name, List<String> arguments) {
         return evenkeel(name, arguments, Map.of("AWS_ENDPOINT_URL", aws.uri().toString(), "AWS_REGION", "us-east-1",
-                "AWS_ACCESS_KEY_ID", "test", "AWS_SECRET_ACCESS_KEY", "test", "AWS_EC2_METADATA_DISABLED", "true"));
+                "AWS_ACCESS_KEY_ID", accessKey, "AWS_SECRET_ACCESS_KEY", "test", "AWS_EC2_METADATA_DISABLED", "true"));
+    }
+
+    /** Sets the access key of the processes that start from now on. */
+    void signWith(String key) {
+        accessKey = key;
     }
 
     /** The same with other environment variables. */

@@ -54,6 +54,9 @@ public final class Cluster {
 
     private static final long DEFAULT_SHARDS_PER_NODE = 1_000;
 
+    /** The same URL may later lead to Elasticsearch, which has no preference for the primary. */
+    private static final Duration RETRY_NODE_PREFERENCE_AFTER = Duration.ofMinutes(1);
+
     /** The first line of a request may have 4 KiB. */
     private static final int LONGEST_PATH = 3_000;
 
@@ -64,6 +67,7 @@ public final class Cluster {
     private final Login documents;
     private final OwnSettings ownSettings;
     private volatile @Nullable Cached cached;
+    private volatile Deadline refusesNodePreferenceUntil = Deadline.after(Duration.ZERO);
 
     private final AtomicReference<@Nullable Newest> newest = new AtomicReference<>();
 
@@ -103,6 +107,15 @@ public final class Cluster {
 
     public OwnSettings ownSettings() {
         return ownSettings;
+    }
+
+    /** Whether it has recently refused a read from a chosen node, as OpenSearch does if its zones have weights. */
+    boolean refusesNodePreference() {
+        return !refusesNodePreferenceUntil.hasPassed();
+    }
+
+    void noteRefusedNodePreference() {
+        refusesNodePreferenceUntil = Deadline.after(RETRY_NODE_PREFERENCE_AFTER);
     }
 
     /** If nothing has changed, it costs one small request. */

@@ -17,13 +17,14 @@ import java.util.stream.Gatherers;
 public final class PointInTime implements Searchable, Listing, AutoCloseable {
 
     private static final String KEEP_ALIVE = "5m";
-    private static final String OPENSEARCH = "/_search/point_in_time";
+
+    private static final String SEARCH = "/_search?" + OPTIONS;
     private static final int IDS_AT_ONCE = 5_000;
 
     private final Primary shard;
     private final int maxHits;
     private final Limits limits;
-    private final boolean isOpenSearch;
+    private PointInTimeApi api = PointInTimeApi.ELASTICSEARCH;
     private final String id;
 
     /** @param maxHits of one search */
@@ -31,25 +32,45 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
         this.shard = shard;
         this.maxHits = maxHits;
         this.limits = limits;
-        // A managed domain may hide which engine it is.
-        var answer = open("/_pit");
-        isOpenSearch = answer.status() == 400 || answer.status() == 405;
-        id = isOpenSearch ? open(OPENSEARCH).orThrow().path("pit_id").asText() : answer.orThrow().path("id").asText();
+        var onNode = shard.sendToNode(this::open);
+        var answer = onNode.isPresent() ? onNode.get() : open(shard.preferPrimary());
+        id = answer.orThrow().path(api.idField).asText();
+        if (onNode.isEmpty()) {
+            requireNode();
+        }
     }
 
-    private Answer open(String api) throws ClusterException {
-        return shard.cluster()
-                .client()
-                .send("POST", Cluster.path(shard.index().name()) + api + "?keep_alive=" + KEEP_ALIVE + "&"
-                        + shard.preference(), "");
+    /** A managed domain may hide which engine it is. */
+    private Answer open(String preference) throws ClusterException {
+        String parameters = "keep_alive=" + KEEP_ALIVE + "&" + preference;
+        var answer = api.open(shard.cluster().client(), shard.index().name(), parameters);
+        if (api == PointInTimeApi.ELASTICSEARCH && PointInTimeApi.isUnknown(answer)) {
+            api = PointInTimeApi.OPENSEARCH;
+            return open(preference);
+        }
+        return answer;
+    }
+
+    /** A point in time stays on the node that has opened it, so one proof is enough. */
+    private void requireNode() throws ClusterException {
+        try {
+            var _ = shard.searchProvingNode(SEARCH, withId(Map.of("size", 0, "track_total_hits", false)), false);
+        } catch (ClusterException failed) {
+            close();
+            throw failed;
+        }
     }
 
     @Override
     public JsonNode search(Map<String, ?> request, boolean mayBeLarge) throws ClusterException {
         limits.requireRunning();
+        return shard.search(SEARCH, withId(request), mayBeLarge);
+    }
+
+    private Map<String, ?> withId(Map<String, ?> request) {
         var withId = new HashMap<String, Object>(request);
         withId.put("pit", Map.of("id", id, "keep_alive", KEEP_ALIVE));
-        return shard.search("/_search?" + OPTIONS, withId, mayBeLarge);
+        return withId;
     }
 
     @Override
@@ -125,9 +146,6 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
 
     @Override
     public void close() throws ClusterException {
-        var _ = shard.cluster()
-                .client()
-                .send("DELETE", isOpenSearch ? OPENSEARCH : "/_pit",
-                        "{\"%s\": \"%s\"}".formatted(isOpenSearch ? "pit_id" : "id", id));
+        var _ = api.close(shard.cluster().client(), Map.of(api.idField, id));
     }
 }

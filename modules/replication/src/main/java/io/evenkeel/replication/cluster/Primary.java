@@ -3,6 +3,8 @@ package io.evenkeel.replication.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.NodePreferenceException;
+import io.evenkeel.elasticsearch.client.Answer;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.DocumentReader;
 import io.evenkeel.elasticsearch.index.MultiGet;
@@ -12,17 +14,31 @@ import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.SeqNoRange;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
-/** The primary of a shard, as it was at one moment. Reads go to its node. */
+/**
+ * The primary of a shard, as it was at one moment. Only what its node returns counts, because a replica or a former
+ * primary may lack writes.
+ *
+ * <p>
+ * Each read names that node as its preference. OpenSearch refuses this if its zones have weights. A read then asks for
+ * whichever node the cluster takes for the primary, and the response must prove that this was the right one. See
+ * decision 0114.
+ */
 public record Primary(Cluster cluster, IndexMetadata index, int number, ShardStats stats) implements Searchable {
 
     /** An asynchronous translog moves the checkpoint every 5 s, and a master removes a dead replica within 30 s. */
     private static final Duration DURABLE_WITHIN = Duration.ofSeconds(40);
     private static final Duration POLL = Duration.ofMillis(20);
+    /** The profile of a search repeats the ids of its query several times. */
+    private static final int IDS_PER_SEARCH = 1_000;
     /** So many attempts miss a shard with a chance of one in 500 million. */
     private static final int ROUTINGS_PER_SHARD = 20;
 
@@ -30,6 +46,12 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
     @FunctionalInterface
     public interface Pause {
         void take(Duration length) throws InterruptedException;
+    }
+
+    @FunctionalInterface
+    interface Request {
+        /** @param preference a parameter of the URL, with its name */
+        Answer send(String preference) throws ClusterException;
     }
 
     /** As it is now. */
@@ -94,6 +116,10 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
         }
         // No API refreshes a single shard, but a get can refresh the shard of its document.
         var any = find(DocumentReader.ALL, 1, Map.of(), false);
+        if (cluster.refusesNodePreference()) {
+            // The response to a get would not prove which node has refreshed.
+            throw cannotRefresh();
+        }
         var id = any.isEmpty() ? findAddress() : any.getFirst().documentId();
         var _ = MultiGet.withoutSource(cluster.index(index.name())).onNode(stats.node()).refreshing().get(List.of(id));
     }
@@ -105,7 +131,11 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
                 return new DocumentId("any", String.valueOf(routing));
             }
         }
-        throw FailureCode.TRANSIENT.exception("shard " + number + " cannot be refreshed while another one is lost");
+        throw cannotRefresh();
+    }
+
+    private ClusterException cannotRefresh() {
+        return FailureCode.TRANSIENT.exception("shard " + number + " cannot be refreshed while another one is lost");
     }
 
     public ClusterException replaced() {
@@ -114,25 +144,92 @@ public record Primary(Cluster cluster, IndexMetadata index, int number, ShardSta
 
     @Override
     public JsonNode search(Map<String, ?> request, boolean mayBeLarge) throws ClusterException {
-        return search(Cluster.path(index.name()) + "/_search?" + OPTIONS + "&" + preference(), request, mayBeLarge);
+        String path = Cluster.path(index.name()) + "/_search?" + OPTIONS + "&";
+        var answer = sendToNode(preference -> cluster.client().search(path + preference, request, mayBeLarge));
+        return answer.isPresent()
+                ? cluster.index(index.name()).complete(answer.get())
+                : searchProvingNode(path + preferPrimary(), request, mayBeLarge);
     }
 
     JsonNode search(String path, Map<String, ?> request, boolean mayBeLarge) throws ClusterException {
         return cluster.index(index.name()).complete(cluster.client().search(path, request, mayBeLarge));
     }
 
-    String preference() {
-        return "preference=_shards:" + number + "%7C_only_nodes:" + stats.node();
+    /** Empty if the cluster does not let a request choose its node. */
+    Optional<Answer> sendToNode(Request request) throws ClusterException {
+        if (cluster.refusesNodePreference()) {
+            return Optional.empty();
+        }
+        var answer = request.send(prefer("_only_nodes:" + stats.node()));
+        if (answer.errorType().equals(NodePreferenceException.TYPE)) {
+            cluster.noteRefusedNodePreference();
+            return Optional.empty();
+        }
+        return Optional.of(answer);
     }
 
-    /** In real time, and without their content. It leaves out those that do not exist. */
-    public Map<String, Hit> get(List<DocumentId> ids) throws ClusterException {
-        return MultiGet.withoutSource(cluster.index(index.name()))
-                .onNode(stats.node())
-                .get(ids)
-                .values()
-                .stream()
-                .map(Searchable::hit)
-                .collect(Collectors.toMap(Hit::id, hit -> hit, (first, _) -> first));
+    /** A node with an outdated cluster state takes another node for the primary, so use {@link #searchProvingNode}. */
+    String preferPrimary() {
+        return prefer("_primary");
+    }
+
+    private String prefer(String copy) {
+        return "preference=_shards:" + number + "%7C" + copy;
+    }
+
+    /**
+     * Only the profile of a search names the node that has responded, even if there is no hit.
+     *
+     * @throws ClusterException also if that is not the node of this primary
+     */
+    JsonNode searchProvingNode(String path, Map<String, ?> request, boolean mayBeLarge) throws ClusterException {
+        var profiled = new HashMap<String, Object>(request);
+        profiled.put("profile", true);
+        var response = search(path, profiled, mayBeLarge);
+        var shards = response.at("/profile/shards").valueStream().map(shard -> shard.path("id").asText()).toList();
+        if (!shards.equals(List.of("[" + stats.node() + "][" + index.name() + "][" + number + "]"))) {
+            throw replaced();
+        }
+        return response;
+    }
+
+    /**
+     * Reads the current versions without their content, and leaves out the documents that do not exist.
+     *
+     * @param maxHits of one search
+     */
+    public Map<String, Hit> get(List<DocumentId> ids, int maxHits) throws ClusterException {
+        var hits = ids.isEmpty() || !cluster.refusesNodePreference()
+                ? getOnNode(ids, maxHits)
+                : findAfterRefresh(ids, maxHits);
+        return hits.stream().collect(Collectors.toMap(Hit::id, hit -> hit, (first, _) -> first));
+    }
+
+    private List<Hit> getOnNode(List<DocumentId> ids, int maxHits) throws ClusterException {
+        try {
+            return MultiGet.withoutSource(cluster.index(index.name()))
+                    .onNode(stats.node())
+                    .get(ids)
+                    .values()
+                    .stream()
+                    .map(Searchable::hit)
+                    .toList();
+        } catch (NodePreferenceException _) {
+            cluster.noteRefusedNodePreference();
+            return findAfterRefresh(ids, maxHits);
+        }
+    }
+
+    /** The response to a get does not name its node. After a refresh, a search finds the same documents. */
+    private List<Hit> findAfterRefresh(List<DocumentId> ids, int maxHits) throws ClusterException {
+        refresh();
+        var hits = new ArrayList<Hit>();
+        for (var part : ids.stream()
+                .map(DocumentId::id)
+                .gather(Gatherers.windowFixed(Math.min(IDS_PER_SEARCH, maxHits)))
+                .toList()) {
+            hits.addAll(find(Searchable.query(part), part.size(), Map.of("sort", "_doc"), true));
+        }
+        return hits;
     }
 }

@@ -5,6 +5,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.index.AutoExpand;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.IndexClient;
 import io.evenkeel.elasticsearch.index.MultiGet;
@@ -36,9 +37,6 @@ public final class StateStore {
     private static final String REGISTRY = "registry";
     private static final String OWNERS = "services";
     public static final String OWNERS_PATH = PATH + "/_doc/" + OWNERS;
-    private static final String SETTINGS = """
-            {"index.hidden": true, "number_of_shards": 1, "auto_expand_replicas": "0-1",
-             "index.translog.durability": "request"}""";
 
     /** A position with many claims has about 1 MB. */
     private static final int POSITIONS_AT_ONCE = 8;
@@ -116,8 +114,10 @@ public final class StateStore {
     }
 
     static void createIndex(ClusterClient cluster, String name, String mapping) throws ClusterException {
-        var answer = cluster.send("PUT", Cluster.path(name),
-                "{\"settings\": %s, \"mappings\": %s}".formatted(SETTINGS, mapping));
+        var answer = AutoExpand.create(AutoExpand.ONE_REPLICA, replicas -> cluster.send("PUT", Cluster.path(name), """
+                {"settings": {"index.hidden": true, "number_of_shards": 1, "auto_expand_replicas": "%s",
+                              "index.translog.durability": "request"}, "mappings": %s}""".formatted(replicas,
+                mapping)));
         if (!answer.errorType().equals("resource_already_exists_exception")) {
             answer.orThrow();
         }

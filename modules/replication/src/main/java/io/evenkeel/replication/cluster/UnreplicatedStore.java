@@ -1,6 +1,7 @@
 package io.evenkeel.replication.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.ClusterException;
@@ -13,11 +14,18 @@ import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Registry;
+import io.evenkeel.replication.rules.ReplicationException;
 import io.evenkeel.replication.rules.SeqNoRange;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
 /** The hidden index in which a cluster keeps its unreplicated writes. They do not expire. */
 public record UnreplicatedStore(Cluster cluster) {
@@ -25,6 +33,8 @@ public record UnreplicatedStore(Cluster cluster) {
     /** As text, a larger document would not fit into an answer. */
     private static final int LARGEST_DOCUMENT = 20 << 20;
 
+    /** A document is stored as Base64, which adds a third. A larger one is compressed, to fit into a request. */
+    private static final int LARGEST_UNCOMPRESSED = 4 << 20;
     private static final String PATH = Cluster.path(Registry.UNREPLICATED);
     private static final String MAPPING = """
             {"dynamic": false, "properties": {"service": {"type": "keyword"}}}""";
@@ -51,24 +61,53 @@ public record UnreplicatedStore(Cluster cluster) {
                 .toString();
     }
 
-    /** @param writes by a key that is the same if a rewind is repeated */
+    /**
+     * @param writes by a key that is the same if a rewind is repeated
+     * @throws ClusterException with {@link FailureCode#REWIND_IMPOSSIBLE} if one document is too large for a request
+     */
     public void save(Map<String, UnreplicatedWrite> writes) throws ClusterException {
         if (writes.isEmpty()) {
             return;
         }
         StateStore.createIndex(cluster.client(), Registry.UNREPLICATED, MAPPING);
-        var request = new BulkRequest(writes.entrySet()
+        var all = writes.entrySet()
                 .stream()
-                .map(each -> new Write(each.getKey(), null, StoredJson.write(each.getValue()),
+                .map(each -> new Write(each.getKey(), null, StoredJson.write(compress(each.getValue())),
                         new Write.Version(each.getValue().savedAt().toEpochMilli())))
-                .toList(), Registry.UNREPLICATED, false);
+                .toList();
+        for (var part : BulkRequest.split(all, write -> requireNonNull(write.source()).length)) {
+            send(part, requireNonNull(writes.get(part.getFirst().id())));
+        }
+    }
+
+    private void send(List<Write> part, UnreplicatedWrite first) throws ClusterException {
+        var request = new BulkRequest(part, Registry.UNREPLICATED, false);
         var answer =
                 cluster.client().send("POST", PATH + "/_bulk?pipeline=_none&refresh=true&timeout=10s", request.body());
+        if (answer.status() == 413 && part.size() == 1) {
+            throw FailureCode.REWIND_IMPOSSIBLE
+                    .exception("document " + first.id() + " of " + first.index() + " is too large to save: "
+                            + answer.error() + ". Save a copy, then delete it in " + cluster.client().name());
+        }
         answer.orThrow();
         if (!request.evaluate(answer).stream().allMatch(WriteOutcome::isTaken)) {
             throw FailureCode.TRANSIENT.exception(cluster.client().name() + " has not saved all unreplicated writes: "
                     + answer.body().findPath("error").path("type").asText());
         }
+    }
+
+    private static UnreplicatedWrite compress(UnreplicatedWrite write) {
+        byte[] source = write.source();
+        if (source == null || source.length <= LARGEST_UNCOMPRESSED) {
+            return write;
+        }
+        var compressed = new ByteArrayOutputStream();
+        try (var gzip = new GZIPOutputStream(compressed)) {
+            gzip.write(source);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return write.withSource(compressed.toByteArray());
     }
 
     public long count(ServiceId service) throws ClusterException {
@@ -97,8 +136,23 @@ public record UnreplicatedStore(Cluster cluster) {
     }
 
     private UnreplicatedWrite parse(Hit hit) throws ClusterException {
-        return StoredJson.read(hit.source(), UnreplicatedWrite.class,
-                hit.id() + " of " + Registry.UNREPLICATED + " in " + cluster.client().name());
+        String document = hit.id() + " of " + Registry.UNREPLICATED + " in " + cluster.client().name();
+        var write = StoredJson.read(hit.source(), UnreplicatedWrite.class, document);
+        byte[] source = write.source();
+        // No JSON begins with the first byte of gzip.
+        if (source == null || source.length == 0 || source[0] != (byte) GZIPInputStream.GZIP_MAGIC) {
+            return write;
+        }
+        try (var gzip = new GZIPInputStream(new ByteArrayInputStream(source))) {
+            byte[] original = gzip.readNBytes(LARGEST_DOCUMENT);
+            if (gzip.read() >= 0) {
+                throw new IOException("it has more than " + LARGEST_DOCUMENT + " bytes");
+            }
+            return write.withSource(original);
+        } catch (IOException damaged) {
+            throw new ReplicationException(FailureCode.STATE_UNREADABLE.because("failed to decompress document "
+                    + document + ": " + damaged.getMessage() + ". Save a copy, then delete it"), damaged);
+        }
     }
 
     /**

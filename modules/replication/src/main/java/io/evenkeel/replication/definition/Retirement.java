@@ -1,6 +1,7 @@
 package io.evenkeel.replication.definition;
 
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.index.AutoExpand;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Expiry;
@@ -21,10 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param events gets a sentence for each change of the target
  */
 public record Retirement(Clusters clusters, Consumer<String> events) {
-
-    /** A clone gets the default of one replica, with which a single node would stay yellow. */
-    private static final String CLONE = """
-            {"settings": {"index.hidden": true, "index.blocks.write": true, "index.auto_expand_replicas": "0-1"}}""";
 
     /** After the source has deleted an index, or has created it again. */
     public void afterDeletion(String name, Step.Retire step) throws ClusterException, InterruptedException {
@@ -117,8 +114,13 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
     /** Returns only if the clone has each document. */
     private void cloneIndex(IndexMetadata index, String name) throws ClusterException {
         var target = clusters.target();
-        var answer = target.client()
-                .send("POST", Cluster.path(index.name()) + "/_clone" + Cluster.path(name) + "?timeout=20s", CLONE);
+        // A clone would get the default of one replica, with which a single node would stay yellow.
+        var answer = AutoExpand.create(AutoExpand.ONE_REPLICA,
+                replicas -> target.client()
+                        .send("POST", Cluster.path(index.name()) + "/_clone" + Cluster.path(name) + "?timeout=20s",
+                                """
+                                        {"settings": {"index.hidden": true, "index.blocks.write": true, "index.auto_expand_replicas": "%s"}}"""
+                                        .formatted(replicas)));
         if (!answer.errorType().equals("resource_already_exists_exception")) {
             answer.orThrow();
         }

@@ -31,6 +31,8 @@ public enum FailureCode {
 
     /** The index cannot be copied exactly, or is not meant to be replicated. */
     UNSUPPORTED_INDEX(Effect.REFUSE),
+    /** A cluster lacks an API that replication needs. */
+    UNSUPPORTED_CLUSTER(Effect.REFUSE),
     SAME_CLUSTER(Effect.REFUSE),
     /** {@code evenkeel replicate} has selected an index that a service replicates. */
     OWNED_BY_SERVICE(Effect.REFUSE),

@@ -76,4 +76,9 @@ public record UnreplicatedWrite(String service, String index, Set<String> aliase
     public DocumentId documentId() {
         return new DocumentId(id, routing);
     }
+
+    public UnreplicatedWrite withSource(byte[] other) {
+        return new UnreplicatedWrite(service, index, aliases, id, routing, other, otherIndex, base, wasAbsent, savedAt,
+                note);
+    }
 }

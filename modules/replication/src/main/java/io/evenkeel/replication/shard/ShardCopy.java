@@ -1,6 +1,7 @@
 package io.evenkeel.replication.shard;
 
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.bulk.BulkRequest;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
@@ -195,7 +196,11 @@ public final class ShardCopy {
         var durable = source.awaitDurable(length -> clusters.limits().pauseBatch(length, bytes));
         var format = definition.follow(durable.index(), target.index());
         try {
-            writer.write(target, format, documents, List.of(), advance);
+            var parts = BulkRequest.split(documents, Hit::bytes);
+            for (int part = 0; part < parts.size(); part++) {
+                writer.write(target, format, parts.get(part), List.of(),
+                        part == parts.size() - 1 ? advance : ShardWriter.Advance.NONE);
+            }
         } catch (ClusterException failed) {
             if (Failure.of(failed).code() == FailureCode.BATCH_DEFERRED) {
                 pager.shrink();
@@ -288,7 +293,7 @@ public final class ShardCopy {
     private void deleteIfGone(Primary source, Primary target, List<DocumentId> ids)
             throws ClusterException, InterruptedException {
         synchronized (writer) {
-            var existing = source.get(ids);
+            var existing = source.get(ids, definition.follow(source.index(), target.index()).maxHits());
             var gone = ids.stream().filter(id -> !existing.containsKey(id.id())).toList();
             if (!gone.isEmpty()) {
                 writer.write(target, definition.follow(source.awaitDurable().index(), target.index()), List.of(), gone,

@@ -137,7 +137,7 @@ final class ShardWriter {
             Advance advance) throws ClusterException, InterruptedException {
         requireNotStopped();
         var batch = new Batch(position(), documents, deletes);
-        var existing = target.get(batch.toLookUp(expectsRepeats));
+        var existing = target.get(batch.toLookUp(expectsRepeats), format.maxHits());
         var writes = batch.writes(existing);
         var sent = writes.isEmpty() ? new Sent(position(), List.of()) : send(target, format, writes);
         var deferred = sent.outcomes()

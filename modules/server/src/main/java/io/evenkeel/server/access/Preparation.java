@@ -10,6 +10,7 @@ import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.index.AutoExpand;
 import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.TlsTrust;
@@ -107,7 +108,7 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
 
     private static Item run(Step step, Cluster cluster, Session session) throws ClusterException {
         if (!step.kind().equals("index") && session.security().isEmpty()) {
-            return step.toItem(cluster, Outcome.SKIPPED, List.of("the cluster has no security"));
+            return step.toItem(cluster, Outcome.SKIPPED, List.of("the cluster has no API for users and roles"));
         }
         try {
             var outcome = step.action().run(session);
@@ -121,8 +122,8 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
         var needs = new ClusterNeeds(config, cluster);
         var steps = new ArrayList<>(List.of(canary(cluster.canaryIndex())));
         needs.drillIndices()
-                .forEach(name -> steps.add(
-                        new Step("index", name, List.of(), session -> ensureIndex(session.client(), name, "0-1"))));
+                .forEach(name -> steps.add(new Step("index", name, List.of(),
+                        session -> ensureIndex(session.client(), name, AutoExpand.ONE_REPLICA))));
         for (var role : needs.roles()) {
             var privileges = needs.privileges(role);
             steps.add(new Step("role", role.roleName(), privileges.lines(),
@@ -163,12 +164,16 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
         return answer.status() != 404 && !answer.orThrow().isMissingNode();
     }
 
-    private static Outcome ensureIndex(ClusterClient client, String name, String replicas) throws ClusterException {
+    private static Outcome ensureIndex(ClusterClient client, String name, String wanted) throws ClusterException {
         if (exists(client, name)) {
             return Outcome.EXISTS;
         }
-        client.send("PUT", "/" + name,
-                "{\"settings\": {\"number_of_shards\": 1, \"auto_expand_replicas\": \"%s\"}}".formatted(replicas))
+        AutoExpand
+                .create(wanted,
+                        replicas -> client
+                                .send("PUT", "/" + name,
+                                        "{\"settings\": {\"number_of_shards\": 1, \"auto_expand_replicas\": \"%s\"}}"
+                                                .formatted(replicas)))
                 .orThrow();
         return Outcome.CREATED;
     }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.login.AwsRefusal;
 import io.evenkeel.elasticsearch.login.Login;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,7 @@ abstract sealed class SecurityApi permits ElasticsearchSecurity, OpenSearchSecur
         this.identity = identity;
     }
 
-    /** Empty if the cluster has no security. */
+    /** Empty if the cluster has no security, or if only the access policy of an Amazon domain protects it. */
     static Optional<SecurityApi> of(ClusterClient client) throws ClusterException {
 
         client.get(HEALTH).orThrow();
@@ -40,7 +41,8 @@ abstract sealed class SecurityApi permits ElasticsearchSecurity, OpenSearchSecur
                 return Optional.of(api);
             }
         }
-        if (!client.get(HEALTH, Login.NONE).isSuccess()) {
+        var anonymous = client.get(HEALTH, Login.NONE);
+        if (!anonymous.isSuccess() && AwsRefusal.in(anonymous.status(), anonymous.body()).isEmpty()) {
             throw ClusterException.Kind.REFUSED.exception(client.name()
                     + " needs a login, but does not serve the security API of Elasticsearch or OpenSearch");
         }

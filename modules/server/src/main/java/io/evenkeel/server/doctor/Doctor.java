@@ -4,6 +4,7 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.SecretCheck;
+import io.evenkeel.server.writer.WriterSetup;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -66,6 +67,9 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
             var coverage = new CoverageChecks(config);
             groups.put("protection", coverage::gaps);
             groups.put("indices", isBeforeStart ? coverage::beforeStart : () -> coverage.whileRunning(kafka));
+        }
+        if (!WriterSetup.replicated(config).isEmpty()) {
+            groups.put("replication", new ReplicationChecks(config)::apis);
         }
         groups.put("auto scaling", outside::groups);
         groups.put("route 53", outside::traffic);

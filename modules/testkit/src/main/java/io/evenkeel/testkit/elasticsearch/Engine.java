@@ -8,6 +8,8 @@ public enum Engine {
     ELASTICSEARCH_9("elasticsearch", "9.2.0"),
     /** With TLS and logins, as it is installed by default. */
     ELASTICSEARCH_8("elasticsearch", "8.19.0"),
+    /** It has no point in time, so replication refuses it. */
+    OPENSEARCH_1("opensearch", "1.3.20"),
     OPENSEARCH_2("opensearch", "2.19.3"),
     /** With its security plugin. */
     OPENSEARCH_2_SECURED("opensearch", "2.19.3"),
@@ -46,7 +48,7 @@ public enum Engine {
 
     /** Its word for a master, in roles, settings and parameters. */
     String master() {
-        return isOpenSearch() ? "cluster_manager" : "master";
+        return isOpenSearch() && this != OPENSEARCH_1 ? "cluster_manager" : "master";
     }
 
     /** The full name of one of its environment variables, such as {@code JAVA_HOME}. */

@@ -55,10 +55,10 @@ final class EngineFiles {
         return folder.resolve(name + "-" + version + ".zip");
     }
 
-    /** The lab's own JDK. But OpenSearch 2 needs the security manager, which JDK 24 has removed. */
+    /** The lab's own JDK. But OpenSearch 1 and 2 need the security manager, which JDK 24 has removed. */
     static Path jdk(Engine engine) throws IOException {
         var own = Path.of(System.getProperty("java.home")).toAbsolutePath();
-        if (!engine.version().startsWith("2.")) {
+        if (!engine.version().matches("[12]\\..*")) {
             return own;
         }
         String chosen = System.getenv(OLD_JDK);

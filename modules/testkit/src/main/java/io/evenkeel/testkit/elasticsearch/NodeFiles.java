@@ -119,7 +119,7 @@ record NodeFiles(Path folder, Engine engine) {
     private String sandboxOption() {
         return switch (engine) {
             case ELASTICSEARCH_9, ELASTICSEARCH_8 -> "";
-            case OPENSEARCH_2, OPENSEARCH_2_SECURED -> "18-:-Djava.security.manager=allow";
+            case OPENSEARCH_1, OPENSEARCH_2, OPENSEARCH_2_SECURED -> "18-:-Djava.security.manager=allow";
             case OPENSEARCH_3 -> "-javaagent:agent/opensearch-agent.jar";
         };
     }
