@@ -126,7 +126,7 @@ final class RewindFaultIT extends ShopFixture {
         shop.write("@-old", IntStream.range(0, 5), 1);
         replication.catchUp();
         shop.change(PRIMARY, "1=2");
-        shop.call(PRIMARY, "POST", "/@,@-old/_close", "");
+        shop.call(PRIMARY, "POST", "/@,@-old/_close?wait_for_active_shards=1", "");
 
         assertThatThrownBy(replication::rewind).hasMessageStartingWith(shop.name + " is closed");
         shop.call(PRIMARY, "POST", "/@/_open?wait_for_active_shards=1", "");
