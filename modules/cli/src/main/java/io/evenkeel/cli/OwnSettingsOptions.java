@@ -26,15 +26,21 @@ public final class OwnSettingsOptions {
                     + " 'shop-*:refresh_interval=30s'. Repeat it for more")
     private List<String> ofStandby = new ArrayList<>();
 
-    @Option(names = "--setting", paramLabel = FORMAT, description = "the same for the first cluster")
+    @Option(names = "--setting", paramLabel = FORMAT,
+            description = "an index setting that the first cluster has for itself. See --standby-setting")
     private List<String> ofPrimary = new ArrayList<>();
 
     public boolean isGiven() {
         return !ofPrimary.isEmpty() || !ofStandby.isEmpty();
     }
 
+    /** @throws ParameterException also if the settings of both clusters do not fit together */
     public OwnSettings primary() {
-        return new OwnSettings(ofPrimary.stream().map(text -> parse("--setting", text)).toList());
+        var settings = new OwnSettings(ofPrimary.stream().map(text -> parse("--setting", text)).toList());
+        settings.findMismatch(standby()).ifPresent(mismatch -> {
+            throw new ParameterException(spec.commandLine(), mismatch + ", with --setting or --standby-setting");
+        });
+        return settings;
     }
 
     public OwnSettings standby() {

@@ -35,8 +35,12 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
         CREATE, CONTINUE, CLOSED, REFILL, RETIRE, WAIT, REFUSE, STOP
     }
 
-    /** @param documents in the source, with nested ones */
-    public record Entry(String index, Action action, long documents, @Nullable Failure failure) {}
+    /**
+     * @param documents in the source, with nested ones
+     * @param changedSettings the names of the settings that an existing copy would change
+     */
+    public record Entry(String index, Action action, long documents, List<String> changedSettings,
+            @Nullable Failure failure) {}
 
     /** It changes nothing. Only a real run finds foreign writes. */
     static Plan read(Clusters clusters, IndexRules rules, Predicate<String> mayRefill) throws ClusterException {
@@ -72,7 +76,9 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
                     case STOP -> source != null && mayRefill.test(name) ? Action.REFILL : Action.STOP;
                 };
             }
-            entries.put(Selection.label(name), new Entry(Selection.label(name), action, documents, failure));
+            entries.put(Selection.label(name), new Entry(Selection.label(name), action, documents,
+                    action == Action.CONTINUE ? findChangedSettings(clusters, rules.next(name, _ -> true)) : List.of(),
+                    failure));
             if (List.of(Action.CREATE, Action.CONTINUE, Action.CLOSED, Action.REFILL).contains(action)) {
                 copied.add(name);
             }
@@ -110,6 +116,16 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
                 yield Action.CONTINUE;
             }
         };
+    }
+
+    private static List<String> findChangedSettings(Clusters clusters, Step step) throws ClusterException {
+        if (!(step instanceof Step.Follow(var source, var copy))) {
+            return List.of();
+        }
+        var actual = clusters.target().readDefinition(copy);
+        var changes = clusters.forCopy(copy.name(), clusters.source().readDefinition(source), actual)
+                .changesForClosed(actual);
+        return changes.propertyStream().map(Map.Entry::getKey).toList();
     }
 
     private static void requireHistories(Clusters clusters, IndexMetadata source, IndexMetadata copy)

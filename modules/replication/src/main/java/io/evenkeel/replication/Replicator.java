@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.definition.OwnSettings;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.ApiCheck;
 import io.evenkeel.replication.cluster.CatalogReader;
@@ -288,9 +289,19 @@ public final class Replicator implements AutoCloseable {
                         + ", which is outside the selection, so replication ignores"
                         + " it. If it is an old copy, delete it in the target, or select it by name."
                         + " Otherwise check who can write " + Registry.INDEX);
+        // A cluster of the configuration can also have settings for other services.
+        var unused = clusters.target()
+                .ownSettings()
+                .entries()
+                .stream()
+                .map(OwnSettings.Entry::pattern)
+                .distinct()
+                .filter(pattern -> settings.isByHand()
+                        && rules.names().stream().noneMatch(name -> IndexPattern.matches(pattern, name)))
+                .map(pattern -> "the own settings for " + pattern + " apply to no selected index");
         return Stream
-                .of(upkeep.warnings().stream(), workers.values().stream().flatMap(each -> each.findWarning().stream()),
-                        ignored)
+                .of(unused, upkeep.warnings().stream(),
+                        workers.values().stream().flatMap(each -> each.findWarning().stream()), ignored)
                 .flatMap(lines -> lines)
                 .toList();
     }

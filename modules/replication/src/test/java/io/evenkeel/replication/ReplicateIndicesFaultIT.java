@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.Shop;
@@ -191,6 +192,8 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
         shop.call(PRIMARY, "POST", "/@/_close", "");
 
         replication.assertFails(FailureCode.INDEX_CLOSED);
+        assertThat(replication.compareDefinitions().differences()).map(DefinitionDifference::primary)
+                .containsExactly("closed");
 
         assertThat(shop.documents(STANDBY, "@")).hasSize(10);
     }

@@ -74,7 +74,7 @@ final class ReplicateOwnSettingsFaultIT extends ShopFixture {
     }
 
     @Test
-    void aComparisonReportsAPathThatIsNotTheConfiguredOne() throws IOException {
+    void aNewFileInTheSourceIsReportedUntilBothPathsAreNamedAgain() throws IOException {
         writeSynonymFiles();
         shop.call(PRIMARY, "PUT", "/@", Synonyms.definition(Synonyms.fromFile("@-F111")));
         nameBothPaths();
@@ -85,6 +85,14 @@ final class ReplicateOwnSettingsFaultIT extends ShopFixture {
 
         assertThat(replication.compareDefinitions().differences()).map(DefinitionDifference::path)
                 .containsExactly(shop.name + ": settings." + Synonyms.PATH);
+        replication.once(ReplicationStatus.Outcome.INCOMPLETE);
+
+        shop.writeConfigFile(STANDBY, "@-F444", "telly, television");
+        replication.useOwnSettings(Map.of(Synonyms.PATH, shop.expand("@-F333")),
+                Map.of(Synonyms.PATH, shop.expand("@-F444")));
+        replication.allowClose();
+        replication.catchUp();
+        assertThat(read(STANDBY, "@", Synonyms.PATH)).endsWith("F444");
     }
 
     @Test

@@ -91,7 +91,7 @@ public final class ReplicateCommand implements Callable<Integer> {
     private boolean allowsClose;
 
     @Option(names = "--keep-deleted", paramLabel = "TIME",
-            description = "delete the copy of a deleted index after this time, such as 7d; default: keep it, unless a rebuild has replaced it")
+            description = "delete the copy of a deleted index after this time, such as 7d, and at least 1h; default: keep it, unless a rebuild has replaced it")
     private @Nullable Duration keepDeleted;
 
     @Mixin

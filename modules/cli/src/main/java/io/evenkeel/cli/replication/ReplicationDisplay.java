@@ -204,7 +204,8 @@ final class ReplicationDisplay {
 
     private static String describe(String index, State state, Failure failure) {
         return index + " is " + word(state) + ": " + failure.message()
-                + (state == State.STOPPED
+        // A conflict of definitions names its own remedy, which is rarely a resync.
+                + (state == State.STOPPED && failure.code() != FailureCode.DEFINITION_CONFLICT
                         ? ". If the source is right, add --refill " + index + ". The target keeps what it has"
                         : "");
     }
@@ -241,7 +242,9 @@ final class ReplicationDisplay {
         for (var entry : plan.indices()) {
             table.row(entry.index(), Counts.exact(entry.documents()), switch (entry.action()) {
                 case CREATE -> "create and fill";
-                case CONTINUE -> "continue";
+                case CONTINUE -> entry.changedSettings().isEmpty()
+                        ? "continue"
+                        : "continue, and change " + String.join(", ", entry.changedSettings());
                 case CLOSED -> "nothing to copy: it is closed in the source, and its copy is complete";
                 case REFILL -> "keep what the target has as a hidden index, and fill again";
                 case RETIRE -> "keep the copy as a hidden index: the source has deleted its original";

@@ -165,7 +165,7 @@ public final class DirectComparison {
         var refresh = storage.refreshInterval();
         if (refresh == null || refresh.compareTo(Collections.max(List.of(maxLag, USUAL_REFRESH))) > 0) {
             limits.add(
-                    "Its refresh_interval is long or off, so writes since the last refresh were NOT compared. Refresh it in both clusters first.");
+                    "Its refresh_interval is long or off, so writes since the last refresh were NOT compared. To include them, refresh it in both clusters right before the comparison.");
         }
         if (sampled != null && storage.maxHits() < IndexPair.SAMPLE_SIZE) {
             limits.add("Its max_result_window has limited the sample.");

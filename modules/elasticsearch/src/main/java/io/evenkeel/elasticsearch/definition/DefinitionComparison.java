@@ -2,10 +2,12 @@ package io.evenkeel.elasticsearch.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.UnreadableResponseException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.index.IndexClient;
 import io.evenkeel.elasticsearch.index.Rollover;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -105,8 +107,8 @@ public final class DefinitionComparison {
         var one = match.primary();
         var other = match.standby();
         if (one == null || other == null) {
-            differences.add(prefix + "the index", one == null ? MISSING : PRESENT, other == null ? MISSING : PRESENT,
-                    false);
+            differences.add(prefix + "the index", one == null ? describeAbsent(primary, match.name()) : PRESENT,
+                    other == null ? describeAbsent(standby, match.name()) : PRESENT, false);
             // An alias of many indices still works without one of them.
             var opposite =
                     all.stream().flatMap(each -> Stream.ofNullable(one == null ? each.primary() : each.standby()));
@@ -129,6 +131,12 @@ public final class DefinitionComparison {
         // After a rollover, dynamic fields return one by one.
         differences.compareMapping(prefix + "mappings", mapping, Canonical.mapping(other.readMapping()),
                 match.rollsOver() && IndexGroup.isDynamic(mapping));
+    }
+
+    /** A pattern leaves out a closed index, which would look as if it were lost. */
+    private static JsonNode describeAbsent(ClusterClient cluster, String index) throws ClusterException {
+        var settings = cluster.get("/" + IndexClient.encode(index) + "/_settings/index.verified_before_close").body();
+        return settings.findPath("verified_before_close").asBoolean() ? TextNode.valueOf("closed") : MISSING;
     }
 
     /** @param isHarmless for a name that only one cluster has as an alias */

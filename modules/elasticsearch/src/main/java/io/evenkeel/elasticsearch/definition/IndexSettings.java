@@ -118,7 +118,8 @@ public final class IndexSettings {
     }
 
     static boolean mayBeOwn(String setting) {
-        return isIn(OWN, setting) || kindOf(setting) == Kind.UNKNOWN;
+        // The settings of a plugin have its prefix, so an unknown name without one is mistyped.
+        return isIn(OWN, setting) || (kindOf(setting) == Kind.UNKNOWN && setting.contains("."));
     }
 
     private static boolean isIn(Collection<String> names, String setting) {

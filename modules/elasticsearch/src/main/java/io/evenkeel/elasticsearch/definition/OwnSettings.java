@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -23,6 +24,14 @@ import org.jspecify.annotations.Nullable;
 public record OwnSettings(List<Entry> entries) {
 
     public static final OwnSettings NONE = new OwnSettings(List.of());
+
+    private record Format(String pattern, String description) {}
+
+    /** A value that the cluster rejects would stop every copy, so the usual settings are checked beforehand. */
+    private static final Map<String, Format> FORMATS = Map.of("number_of_replicas", new Format("\\d{1,3}", "a number"),
+            "priority", new Format("\\d{1,9}", "a number"), "refresh_interval",
+            new Format("-1|\\d{1,9}(ms|s|m|h|d)", "a time with its unit, such as 30s, or -1"), "auto_expand_replicas",
+            new Format("false|\\d{1,3}-(\\d{1,3}|all)", "a range such as 0-1, or false"));
 
     /**
      * @param pattern the name of an index, in which {@code *} stands for any text. It is not matched against aliases
@@ -44,6 +53,10 @@ public record OwnSettings(List<Entry> entries) {
                 throw new IllegalArgumentException(name + " cannot be set per cluster. These can: "
                         + String.join(", ", IndexSettings.OWN) + ", and settings of plugins");
             }
+            var format = FORMATS.get(name);
+            if (format != null && !value.matches(format.pattern())) {
+                throw new IllegalArgumentException(name + " must be " + format.description() + "; was '" + value + "'");
+            }
         }
     }
 
@@ -58,6 +71,24 @@ public record OwnSettings(List<Entry> entries) {
                 .filter(entry -> indices.stream().allMatch(index -> IndexPattern.matches(entry.pattern(), index)))
                 .forEach(entry -> found.put(entry.name(), entry.value()));
         return found;
+    }
+
+    /**
+     * Why these settings do not fit those of the other cluster. A file or another part of an analyzer must be named for
+     * both. Otherwise a copy could not be created in the other direction, and a new file in the source would go
+     * unnoticed.
+     */
+    public Optional<String> findMismatch(OwnSettings other) {
+        return Stream.concat(findUnpaired(other), other.findUnpaired(this))
+                .findFirst()
+                .map(entry -> entry.name() + " is named for " + entry.pattern()
+                        + " in only one cluster. Name the value that the other cluster has too");
+    }
+
+    private Stream<Entry> findUnpaired(OwnSettings other) {
+        return entries.stream()
+                .filter(entry -> IndexSettings.isAnalysis(entry.name())
+                        && !other.find(List.of(entry.pattern())).containsKey(entry.name()));
     }
 
     /**

@@ -122,7 +122,10 @@ final class ReplicateCommandFaultIT extends ShopFixture {
     void aStaticSettingNeedsAnOptionAndTheTargetMayHaveItsOwnSettings() throws IOException {
         replication.createAndCatchUp(10);
         shop.changeStatic(PRIMARY, "@", "{'analysis.analyzer.own.tokenizer': 'standard'}");
-        assertThat(commands.replicate(1, "--once")).contains("closes a copy only with --allow-close");
+        assertThat(commands.replicate(1, "--once")).contains("closes a copy only with --allow-close")
+                .doesNotContain("--refill");
+        assertThat(commands.replicate(0, "--dry-run"))
+                .contains("continue, and change index.analysis.analyzer.own.tokenizer");
 
         assertThat(commands.replicate(0, "--once", "--allow-close", "--keep-deleted", "7d", "--standby-setting",
                 "@*:refresh_interval=30s")).contains("@: closed, changed");
@@ -130,6 +133,10 @@ final class ReplicateCommandFaultIT extends ShopFixture {
         assertThat(shop.get(STANDBY, "/@/_settings").findPath("refresh_interval").asText()).isEqualTo("30s");
         assertThat(commands.replicate(2, "--standby-setting", "number_of_shards=1"))
                 .contains("cannot be set per cluster");
+        assertThat(commands.replicate(2, "--standby-setting", "analysis.filter.a.synonyms_path=b"))
+                .contains("in only one cluster");
+        assertThat(commands.replicate(0, "--once", "--standby-setting", "mistyped-*:priority=1"))
+                .contains("apply to no selected index");
         assertThat(commands.replicate(2, "--keep-deleted", "7m")).contains("--keep-deleted must be 1h to");
     }
 }

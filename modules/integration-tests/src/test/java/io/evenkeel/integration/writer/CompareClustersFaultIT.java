@@ -375,7 +375,7 @@ final class CompareClustersFaultIT {
         call(STANDBY, "PUT", "/" + shop + "/_doc/unseen", "{}");
 
         assertThat(compare(0, "--full", "--output", "json")).contains("NO_DIFFERENCE_FOUND",
-                "Refresh it in both clusters", "Only what the index keeps");
+                "refresh it in both clusters", "Only what the index keeps");
     }
 
     @Test

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 public record Creation(Clusters clusters, Consumer<String> events) {
 
     /** The advice if the target rejects the definition of an index. */
-    static final String CHECK_TARGET = "Check that the target has the version, the plugins and the files of the source."
-            + " If a file has another path there, name it in indexSettings, or with --standby-setting";
+    static final String CHECK_TARGET = "Check that the target has the version, the plugins and the files of the source,"
+            + " and check its own settings (indexSettings, or --standby-setting), which can name another path for a file";
 
     /** Each has an even chance, at most, of hiding another function for routing. */
     private static final int ROUTINGS_CHECKED = 12;

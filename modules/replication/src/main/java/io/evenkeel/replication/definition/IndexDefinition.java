@@ -15,6 +15,7 @@ import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the settings and the mapping of one copy current. Thread-safe. */
@@ -90,8 +91,11 @@ public final class IndexDefinition {
                 change(copy, "mapping", mapping.get());
                 actual = clusters.target().readDefinition(copy);
             }
-            followed = new Followed(source.version(), copy.version(), format(wanted, source, copy),
-                    describeDifferences(wanted, actual), ClusterMetadata.findPipelines(wanted.tree()).toList(),
+            var differences = Stream.concat(describeDifferences(wanted, actual).stream(),
+                    original.findUnexpected(clusters.source().ownSettings().find(List.of(source.name()))).stream())
+                    .toList();
+            followed = new Followed(source.version(), copy.version(), format(wanted, source, copy), differences,
+                    ClusterMetadata.findPipelines(wanted.tree()).toList(),
                     !wanted.changesForClosed(actual).equals(wanted.changesFor(actual)));
         }
         return requireNonNull(followed).format();
@@ -140,9 +144,11 @@ public final class IndexDefinition {
             throw FailureCode.STATIC_SETTING_CHANGED.exception("the copy must be closed to change a static setting");
         }
         if (answer.status() == 400) {
-            throw FailureCode.DEFINITION_CONFLICT
-                    .exception("the target cannot change the " + part + " of the copy in place: " + answer.error()
-                            + ". Change the copy as you have changed the source, and replication continues");
+            throw FailureCode.DEFINITION_CONFLICT.exception("the target cannot change the " + part
+                    + " of the copy in place: " + answer.error()
+                    + (part.equals("mapping")
+                            ? ". Change the copy as you have changed the source, or resync the index with --refill"
+                            : ". Check the own settings of the target, or change the copy as you have changed the source"));
         }
         answer.orThrow();
     }

@@ -1,5 +1,7 @@
 package io.evenkeel.replication.rules;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -52,14 +54,29 @@ public record Definition(JsonNode tree, JsonNode mapping, Set<String> own) {
         var inSource = settings();
         var inCopy = copy == null ? Map.<String, JsonNode>of() : copy.settings();
         var changes = new HashMap<String, @Nullable JsonNode>();
-        // A filter cannot do without its file. If the path of the source is wrong for the target, the target says so.
         ofSource.keySet()
                 .stream()
-                .filter(name -> !IndexSettings.isAnalysis(name) || inCopy.containsKey(name))
+                .filter(name -> !IndexSettings.isAnalysis(name))
                 .forEach(name -> changes.put(name, inCopy.get(name)));
         ofTarget.forEach((name, value) -> changes.put(name, TextNode.valueOf(value)));
         changes.keySet().removeIf(name -> IndexSettings.isAnalysis(name) && !inSource.containsKey(name));
         return new Definition(IndexSettings.with(tree, changes), mapping, Set.copyOf(ofTarget.keySet()));
+    }
+
+    /**
+     * Names the parts of analyzers in which this index has another value than its cluster should have. Its copy then
+     * has an outdated file.
+     */
+    public List<String> findUnexpected(Map<String, String> own) {
+        var settings = settings();
+        return own.keySet()
+                .stream()
+                .filter(name -> IndexSettings.isAnalysis(name) && settings.containsKey(name))
+                .filter(name -> !requireNonNull(settings.get(name)).asText().equals(own.get(name)))
+                .map(name -> name + " is " + requireNonNull(settings.get(name)).asText()
+                        + " in the source, but its own setting names " + own.get(name)
+                        + ". If the source has a new file, name the new paths of both clusters")
+                .toList();
     }
 
     /** By their names below {@code index}, such as {@code sort.field}. */

@@ -135,7 +135,8 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
     private static Step create(IndexMetadata original, @Nullable IndexMetadata occupant) {
         return original.isOpen()
                 ? new Step.Create(original, occupant)
-                : new Step.Wait(FailureCode.INDEX_CLOSED.because("it is closed in the source"));
+                : new Step.Wait(FailureCode.INDEX_CLOSED.because(
+                        "it is closed in the source, and has never been copied, which blocks a failover. Open it until it is copied, or exclude it"));
     }
 
     private Step follow(IndexMetadata original, @Nullable IndexMetadata copy) {

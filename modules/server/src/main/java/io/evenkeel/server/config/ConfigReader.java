@@ -195,10 +195,18 @@ final class ConfigReader {
     private static OwnSettings indexSettings(Section cluster) {
         var entries = new ArrayList<OwnSettings.Entry>();
         var patterns = cluster.section("indexSettings");
-        for (String pattern : cluster.sectionMap("indexSettings").keySet()) {
-            patterns.textMap(pattern)
-                    .forEach((name, value) -> entries.addAll(checked(patterns.section(pattern), name, value,
-                            text -> List.of(new OwnSettings.Entry(pattern, name, text)), List.of())));
+        for (String pattern : patterns.keys()) {
+            var settings = patterns.section(pattern);
+            for (String name : settings.keys()) {
+                if (settings.isMapping(name)) {
+                    settings.complain(name,
+                            "must be a single value. Write a nested name with dots, as in analysis.filter.synonyms.synonyms_path");
+                    settings.acceptAllKeys();
+                } else {
+                    entries.addAll(checked(settings, name, settings.text(name, ""),
+                            text -> List.of(new OwnSettings.Entry(pattern, name, text)), List.of()));
+                }
+            }
         }
         return new OwnSettings(entries);
     }
@@ -300,6 +308,9 @@ final class ConfigReader {
         if (primary.equals(standby)) {
             section.complain("standby", "must not be the same cluster as primary");
         }
+        indexSettingsOf(primary, clusters).findMismatch(indexSettingsOf(standby, clusters))
+                .ifPresent(mismatch -> section.complain("standby",
+                        "the indexSettings of both clusters do not fit: " + mismatch));
         var dns = section.section("dns");
         String resolver = dns.textOrNull("resolver");
         if (resolver != null && !resolver.matches("[A-Za-z0-9.-]+:[0-9]{1,5}")) {
@@ -309,6 +320,14 @@ final class ConfigReader {
                 regionOf(standby, clusters).orElse(pipelineRegion), pipelineRegion);
         return new Service(id, primary, standby, new DnsReader(dns, primary, standby).read(placement),
                 dns.textOrNull("role"), resolver, indices.read(section, id, primary, standby), placement);
+    }
+
+    private static OwnSettings indexSettingsOf(ClusterId id, List<Cluster> clusters) {
+        return clusters.stream()
+                .filter(each -> each.id().equals(id))
+                .findFirst()
+                .map(Cluster::indexSettings)
+                .orElse(OwnSettings.NONE);
     }
 
     /** Empty for a cluster in the Region of {@code run}. */

@@ -114,7 +114,7 @@ final class IndicesReader {
         if (!Stream.concat(Stream.of(pattern.inclusion()), pattern.exclusions().stream())
                 .allMatch(part -> part.matches("(?![.]+$)[a-z0-9.][a-z0-9._*-]*"))) {
             entry.complain("name",
-                    "must be a name or a pattern, such as orders, logs-* or, with an exclusion, 'shop-*,-shop-tmp-*'; was '"
+                    "must be a name or a pattern, such as orders, logs-* or, with an exclusion, 'shop-*,-shop-tmp-*'. Give each its own entry; was '"
                             + name + "'");
         } else if (!pattern.exclusions().isEmpty() && !(isReplicated && pattern.inclusion().contains("*"))) {
             entry.complain("name", "may have exclusions only after a pattern with filledBy: replication, as in"

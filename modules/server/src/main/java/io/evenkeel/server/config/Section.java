@@ -254,6 +254,11 @@ final class Section {
         return map;
     }
 
+    /** In the order of the file. */
+    List<String> keys() {
+        return List.copyOf(values.keySet());
+    }
+
     boolean isMapping(String key) {
         return values.get(key) instanceof MappingNode;
     }

@@ -220,7 +220,9 @@ final class WritesConfigTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             {'*': {number_of_shards: 3}}         | number_of_shards cannot be set per cluster
             {'*': {translog.durability: async}}  | cannot be set per cluster
-            {'*': {refresh_interval: ''}}        | needs a name and a value
+            {'*': {refresh_interval: 30}}        | a time with its unit
+            {'*': {replicas: 0}}                 | replicas cannot be set per cluster
+            {'*': {refresh_interval: ''}}         | needs a name and a value
             {'a,b': {refresh_interval: 1s}}      | one name or pattern
             {'*': {analysis: {filter: x}}}       | must be a single value
             {number_of_replicas: 0}              | must be a mapping""")
