@@ -83,7 +83,11 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
                 copied.add(name);
             }
         }
-        var templates = new TemplateCopy(clusters, rules.selection()).copy(copied, true);
+        boolean hasSourceLostData = entries.values()
+                .stream()
+                .map(Entry::failure)
+                .anyMatch(failure -> failure != null && failure.code().isLossOfSource());
+        var templates = new TemplateCopy(clusters, rules.selection()).copy(copied, hasSourceLostData, true);
         var excluded = new Selection(rules.selection().patterns(), Set.of()).findNames(rules.source());
         excluded.removeAll(rules.names());
         return new Plan(List.copyOf(entries.values()), List.copyOf(excluded), templates.copied(), templates.deleted(),

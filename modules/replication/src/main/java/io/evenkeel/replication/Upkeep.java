@@ -73,12 +73,12 @@ final class Upkeep {
         blockedAliases = decisions.stream().flatMap(each -> describeBlocked(each, aliases, statuses).stream()).toList();
         boolean isDone = moveAliases(rules, decisions);
         // While the source has lost data, or cannot read some, an operator may need the retired copies.
-        boolean mayExpire = settings.permit().allowsExpiry() && isSourceWhole
-                && statuses.values()
-                        .stream()
-                        .map(IndexStatus::failure)
-                        .noneMatch(failure -> failure != null && failure.code().isLossOfSource());
-        isDone &= copyAndExpireIfDue(rules, aliases, mayExpire, isUrgent && isDone);
+        boolean hasSourceLostData = statuses.values()
+                .stream()
+                .map(IndexStatus::failure)
+                .anyMatch(failure -> failure != null && failure.code().isLossOfSource());
+        boolean mayExpire = settings.permit().allowsExpiry() && isSourceWhole && !hasSourceLostData;
+        isDone &= copyAndExpireIfDue(rules, aliases, hasSourceLostData, mayExpire, isUrgent && isDone);
         if (isDone || problems().isEmpty()) {
             givesUp = Deadline.after(IndexWorker.PATIENCE);
         }
@@ -117,21 +117,23 @@ final class Upkeep {
         return state.equals(aliasesDoneFor);
     }
 
-    private boolean copyAndExpireIfDue(IndexRules rules, AliasRules aliases, boolean mayExpire, boolean isUrgent) {
+    private boolean copyAndExpireIfDue(IndexRules rules, AliasRules aliases, boolean hasSourceLostData,
+            boolean mayExpire, boolean isUrgent) {
         var caughtUp = aliases.steps().keySet().stream().filter(aliases.isReady()).collect(Collectors.toSet());
         var state = List.of(rules.source().stateUuid(), rules.target().stateUuid(), caughtUp, mayExpire);
         if (due.hasPassed() || (!state.equals(restDoneFor) && (isUrgent || notBefore.hasPassed()))) {
             otherProblems = List.of();
             restDoneFor = state;
             try {
-                copyTemplates(rules, aliases.steps());
+                copyTemplates(rules, aliases.steps(), hasSourceLostData);
             } catch (ClusterException failed) {
                 noteFailure("failed to copy templates: ", failed);
             }
             try {
                 var retired = new RetiredCopies(clusters, rules, settings.retention(), events);
                 if (mayExpire) {
-                    retired.expire(caughtUp::contains);
+                    retired.expire(caughtUp::contains,
+                            (copy, failed) -> noteFailure("failed to expire " + copy + ": ", failed));
                 }
                 capacity = retired.checkCapacity();
             } catch (ClusterException failed) {
@@ -151,7 +153,8 @@ final class Upkeep {
         }
     }
 
-    private void copyTemplates(IndexRules rules, Map<String, Step> steps) throws ClusterException {
+    private void copyTemplates(IndexRules rules, Map<String, Step> steps, boolean hasSourceLostData)
+            throws ClusterException {
         var followed = steps.keySet()
                 .stream()
                 .filter(name -> steps.get(name) instanceof Step.Follow || steps.get(name) instanceof Step.Close)
@@ -160,7 +163,7 @@ final class Upkeep {
                 name -> steps.containsKey(name) && !(steps.get(name) instanceof Step.Create),
                 clusters.clock().instant());
         var templates = new TemplateCopy(clusters, rules.selection());
-        var result = templates.copy(followed, false);
+        var result = templates.copy(followed, hasSourceLostData, false);
         result.copied().forEach(path -> events.accept(path + ": copied"));
         result.deleted().forEach(path -> events.accept(path + ": deleted, as in the source"));
         currentPipelines = result.current();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.client.Answer;
+import io.evenkeel.elasticsearch.definition.IndexSettings;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Closure;
@@ -13,6 +14,7 @@ import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Step;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -58,6 +60,9 @@ public final class Closing {
             throw FailureCode.INDEX_CLOSED.exception("it is closed in the source, and " + missing.get()
                     + ". Open it there until the copy has caught up");
         }
+        if (copy.isOpen()) {
+            requireMayOpen(copy);
+        }
         var closure = Closure.withSource(copy, clusters.clock().instant());
         clusters.store()
                 .update(registry -> registry.findClosure(copy).isPresent()
@@ -81,20 +86,25 @@ public final class Closing {
      * @param isIdle whether this process has no write to the copy in flight
      * @throws ClusterException if the copy still has its old settings
      */
-    public void changeSettings(IndexMetadata source, IndexMetadata copy, BooleanSupplier isIdle)
+    public void changeSettings(IndexMetadata source, IndexMetadata polled, BooleanSupplier isIdle)
             throws ClusterException, InterruptedException {
+        // The caller may just have changed the mapping.
+        var copy = clusters.target().reread(polled);
+
         var actual = clusters.target().readDefinition(copy);
         var wanted = clusters.forCopy(copy.name(), IndexDefinition.readCopyable(clusters.source(), source), actual);
-        var changes = wanted.changesForClosed(actual);
-        if (changes.isEmpty()) {
+        if (wanted.changesForClosed(actual).isEmpty()) {
             return;
         }
+        wanted = keepWhatTheMappingNeeds(wanted, actual);
+        var changes = wanted.changesForClosed(actual);
         if (failed != null && failed.changes().equals(changes) && !failed.retry().hasPassed()) {
             throw failed.failure().exception();
         }
         String need = "the copy must be closed to change " + describe(changes);
         requirePermit(need);
-        requireReopenable(actual, new Definition(wanted.tree(), actual.mapping(), wanted.own()), need);
+        requireReopenable(actual, wanted, need);
+        requireMayOpen(copy);
         try (var withdrawal = permit.withdrawFallback(copy.name())) {
             awaitUnused(withdrawal, isIdle, need);
             requireUnchanged(source, copy);
@@ -107,6 +117,30 @@ public final class Closing {
             }
         }
         events.accept(copy.name() + ": closed, changed " + describe(changes) + ", and opened");
+    }
+
+    /**
+     * Returns the next settings of the copy, with its current mapping. That mapping may still use an analyzer that the
+     * source has removed. The new settings then come first, the mapping follows, and a second close removes the rest.
+     */
+    private Definition keepWhatTheMappingNeeds(Definition wanted, Definition actual) throws ClusterException {
+        var templates = new TemporaryTemplates(clusters.target());
+        var next = new Definition(wanted.tree(), actual.mapping(), wanted.own());
+        var leftovers = new HashMap<String, @Nullable JsonNode>(actual.settings());
+        leftovers.keySet().removeIf(name -> IndexSettings.isReset(name) || wanted.settings().containsKey(name));
+        var both = new Definition(IndexSettings.with(wanted.tree(), leftovers), actual.mapping(), wanted.own());
+        return !both.changesForClosed(actual).isEmpty() && templates.findError(next).isPresent()
+                && templates.findError(wanted).isEmpty() ? both : next;
+    }
+
+    /** Opening an open index changes nothing, but fails without the privilege. */
+    private void requireMayOpen(IndexMetadata copy) throws ClusterException {
+        if (clusters.store().readRegistry().findClosure(copy).isEmpty()) {
+            clusters.target()
+                    .client()
+                    .send("POST", Cluster.path(copy.name()) + "/_open?wait_for_active_shards=0&timeout=20s", "")
+                    .orThrow();
+        }
     }
 
     private void requirePermit(String need) throws ClusterException {

@@ -145,10 +145,10 @@ public final class IndexDefinition {
         }
         if (answer.status() == 400) {
             throw FailureCode.DEFINITION_CONFLICT.exception("the target cannot change the " + part
-                    + " of the copy in place: " + answer.error()
+                    + " of the copy in place: " + answer.error() + ". Change the copy as you have changed the source"
                     + (part.equals("mapping")
-                            ? ". Change the copy as you have changed the source, or resync the index with --refill"
-                            : ". Check the own settings of the target, or change the copy as you have changed the source"));
+                            ? ", or resync the index with --refill"
+                            : ". If the value is from indexSettings or --standby-setting, correct it there"));
         }
         answer.orThrow();
     }

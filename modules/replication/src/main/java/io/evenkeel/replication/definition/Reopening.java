@@ -31,8 +31,8 @@ public final class Reopening {
     /** How often a long-running process should call {@link #finishAbandoned}. */
     public static final Duration INTERVAL = Duration.ofSeconds(2);
 
-    /** A running process usually ends its own temporary close within this time. */
-    private static final Duration ABANDONED_AFTER = Duration.ofSeconds(5);
+    /** Longer than a close may take. Otherwise each attempt in a slow cluster would be ended before its change. */
+    private static final Duration ABANDONED_AFTER = Duration.ofSeconds(30);
 
     /** The primaries only have to open their files. After this time, the next attempt continues to wait. */
     private static final Duration STARTED_WITHIN = Duration.ofMinutes(1);

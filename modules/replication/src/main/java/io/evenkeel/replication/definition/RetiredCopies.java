@@ -7,11 +7,14 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Expiry;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.RetiredCopy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +35,10 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
      * Also forgets the copies that an operator has deleted.
      *
      * @param isCaughtUp by the name of an index
+     * @param failures gets each copy that it fails to expire. The others expire nevertheless
      */
-    public void expire(Predicate<String> isCaughtUp) throws ClusterException {
+    public void expire(Predicate<String> isCaughtUp, BiConsumer<String, ClusterException> failures)
+            throws ClusterException {
         for (var copy : rules.registry().retired()) {
             if (rules.target().find(copy.name(), copy.uuid()) != null) {
                 continue;
@@ -41,7 +46,14 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
             if (!rules.target().indices().containsKey(copy.keptAs())) {
                 clusters.store().update(registry -> registry.forget(copy));
             } else if (rules.selection().covers(copy)) {
-                expire(copy, isCaughtUp);
+                try {
+                    expire(copy, isCaughtUp);
+                } catch (ClusterException failed) {
+                    if (Failure.of(failed).effect() == FailureCode.Effect.RETRY) {
+                        throw failed;
+                    }
+                    failures.accept(copy.keptAs(), failed);
+                }
             }
         }
     }

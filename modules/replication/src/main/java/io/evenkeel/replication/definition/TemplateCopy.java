@@ -71,13 +71,18 @@ public final class TemplateCopy {
         target = clusters.target().readTemplates();
     }
 
-    /** @param indices those that have a copy. Without any, the URLs may be swapped, so it copies nothing */
-    public Result copy(Collection<String> indices, boolean isDryRun) throws ClusterException {
+    /**
+     * @param indices those that have a copy. Without any, the URLs may be swapped, so it copies nothing
+     * @param hasSourceLostData whether it was restored or replaced. The target may then have the only copy of a
+     *     template
+     */
+    public Result copy(Collection<String> indices, boolean hasSourceLostData, boolean isDryRun)
+            throws ClusterException {
         if (indices.isEmpty()) {
             return result;
         }
         // First, because the target refuses a new template that has the patterns and the priority of an old one.
-        deleteOrphans(target.listTemplates(), isDryRun);
+        deleteOrphans(target.listTemplates().filter(_ -> !hasSourceLostData), isDryRun);
         // The patterns and the templates inside them stand for future indices.
         var applied = Stream.concat(indices.stream(), selection.patterns().stream()).flatMap(source::findTemplates);
         var templates = Stream.concat(applied, source.listTemplates().filter(path -> isInside(source, path)))
@@ -105,7 +110,7 @@ public final class TemplateCopy {
         templates.stream().filter(path -> !paths.contains(path)).forEach(path -> reportOutside(path, paths));
         var remaining = target.listTemplates().filter(path -> !result.deleted().contains(path));
         var used = target.withDependencies(remaining);
-        deleteOrphans(target.listComponents().filter(path -> !used.contains(path)), isDryRun);
+        deleteOrphans(target.listComponents().filter(path -> !hasSourceLostData && !used.contains(path)), isDryRun);
         return result;
     }
 
@@ -291,10 +296,12 @@ public final class TemplateCopy {
         return wanted;
     }
 
-    /** An index can have several templates, so an own setting only replaces a value that this one has. */
+    /** An index can have several templates, so an own setting only applies if this one has it in either cluster. */
     private Map<String, String> findOwnOfTarget(String path) {
         var own = clusters.target().ownSettings().find(source.findScope(path));
-        own.keySet().retainAll(content(source.find(path)).settings().keySet());
+        own.keySet()
+                .removeIf(name -> Stream.of(source, target)
+                        .noneMatch(cluster -> content(cluster.find(path)).settings().containsKey(name)));
         return own;
     }
 

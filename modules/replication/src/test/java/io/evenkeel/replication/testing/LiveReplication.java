@@ -5,13 +5,17 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
-import io.evenkeel.testkit.elasticsearch.NodeLogin;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.definition.Permit;
+import io.evenkeel.replication.rules.Selection;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** A {@link Replicator} in the process of the test, with short waits. It logs in as the superuser. */
@@ -25,11 +29,16 @@ public final class LiveReplication implements AutoCloseable {
 
     /** Starts to replicate between the current URLs of the shop. */
     public LiveReplication(Shop shop, String pattern) {
+        this(shop, pattern, false);
+    }
+
+    public LiveReplication(Shop shop, String pattern, boolean allowsClose) {
         source = ReplicatorMain.connect(shop.source, NodeLogin.HEADER, "the source");
         target = ReplicatorMain.connect(shop.target, NodeLogin.HEADER, "the target");
         replicator = new Replicator(new Cluster(source), new Cluster(target),
-                ReplicatorMain.settings(List.of(shop.expand(pattern)), List.of()), InstantSource.system(),
-                System.out::println);
+                new Replicator.Settings(new Selection(List.of(shop.expand(pattern)), Set.of()), List.of(), 4, Map.of(),
+                        new Permit.ByHand(allowsClose)),
+                InstantSource.system(), System.out::println);
         try {
             replicator.start();
         } catch (ClusterException failed) {
