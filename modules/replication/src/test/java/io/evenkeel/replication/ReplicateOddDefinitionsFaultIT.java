@@ -141,7 +141,7 @@ final class ReplicateOddDefinitionsFaultIT extends ShopFixture {
     }
 
     @Test
-    void aTemplateThatTheSourceHasDeletedIsReportedWhileItHidesTheCurrentOne() {
+    void aTemplateThatTheSourceHasDeletedNoLongerHidesTheCurrentOne() {
         shop.call(PRIMARY, "PUT", "/_index_template/@-old", """
                 {'index_patterns': ['@*'], 'priority': 9, 'template': {'mappings': {'dynamic': false}}}""");
         shop.write("@", IntStream.of(1), 1);
@@ -149,7 +149,9 @@ final class ReplicateOddDefinitionsFaultIT extends ShopFixture {
         shop.call(PRIMARY, "DELETE", "/_index_template/@-old", "");
         shop.call(PRIMARY, "PUT", "/_index_template/@-new", "{'index_patterns': ['@*'], 'priority': 1}");
 
-        assertThat(settle("@*").warnings()).singleElement().asString().contains(shop.name + "-old");
+        assertThat(settle("@*").warnings()).isEmpty();
+        assertThat(shop.get(STANDBY, "/_index_template/@*").findValuesAsText("name"))
+                .containsExactly(shop.name + "-new");
     }
 
     /** opensearch-project/opensearch-catalog#37: two templates for the same indices must not share a priority. */

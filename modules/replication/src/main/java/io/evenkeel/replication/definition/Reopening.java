@@ -62,7 +62,8 @@ public final class Reopening {
      * Ends the temporary closes that no other process is ending. The first call ends all of them. Ending one too early
      * does no harm: the process that has begun it tries again.
      *
-     * @param isUrgent whether applications use this cluster, so that it must not wait for another process
+     * @param isUrgent whether applications use this cluster or may soon need it, so that it must not wait for another
+     *     process
      */
     public void finishAbandoned(boolean isUrgent) throws ClusterException, InterruptedException {
         var closures = new TreeMap<>(store.readRegistry().closures());
