@@ -18,6 +18,7 @@
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-client</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-drills</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-embedded</artifactId></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-replication</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-server</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-cli</artifactId></dependency>
     <dependency>

@@ -52,7 +52,8 @@ class Domain(BaseHTTPRequestHandler):
             return 401, {"Message": "Your request: '/_cluster/settings' payload is not allowed."}
         node = http.client.HTTPConnection(urlsplit(NODE).netloc)
         try:
-            node.request(self.command, self.path, body, {"Content-Type": "application/json"})
+            encoding = {name: value for name, value in self.headers.items() if name.lower() == "content-encoding"}
+            node.request(self.command, self.path, body, {"Content-Type": "application/json", **encoding})
             response = node.getresponse()
             content = response.read()
         except (OSError, http.client.HTTPException):

@@ -7,35 +7,28 @@ import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
+import io.evenkeel.replication.cluster.Parallel;
 import io.evenkeel.replication.cluster.Primary;
 import io.evenkeel.replication.definition.Closing;
 import io.evenkeel.replication.definition.IndexDefinition;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
-import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Step;
 import io.evenkeel.replication.shard.ShardCopy;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the shards of one index and its copy. One thread may {@linkplain #check check} while another one searches for
- * deletes.
+ * Follows the shards of one index and its copy. The thread of the {@link Replicator} starts the work, which runs in the
+ * background.
  *
  * <p>
  * The shards are copied independently. But a changed history or a foreign write in one of them is a reason to distrust
@@ -47,6 +40,9 @@ final class IndexCopy {
     /** The pause between two attempts to remove a static setting that the source no longer has. */
     private static final Duration CLEAN_UP_EVERY = Duration.ofSeconds(30);
 
+    /** The active primaries of both indices, by the number of the shard. */
+    private record Primaries(Map<Integer, ShardStats> inSource, Map<Integer, ShardStats> inTarget) {}
+
     private final Clusters clusters;
     private final String uuid;
     private final IndexDefinition definition;
@@ -56,17 +52,20 @@ final class IndexCopy {
     private volatile long refreshedWrites;
     private volatile boolean needsRefresh;
 
+    /** From the last poll. */
+    private volatile Primaries polled = new Primaries(Map.of(), Map.of());
+
     private volatile boolean isChangingSettings;
     private volatile Deadline nextCleanUp = Deadline.after(Duration.ZERO);
 
-    IndexCopy(Clusters clusters, IndexMetadata copy, Closing closing, Executor threads) {
+    IndexCopy(Clusters clusters, IndexMetadata copy, Closing closing, Duration pollInterval, Executor threads) {
         this.clusters = clusters;
         this.closing = closing;
         uuid = copy.uuid();
         definition = new IndexDefinition(clusters);
         shards = IntStream.range(0, copy.shards())
                 .mapToObj(number -> new ShardWorker(clusters, new ShardCopy(clusters, definition, copy, number), number,
-                        threads))
+                        pollInterval, threads))
                 .toList();
     }
 
@@ -83,6 +82,7 @@ final class IndexCopy {
      * @param at a time before the statistics were read
      */
     void observe(Map<Integer, ShardStats> source, Map<Integer, ShardStats> target, Instant at) {
+        polled = new Primaries(source, target);
         shards.forEach(shard -> shard.observe(source.get(shard.number()), target.get(shard.number()), at));
         // An application refreshes an index without a refresh interval when it needs to, but only in the source.
         needsRefresh = !definition.refreshesItself() && target.size() == shards.size()
@@ -98,25 +98,32 @@ final class IndexCopy {
         return shards.stream().anyMatch(ShardWorker::isRunning);
     }
 
+    boolean isSearching() {
+        return shards.stream().anyMatch(ShardWorker::isSearching);
+    }
+
     boolean needsCheck(Step.Follow step) {
         return needsRefresh || needsCleanUp() || !definition.isCurrent(step.source(), step.target())
                 || shards.stream().anyMatch(shard -> shard.needsCheck(step.source()));
     }
 
     /**
-     * Checks the idle shards, updates the definition of the copy, and starts the shards that have something to copy.
-     *
-     * @param isNotSearching whether no search for deletes is running
+     * Returns the work that checks the idle shards, updates the definition of the copy, and starts the shards that have
+     * something to copy. It belongs to the poll that has chosen this step.
      */
-    void check(Step.Follow step, BooleanSupplier isNotSearching) throws ClusterException, InterruptedException {
+    Limits.Work check(Step.Follow step) {
+        var round = new Round(step.source(), step.target(), polled);
+        return () -> check(round);
+    }
+
+    private void check(Round ofPoll) throws ClusterException, InterruptedException {
         var idle = shards.stream().filter(shard -> !shard.isRunning()).toList();
-        var round = new Round(clusters.source().reread(step.source()), clusters.target().reread(step.target()));
-        round.verify(idle.stream().filter(shard -> shard.needsCheck(round.original, round.stats(shard))).toList());
+        var round = ofPoll.isRoutine(idle) ? ofPoll : ofPoll.rereadAndVerify(idle);
         requireNotStopped();
-        if (followDefinition(round, () -> !isCopying() && isNotSearching.getAsBoolean())) {
+        if (followDefinition(round)) {
             return;
         }
-        clusters.limits().runBatch(() -> {
+        clusters.limits().run(Limits.Lane.FOLLOW, () -> {
             round.start(idle);
             if (needsRefresh && clusters.target().refreshIfWhole(round.copy, round.inTarget)) {
                 refreshedWrites = countWrites(round.inTarget);
@@ -125,25 +132,27 @@ final class IndexCopy {
     }
 
     /** Returns whether it may have closed the copy for a moment, which makes the statistics of this round outdated. */
-    private boolean followDefinition(Round round, BooleanSupplier isIdle)
-            throws ClusterException, InterruptedException {
+    private boolean followDefinition(Round round) throws ClusterException, InterruptedException {
         try {
-            clusters.limits().runBatch(() -> {
+            clusters.limits().run(Limits.Lane.FOLLOW, () -> {
                 var _ = definition.follow(round.original, round.copy);
             });
         } catch (ClusterException failed) {
             if (Failure.of(failed).code() != FailureCode.STATIC_SETTING_CHANGED) {
                 throw failed;
             }
-            changeSettings(round, isIdle);
+            changeSettings(round);
             return true;
         }
         if (!needsCleanUp()) {
             return false;
         }
         // If this fails, documents are still copied, and the setting is reported as a difference.
-        boolean isDone = attempt(() -> changeSettings(round, isIdle)).isEmpty();
-        nextCleanUp = Deadline.after(isDone ? Duration.ZERO : CLEAN_UP_EVERY);
+        try {
+            changeSettings(round);
+        } catch (ClusterException _) {
+            nextCleanUp = Deadline.after(CLEAN_UP_EVERY);
+        }
         return true;
     }
 
@@ -151,10 +160,10 @@ final class IndexCopy {
         return definition.hasLeftovers() && nextCleanUp.hasPassed();
     }
 
-    private void changeSettings(Round round, BooleanSupplier isIdle) throws ClusterException, InterruptedException {
+    private void changeSettings(Round round) throws ClusterException, InterruptedException {
         isChangingSettings = true;
         try {
-            closing.changeSettings(round.original, round.copy, isIdle);
+            closing.changeSettings(round.original, round.copy, () -> !isCopying() && !isSearching());
         } finally {
             isChangingSettings = false;
         }
@@ -168,11 +177,30 @@ final class IndexCopy {
         private final Map<Integer, ShardStats> inSource;
         private final Map<Integer, ShardStats> inTarget;
 
-        Round(IndexMetadata original, IndexMetadata copy) throws ClusterException {
+        Round(IndexMetadata original, IndexMetadata copy, Primaries primaries) {
             this.original = original;
             this.copy = copy;
-            inSource = clusters.source().readActive(original);
-            inTarget = clusters.target().readActive(copy);
+            inSource = primaries.inSource();
+            inTarget = primaries.inTarget();
+        }
+
+        /**
+         * Whether only new writes have happened, so that the shards can start without a further request. Each write to
+         * the target is still conditional on the stored position.
+         */
+        boolean isRoutine(List<ShardWorker> idle) {
+            return definition.isCurrent(original, copy)
+                    && idle.stream().noneMatch(shard -> shard.isUnexplained(original, stats(shard)));
+        }
+
+        /** The statistics of a poll can be older than the last batch of a shard. */
+        Round rereadAndVerify(List<ShardWorker> idle) throws ClusterException, InterruptedException {
+            var source = clusters.source().reread(original);
+            var target = clusters.target().reread(copy);
+            var round = new Round(source, target,
+                    new Primaries(clusters.source().readActive(source), clusters.target().readActive(target)));
+            round.verify(idle.stream().filter(shard -> shard.needsCheck(source, round.stats(shard))).toList());
+            return round;
         }
 
         /** Null if the shard has no active primary in one of the clusters. */
@@ -190,9 +218,12 @@ final class IndexCopy {
             return new Primary(clusters.target(), copy, shard.number(), requireNonNull(stats(shard)).target());
         }
 
-        void verify(List<ShardWorker> due) throws ClusterException, InterruptedException {
+        private void verify(List<ShardWorker> due) throws ClusterException, InterruptedException {
             try {
-                inParallel(due.stream().<Limits.Work>map(shard -> () -> verify(shard)).toList());
+                Parallel.run(due
+                        .stream().<Limits
+                                .Work>map(shard -> () -> clusters.limits().run(Limits.Lane.FOLLOW, () -> verify(shard)))
+                        .toList());
             } catch (ClusterException failed) {
                 if (Failure.of(failed).code() == FailureCode.TAKEN_OVER) {
                     var _ = definition.follow(original, copy);
@@ -222,64 +253,34 @@ final class IndexCopy {
         }
     }
 
-    private void inParallel(List<Limits.Work> batches) throws ClusterException, InterruptedException {
-        var tasks = batches.stream()
-                .<Callable<Optional<ClusterException>>>map(
-                        batch -> () -> attempt(() -> clusters.limits().runBatch(batch)))
-                .toList();
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var failures = new ArrayList<ClusterException>();
-            for (var task : threads.invokeAll(tasks)) {
-                task.get().ifPresent(failures::add);
-            }
-            throwWorst(failures);
-        } catch (ExecutionException bug) {
-            throw new IllegalStateException("failed to check a shard", bug);
+    /** Starts the searches for deletes that are due. Each shard has its own. */
+    void startSearches(Step.Follow step) {
+        if (!isChangingSettings && findStop().isEmpty()) {
+            var refresh = new SharedRefresh(step.target());
+            shards.forEach(shard -> shard.startSearch(step, () -> {
+                requireNotStopped();
+                refresh.run(shard.number());
+            }));
         }
     }
 
-    private static Optional<ClusterException> attempt(Limits.Work work) throws InterruptedException {
-        try {
-            work.run();
-            return Optional.empty();
-        } catch (ClusterException failed) {
-            return Optional.of(failed);
+    /** Refreshes the copy once for all searches that one poll has started. */
+    private final class SharedRefresh {
+
+        private final IndexMetadata copy;
+        private boolean isDone;
+
+        SharedRefresh(IndexMetadata copy) {
+            this.copy = copy;
         }
-    }
 
-    /** Of several failures, it throws the one that most needs an operator. */
-    private static void throwWorst(List<ClusterException> failures) throws ClusterException {
-        if (!failures.isEmpty()) {
-            throw Collections.max(failures, Comparator.comparing(failed -> Failure.of(failed).effect()));
-        }
-    }
-
-    boolean needsSearchForDeletes() {
-        return !isChangingSettings && findStop().isEmpty()
-                && shards.stream().anyMatch(ShardWorker::needsSearchForDeletes);
-    }
-
-    /** Searches the shards one after the other. A failure of one does not skip the others. */
-    void searchForDeletes(Step.Follow step) throws ClusterException, InterruptedException {
-        clusters.limits().runSearch(() -> {
-            var due = new LinkedHashMap<ShardWorker, Position>();
-            shards.stream()
-                    .filter(ShardWorker::needsSearchForDeletes)
-                    .forEach(shard -> due.put(shard, shard.copy().position().orElseThrow()));
+        synchronized void run(int shard) throws ClusterException {
             var target = clusters.target();
-            boolean isRefreshed = target.refreshIfWhole(step.target(), target.readActive(step.target()));
-            var failures = new ArrayList<ClusterException>();
-            for (var each : due.entrySet()) {
-                attempt(() -> {
-                    requireNotStopped();
-                    if (!isRefreshed) {
-                        Primary.read(target, step.target(), each.getKey().number()).refresh();
-                    }
-                    each.getKey().copy().searchForDeletes(step.source(), step.target(), each.getValue());
-                }).ifPresent(failures::add);
+            isDone = isDone || target.refreshIfWhole(copy, target.readActive(copy));
+            if (!isDone) {
+                Primary.read(target, copy, shard).refresh();
             }
-            throwWorst(failures);
-        });
+        }
     }
 
     Optional<Failure> findStop() {

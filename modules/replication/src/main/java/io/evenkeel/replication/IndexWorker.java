@@ -19,7 +19,6 @@ import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Carries out the steps for one name in the background. For the thread of the {@link Replicator}. */
 final class IndexWorker {
-
-    private static final Duration SHORTEST_REST = Duration.ofSeconds(1);
-    private static final Duration LONGEST_REST = Duration.ofSeconds(30);
 
     /** A source that is closed only to change a setting keeps its open copy, to which searches can fall back. */
     private static final Duration CLOSE_AFTER = Duration.ofMinutes(1);
@@ -47,7 +43,7 @@ final class IndexWorker {
     private final Consumer<String> events;
     private final Closing closing;
     private final Job main;
-    private final Job deletes;
+
     private volatile boolean mayRefill;
     private @Nullable IndexCopy copy;
     private boolean wasRunning;
@@ -77,9 +73,7 @@ final class IndexWorker {
         aliasesSince = now;
         closing = new Closing(clusters, settings.permit(), events);
         main = new Job(threads, _ -> Duration.ZERO);
-        // At most half of the time, because each search counts whole shards.
-        deletes = new Job(threads,
-                took -> Collections.max(List.of(SHORTEST_REST, Collections.min(List.of(took, LONGEST_REST)))));
+
     }
 
     /** Call it before the catalogs are read. If a step is running then, they may show half of its effect. */
@@ -98,10 +92,9 @@ final class IndexWorker {
         if (step instanceof Step.Follow(var source, var target)) {
             var current = copy;
             if (current == null || !current.uuid().equals(target.uuid())) {
-                current = new IndexCopy(clusters, target, closing, threads);
+                current = new IndexCopy(clusters, target, closing, settings.pace().pollInterval(), threads);
                 copy = current;
                 main.forgetFailures();
-                deletes.forgetFailures();
             }
             if (!source.aliases().equals(aliases)) {
                 aliases = source.aliases();
@@ -178,9 +171,8 @@ final class IndexWorker {
             case Step.Refuse(var failure) -> Optional.of(failure);
             case Step.Stop(var failure) -> Optional.of(failure);
             case Step.Wait(var failure) -> Optional.of(failure);
-            case Step.Follow _ -> findStop().or(main::findFailure)
-                    .or(() -> findCopy(step).flatMap(IndexCopy::findShardFailure))
-                    .or(deletes::findFailure);
+            case Step.Follow _ ->
+                findStop().or(main::findFailure).or(() -> findCopy(step).flatMap(IndexCopy::findShardFailure));
             case Step.Close close -> close.equals(closed)
                     ? Optional.empty()
                     : findCloseBlocker(close).or(main::findFailure)
@@ -258,12 +250,12 @@ final class IndexWorker {
 
     private void change(Limits.Work work) {
         if (!wasRunning && !wasCopying) {
-            main.start(() -> clusters.limits().runBatch(work));
+            main.start(() -> clusters.limits().run(Limits.Lane.FOLLOW, work));
         }
     }
 
     private void close(Step.Close step) {
-        if (!step.equals(closed) && findCloseBlocker(step).isEmpty() && !deletes.isRunning()) {
+        if (!step.equals(closed) && findCloseBlocker(step).isEmpty() && (copy == null || !copy.isSearching())) {
             change(() -> {
                 closing.close(step);
                 closed = step.target().isOpen() ? null : step;
@@ -275,14 +267,10 @@ final class IndexWorker {
         var current = requireNonNull(copy);
         // A stopped index has work too: it reads its positions, until a rewind has replaced them.
         if (current.needsCheck(step)) {
-            main.start(() -> current.check(step, () -> !deletes.isRunning()));
+            main.start(current.check(step));
         } else if (!main.isRunning()) {
             main.forgetFailures();
         }
-        if (current.needsSearchForDeletes()) {
-            deletes.start(() -> current.searchForDeletes(step));
-        } else if (!deletes.isRunning()) {
-            deletes.forgetFailures();
-        }
+        current.startSearches(step);
     }
 }

@@ -11,7 +11,7 @@ import io.evenkeel.replication.cluster.ApiCheck;
 import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
-import io.evenkeel.replication.cluster.Limits;
+import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.definition.Reopening;
 import io.evenkeel.replication.definition.RetiredCopies;
@@ -52,20 +52,22 @@ public final class Replicator implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
 
-    private static final Duration POLL = Duration.ofMillis(400);
-    private static final Duration LONGEST_POLL = Duration.ofSeconds(2);
-    /** With many indices, the polls take a quarter of the time. */
+    private static final Duration RETRY_FIRST_POLL_AFTER = Duration.ofMillis(400);
+    /**
+     * Slow polls, as with many indices, take only a quarter of the time. But they add at most so much to the interval.
+     */
     private static final int POLL_SHARE = 4;
+    private static final Duration LONGEST_EXTENSION = Duration.ofSeconds(1);
     /** Polls that fail for a shorter time are not reported. A new index, for example, has no shard for a moment. */
     private static final Duration BRIEF_FAILURE = Duration.ofSeconds(5);
     private static final Duration STOP_WITHIN = Duration.ofSeconds(4);
 
     /**
      * @param refill patterns of the indices to resync if they are stopped, or if their definition differs
-     * @param parallel see {@link Limits}
+     *
      * @param retention see {@link RetiredCopies}
      */
-    public record Settings(Selection selection, List<String> refill, int parallel, Map<String, Duration> retention,
+    public record Settings(Selection selection, List<String> refill, Pace pace, Map<String, Duration> retention,
             Permit permit) {
 
         /** Whether it runs outside the pipeline, and so must leave out what the pipeline replicates. */
@@ -101,7 +103,7 @@ public final class Replicator implements AutoCloseable {
     public Replicator(Cluster source, Cluster target, Settings settings, InstantSource clock, Consumer<String> events) {
         this.settings = settings;
         this.events = events;
-        clusters = new Clusters(source, target, settings.parallel(), clock);
+        clusters = new Clusters(source, target, settings.pace().parallel(), clock);
         catalogs = new CatalogReader(clusters, settings.selection(), Set.of());
         owners = new OwnerCheck(clusters);
         upkeep = new Upkeep(clusters, settings, events);
@@ -124,7 +126,7 @@ public final class Replicator implements AutoCloseable {
                 poll();
             } catch (ClusterException failed) {
                 if (Failure.of(failed).effect() != Effect.RETRY || patience.hasPassed()
-                        || !waitFor(Deadline.after(POLL))) {
+                        || !waitFor(Deadline.after(RETRY_FIRST_POLL_AFTER))) {
                     throw failed;
                 }
             }
@@ -170,7 +172,8 @@ public final class Replicator implements AutoCloseable {
 
     private void pollUntilClosed() {
         var lastSuccess = Deadline.after(Duration.ZERO);
-        var next = Deadline.after(POLL);
+        var interval = settings.pace().pollInterval();
+        var next = Deadline.after(interval);
         while (waitFor(next)) {
             long began = System.nanoTime();
             try {
@@ -181,8 +184,8 @@ public final class Replicator implements AutoCloseable {
             } catch (RuntimeException bug) {
                 report(Job.logBug(bug), lastSuccess);
             }
-            next = new Deadline(began
-                    + Math.clamp(POLL_SHARE * (System.nanoTime() - began), POLL.toNanos(), LONGEST_POLL.toNanos()));
+            next = new Deadline(began + Math.clamp(POLL_SHARE * (System.nanoTime() - began), interval.toNanos(),
+                    interval.plus(LONGEST_EXTENSION).toNanos()));
         }
     }
 

@@ -10,16 +10,19 @@ import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Freshness;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.Step;
 import io.evenkeel.replication.shard.ShardCopy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies one shard in the background, and tracks its lag. Each shard has its own {@link Job}, so a shard that is lost,
- * slow or failing delays no other one. Thread-safe.
+ * Copies one shard and searches for its deletes in the background, and tracks its lag. Each shard has its own
+ * {@link Job}s, so a shard that is lost, slow or failing delays no other one. Thread-safe.
  */
 final class ShardWorker {
 
@@ -29,6 +32,10 @@ final class ShardWorker {
     /** A new or promoted shard has no active primary for a moment, which is not reported. */
     private static final int POLLS_BEFORE_REPORT = 3;
 
+    /** After a search for deletes that took longer, the next one waits in the lane for long ones. */
+    private static final Duration LONG_SEARCH = Duration.ofSeconds(2);
+    private static final Duration LONGEST_REST = Duration.ofSeconds(30);
+
     /** The primaries of the shard in both clusters. */
     record Stats(ShardStats source, ShardStats target) {}
 
@@ -36,6 +43,7 @@ final class ShardWorker {
     private final int number;
     private final ShardCopy copy;
     private final Job job;
+    private final Job search;
     private final Freshness writes = new Freshness();
     private final Freshness deletes = new Freshness();
     /** From the last poll. Null if a cluster had no active primary. */
@@ -44,14 +52,19 @@ final class ShardWorker {
     private int pollsUnavailable;
     private long sourceWrites;
     private volatile Deadline nextRetry = Deadline.after(Duration.ZERO);
+    private volatile Limits.Lane searchLane = Limits.Lane.SEARCH;
+
     /** The stored position counts only after this process, or another one at work, has checked it. */
     private volatile boolean isVerified;
 
-    ShardWorker(Clusters clusters, ShardCopy copy, int number, Executor threads) {
+    ShardWorker(Clusters clusters, ShardCopy copy, int number, Duration pollInterval, Executor threads) {
         this.clusters = clusters;
         this.copy = copy;
         this.number = number;
         job = new Job(threads, _ -> Duration.ZERO);
+        // A shard is searched at most half of the time.
+        search = new Job(threads,
+                took -> Collections.max(List.of(pollInterval, Collections.min(List.of(took, LONGEST_REST)))));
     }
 
     int number() {
@@ -64,6 +77,10 @@ final class ShardWorker {
 
     boolean isRunning() {
         return job.isRunning();
+    }
+
+    boolean isSearching() {
+        return search.isRunning();
     }
 
     /**
@@ -103,16 +120,22 @@ final class ShardWorker {
         return needsCheck(original, stats);
     }
 
-    /** @param now null if the shard is unavailable. Its position may still hold a stop of the whole index */
+    /** @param now null if the shard is unavailable */
     boolean needsCheck(IndexMetadata original, @Nullable Stats now) {
-        if (job.isRunning()) {
-            return false;
-        }
+        return !job.isRunning() && (isUnexplained(original, now) || (now != null && mayStart(now.source())));
+    }
+
+    /**
+     * Whether anything has happened to the shard except new writes in the source.
+     *
+     * @param now null if the shard is unavailable. Its position may still hold a stop of the whole index
+     */
+    boolean isUnexplained(IndexMetadata original, @Nullable Stats now) {
         if (now == null) {
             return copy.mayBeOutdated() || findStop().isPresent();
         }
         long term = original.primaryTerms().get(number);
-        return copy.mayBeOutdated() || mayStart(now.source())
+        return copy.mayBeOutdated()
                 || copy.position().filter(position -> position.explains(now.source(), term, now.target())).isEmpty();
     }
 
@@ -159,7 +182,26 @@ final class ShardWorker {
         isVerified = true;
     }
 
-    boolean needsSearchForDeletes() {
+    /**
+     * Starts a search for deletes if one is due. Only the thread of the {@link Replicator} calls it.
+     *
+     * @param prepare refreshes the copy of this shard, and throws if the index must not be written any more
+     */
+    void startSearch(Step.Follow step, Limits.Work prepare) {
+        if (needsSearchForDeletes()) {
+            var began = copy.position().orElseThrow();
+            search.start(() -> clusters.limits().run(searchLane, () -> {
+                var slow = Deadline.after(LONG_SEARCH);
+                prepare.run();
+                copy.searchForDeletes(step.source(), step.target(), began);
+                searchLane = slow.hasPassed() ? Limits.Lane.LONG_SEARCH : Limits.Lane.SEARCH;
+            }));
+        } else if (!search.isRunning()) {
+            search.forgetFailures();
+        }
+    }
+
+    private boolean needsSearchForDeletes() {
         var last = stats;
         return isVerified && last != null && copy.needsSearchForDeletes()
                 && last.source().maxSeqNo() - copiedWrites() < MAX_BACKLOG_FOR_DELETES;
@@ -170,7 +212,7 @@ final class ShardWorker {
     }
 
     Optional<Failure> findFailure() {
-        return Optional.ofNullable(unavailable).or(job::findFailure);
+        return Optional.ofNullable(unavailable).or(job::findFailure).or(search::findFailure);
     }
 
     /** How many sequence numbers the source had used when it was last seen. */

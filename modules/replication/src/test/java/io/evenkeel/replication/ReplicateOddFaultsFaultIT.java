@@ -14,6 +14,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.replication.ReplicationStatus.Outcome;
 import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.service.CopyComparison;
 import io.evenkeel.replication.service.ReplicatedService;
 import io.evenkeel.replication.testing.FaultyProxy;
@@ -265,7 +266,7 @@ final class ReplicateOddFaultsFaultIT extends ShopFixture {
                         new ReplicatedService(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY),
                                 Map.of(PRIMARY, new Cluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
                                         new Cluster(replication.connectAsSuperuser(STANDBY))),
-                                Map.of())) {
+                                Map.of(), Pace.DEFAULT)) {
             live.awaitStatus(ReplicationStatus::isSettled);
             var comparison = new CopyComparison(service,
                     () -> Optional.of(new CopyComparison.Running(PRIMARY, live.status())), InstantSource.system());

@@ -45,4 +45,9 @@ public record SigV4Login(String region) implements Login {
             throw new IllegalStateException("sigv4 cannot sign: " + AwsAdapters.text(missing), missing);
         }
     }
+
+    @Override
+    public boolean signs() {
+        return true;
+    }
 }

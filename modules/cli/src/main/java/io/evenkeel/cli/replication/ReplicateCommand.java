@@ -12,6 +12,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.rules.Expiry;
 import io.evenkeel.replication.rules.Failure;
@@ -53,7 +54,6 @@ import picocli.CommandLine.Spec;
                   --keep-deleted 7d --standby-setting number_of_replicas=0""")
 public final class ReplicateCommand implements Callable<Integer> {
 
-    private static final int MAX_PARALLEL = 16;
     private static final Duration SHOWN_EVERY = Duration.ofMillis(200);
 
     /** Time to end the running batches after Ctrl-C. */
@@ -82,9 +82,17 @@ public final class ReplicateCommand implements Callable<Integer> {
             description = "resync this index if it is stopped or its definition differs. The target keeps what it has as a hidden index")
     private List<String> refill = new ArrayList<>();
 
-    @Option(names = "--parallel", paramLabel = "N", defaultValue = "4",
-            description = "how many shards to copy at a time, 1 to " + MAX_PARALLEL + "; default: ${DEFAULT-VALUE}")
-    private int parallel;
+    @Option(names = "--parallel", paramLabel = "N", description = "how many shards to copy at a time, 1 to "
+            + Pace.MAX_PARALLEL + "; default: ${DEFAULT-VALUE}")
+    private int parallel = Pace.DEFAULT.parallel();
+
+    @Option(names = "--poll-interval", paramLabel = "TIME",
+            description = "how often to copy new writes, 100ms to 10s; default: 1s. A longer one adds lag, and costs the source less")
+    private Duration pollInterval = Pace.DEFAULT.pollInterval();
+
+    @Option(names = "--compress", negatable = true,
+            description = "compress the documents that are sent to the target; default: yes, except with SigV4")
+    private @Nullable Boolean compresses;
 
     @Option(names = "--allow-close",
             description = "close a copy while its source is closed, and for a moment to change a static setting such as synonyms")
@@ -118,9 +126,10 @@ public final class ReplicateCommand implements Callable<Integer> {
         try (var signal = new ShutdownSignal(STOP_WITHIN);
                 var sourceClient = new ClusterClient(batchSize.applyTo(logins.connect(from)), "the source");
                 var targetClient = new ClusterClient(batchSize.applyTo(logins.connect(to)), "the target");
-                var replicator = new Replicator(new Cluster(sourceClient, ownSettings.primary()),
-                        new Cluster(targetClient, ownSettings.standby()), settings, InstantSource.system(),
-                        display::event)) {
+                var replicator = new Replicator(
+                        new Cluster(sourceClient, ownSettings.primary()), new Cluster(targetClient,
+                                Cluster.Bulks.of(targetClient.login(), compresses), ownSettings.standby()),
+                        settings, InstantSource.system(), display::event)) {
             return dryRun ? display.printPlan(replicator.plan()) : run(replicator, display, signal);
         } catch (ClusterException | IllegalStateException failed) {
             if (failed instanceof ClusterException wrong && Failure.of(wrong).effect() == Effect.REFUSE) {
@@ -134,17 +143,30 @@ public final class ReplicateCommand implements Callable<Integer> {
     private Replicator.Settings settings() {
         var selected = IndexNames.parse(spec.commandLine(), "--index", indices);
         var resynced = IndexNames.parse(spec.commandLine(), "--refill", refill);
-        if (parallel < 1 || parallel > MAX_PARALLEL) {
-            throw new ParameterException(spec.commandLine(),
-                    "--parallel must be 1 to " + MAX_PARALLEL + ", was " + parallel);
-        }
+
         var queued = config.readIfPresent()
                 .stream()
                 .flatMap(read -> read.writes().indices().stream())
                 .map(index -> index.name());
         var selection = new Selection(selected, queued.collect(Collectors.toSet()));
-        return new Replicator.Settings(selection, resynced, parallel, retention(selection),
+        return new Replicator.Settings(selection, resynced, pace(), retention(selection),
                 new Permit.ByHand(allowsClose));
+    }
+
+    private Pace pace() {
+        if (parallel < 1 || parallel > Pace.MAX_PARALLEL) {
+            throw new ParameterException(spec.commandLine(),
+                    "--parallel must be 1 to " + Pace.MAX_PARALLEL + ", was " + parallel);
+        }
+        requireBetween("--poll-interval", pollInterval, Pace.SHORTEST_POLL, Pace.LONGEST_POLL);
+        return new Pace(parallel, pollInterval);
+    }
+
+    private void requireBetween(String option, Duration value, Duration shortest, Duration longest) {
+        if (value.compareTo(shortest) < 0 || value.compareTo(longest) > 0) {
+            throw new ParameterException(spec.commandLine(), option + " must be " + Durations.text(shortest) + " to "
+                    + Durations.text(longest) + ", was " + Durations.text(value));
+        }
     }
 
     private Map<String, Duration> retention(Selection selection) {
@@ -152,11 +174,7 @@ public final class ReplicateCommand implements Callable<Integer> {
         if (time == null) {
             return Map.of();
         }
-        if (time.compareTo(Expiry.SHORTEST_RETENTION) < 0 || time.compareTo(Expiry.LONGEST_RETENTION) > 0) {
-            throw new ParameterException(spec.commandLine(),
-                    "--keep-deleted must be " + Durations.text(Expiry.SHORTEST_RETENTION) + " to "
-                            + Durations.text(Expiry.LONGEST_RETENTION) + ", was " + Durations.text(time));
-        }
+        requireBetween("--keep-deleted", time, Expiry.SHORTEST_RETENTION, Expiry.LONGEST_RETENTION);
         return selection.patterns().stream().distinct().collect(Collectors.toMap(pattern -> pattern, _ -> time));
     }
 

@@ -16,6 +16,7 @@ import io.evenkeel.elasticsearch.login.Login;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,8 +52,8 @@ public final class ClusterClient implements AutoCloseable {
 
     private final ClusterAccess access;
     private final String name;
-    private SSLContext tls;
-    private Rest5Client client;
+    private volatile SSLContext tls;
+    private volatile Rest5Client client;
     private volatile HttpHost lastAnswered;
     private volatile Deadline lacksSearchPipelinesUntil = Deadline.after(Duration.ZERO);
 
@@ -132,6 +133,19 @@ public final class ClusterClient implements AutoCloseable {
     public Answer postOnce(String path, byte[] json, Login login) throws ClusterException {
         return ScopedValue.where(ONLY_HOST, lastAnswered)
                 .call(() -> send("POST", path, json, MAX_RESPONSE_BYTES, login));
+    }
+
+    /**
+     * The same with a compressed body. It is compressed before it is sent, and not while, because a signature covers
+     * the bytes as they are sent, and because some proxies refuse a chunked request.
+     */
+    public Answer postOnceCompressed(String path, byte[] json, Login login) throws ClusterException {
+        Login declaring = (method, url, body) -> {
+            var headers = new HashMap<>(login.headers(method, url, body));
+            headers.put("Content-Encoding", "gzip");
+            return headers;
+        };
+        return postOnce(path, Gzip.compress(json), declaring);
     }
 
     public Login login() {
@@ -215,14 +229,21 @@ public final class ClusterClient implements AutoCloseable {
         }
     }
 
-    private synchronized Rest5Client current() {
+    /** Every request gets here, so only a change of the certificates takes a lock. */
+    private Rest5Client current() {
+        if (!access.tls().get().equals(tls)) {
+            reconnect();
+        }
+        return client;
+    }
+
+    private synchronized void reconnect() {
         var trusted = access.tls().get();
         if (!trusted.equals(tls)) {
             close();
-            tls = trusted;
             client = connect(access.urls(), trusted);
+            tls = trusted;
         }
-        return client;
     }
 
     public String name() {

@@ -20,6 +20,11 @@ public interface Login {
      */
     Map<String, String> headers(String method, URI url, byte[] body);
 
+    /** Whether it signs requests with AWS SigV4. */
+    default boolean signs() {
+        return false;
+    }
+
     /** Always sends this value of the header {@code Authorization}. */
     static Login of(String authorization) {
         return (_, _, _) -> Map.of(AUTHORIZATION, authorization);

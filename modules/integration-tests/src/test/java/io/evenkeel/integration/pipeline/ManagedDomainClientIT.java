@@ -157,7 +157,7 @@ final class ManagedDomainClientIT {
     void replicateCopiesWritesAndDeletesAndRetiresADeletedIndex() {
         shop.write("@", IntStream.range(0, 5_000), 1);
         run(Role.TARGET, 0, "replicate", "--dry-run");
-        run(Role.TARGET, 0, "replicate", "--once");
+        run(Role.TARGET, 0, "replicate", "--once", "--compress");
         shop.change(PRIMARY, "1=2 2= a=3");
         run(Role.TARGET, 0, "replicate", "--once");
 

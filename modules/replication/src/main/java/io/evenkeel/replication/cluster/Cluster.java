@@ -24,6 +24,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -64,7 +65,7 @@ public final class Cluster {
             + "items.*.status,items.*.result,items.*.error,items.*._seq_no";
 
     private final ClusterClient client;
-    private final Login documents;
+    private final Bulks bulks;
     private final OwnSettings ownSettings;
     private volatile @Nullable Cached cached;
     private volatile Deadline refusesNodePreferenceUntil = Deadline.after(Duration.ZERO);
@@ -79,6 +80,19 @@ public final class Cluster {
         }
     }
 
+    /**
+     * How documents are written to it.
+     *
+     * @param login need not be allowed to create an index
+     */
+    public record Bulks(Login login, boolean compresses) {
+
+        /** @param compresses null for the default. That is off with SigV4, because older Amazon domains reject gzip */
+        public static Bulks of(Login login, @Nullable Boolean compresses) {
+            return new Bulks(login, Objects.requireNonNullElse(compresses, !login.signs()));
+        }
+    }
+
     private record Cached(Set<String> names, Catalog catalog) {}
 
     public Cluster(ClusterClient client) {
@@ -86,19 +100,21 @@ public final class Cluster {
     }
 
     public Cluster(ClusterClient client, OwnSettings ownSettings) {
-        this(client, client.login(), ownSettings);
+        this(client, Bulks.of(client.login(), null), ownSettings);
     }
 
-    /** @param documents the credentials for writes of documents. They need not be allowed to create an index */
-    public Cluster(ClusterClient client, Login documents, OwnSettings ownSettings) {
+    public Cluster(ClusterClient client, Bulks bulks, OwnSettings ownSettings) {
         this.client = client;
-        this.documents = documents;
+        this.bulks = bulks;
         this.ownSettings = ownSettings;
     }
 
     /** Sends it once, without ingest pipelines. It checks the index first, because the request would create one. */
     public Answer bulk(IndexMetadata index, byte[] body) throws ClusterException {
-        return client.postOnce(path(reread(index).name()) + BULK, body, documents);
+        String path = path(reread(index).name()) + BULK;
+        return bulks.compresses()
+                ? client.postOnceCompressed(path, body, bulks.login())
+                : client.postOnce(path, body, bulks.login());
     }
 
     public ClusterClient client() {

@@ -1,5 +1,7 @@
 package io.evenkeel.replication.cluster;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.Answer;
@@ -11,15 +13,21 @@ import io.evenkeel.replication.rules.SeqNoRange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 
-/** One shard as of its last refresh. It holds a search context until it is closed. For one thread. */
+/** One shard as of its last refresh. It holds a search context until it is closed. Thread-safe. */
 public final class PointInTime implements Searchable, Listing, AutoCloseable {
 
     private static final String KEEP_ALIVE = "5m";
 
     private static final String SEARCH = "/_search?" + OPTIONS;
     private static final int IDS_AT_ONCE = 5_000;
+
+    /** The most sequence numbers in one query. */
+    private static final int MAX_GUESSES = 2_000;
 
     private final Primary shard;
     private final int maxHits;
@@ -73,8 +81,40 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
         return withId;
     }
 
+    /** A shard knows the number of all its documents without visiting them. */
     @Override
-    public List<Long> count(List<SeqNoRange> ranges) throws ClusterException {
+    public long countUpTo(long seqNo) throws ClusterException {
+        return count(DocumentReader.ALL) - count(SeqNoRange.above(seqNo));
+    }
+
+    public long count(SeqNoRange range) throws ClusterException {
+        return count(Searchable.query(range));
+    }
+
+    private long count(Map<String, ?> query) throws ClusterException {
+        var total = search(Map.of("size", 0, "track_total_hits", true, "query", query), false).at("/hits/total/value");
+        if (!total.isIntegralNumber()) {
+            throw notCounted();
+        }
+        return total.asLong();
+    }
+
+    private ClusterException notCounted() {
+        return FailureCode.TRANSIENT.exception(shard.cluster().client().name() + " has not counted its documents");
+    }
+
+    /** Per document, a plain count is about six times cheaper than an aggregation. But each range needs a request. */
+    @Override
+    public List<Long> count(List<SeqNoRange> ranges) throws ClusterException, InterruptedException {
+        if (ranges.size() > CHEAP_RANGES) {
+            return aggregate(ranges);
+        }
+        var counts = new ConcurrentHashMap<SeqNoRange, Long>();
+        Parallel.run(ranges.stream().<Limits.Work>map(range -> () -> counts.put(range, count(range))).toList());
+        return ranges.stream().map(range -> requireNonNull(counts.get(range))).toList();
+    }
+
+    private List<Long> aggregate(List<SeqNoRange> ranges) throws ClusterException {
         var edges = ranges.stream().map(range -> Map.of("from", range.after() + 1, "to", range.upTo() + 1)).toList();
         var counts = new HashMap<Long, Long>();
         // The answer is sorted by the edges, and an empty range starts where the next one does.
@@ -84,16 +124,34 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
                 .forEach(bucket -> counts.merge(bucket.path("from").asLong() - 1, bucket.path("doc_count").asLong(),
                         Long::sum));
         if (!ranges.stream().allMatch(range -> counts.containsKey(range.after()))) {
-            throw FailureCode.TRANSIENT.exception(shard.cluster().client().name() + " has not counted its documents");
+            throw notCounted();
         }
         return ranges.stream()
                 .map(range -> range.after() == range.upTo() ? 0 : counts.getOrDefault(range.after(), 0L))
                 .toList();
     }
 
+    /**
+     * Guesses sequence numbers, which is cheap. Only if most of them are no longer in use does it shuffle all documents
+     * of the ranges.
+     */
     @Override
-    public List<Hit> sample(List<SeqNoRange> ranges, int size) throws ClusterException {
-        return find(DocumentReader.shuffled(Searchable.anyOf(ranges)), Math.min(size, maxHits), Map.of(), false);
+    public List<Hit> sample(List<SeqNoRange> ranges, long documents, int size) throws ClusterException {
+        double numbersPerDocument = (double) ranges.stream().mapToLong(SeqNoRange::width).sum() / documents;
+        int guesses = Math.clamp((long) Math.ceil(size * numbersPerDocument), 1, Math.min(MAX_GUESSES, maxHits));
+        var numbers = SeqNoRange.spread(ranges, guesses, ThreadLocalRandom.current());
+        var found = find(Map.of("terms", Map.of("_seq_no", numbers)), guesses,
+                Map.of("sort", Searchable.bySeqNo("asc")), false);
+        if (2 * found.size() < size) {
+            return find(DocumentReader.shuffled(Searchable.anyOf(ranges)), Math.min(size, maxHits), Map.of(), false);
+        }
+        int kept = Math.min(size, found.size());
+        return IntStream.range(0, kept).mapToObj(i -> found.get(i * found.size() / kept)).toList();
+    }
+
+    /** Whether each of these documents exists. It reads no stored field, so it is cheaper than {@link #lookUp}. */
+    public boolean hasAll(List<String> ids) throws ClusterException {
+        return count(Searchable.query(ids)) == ids.size();
     }
 
     @Override

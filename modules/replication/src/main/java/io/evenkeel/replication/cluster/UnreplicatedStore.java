@@ -9,6 +9,7 @@ import io.evenkeel.elasticsearch.bulk.BulkRequest;
 import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.bulk.WriteOutcome;
 import io.evenkeel.elasticsearch.client.Answer;
+import io.evenkeel.elasticsearch.client.Gzip;
 import io.evenkeel.elasticsearch.index.ShardResponses;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Hit;
@@ -18,14 +19,11 @@ import io.evenkeel.replication.rules.ReplicationException;
 import io.evenkeel.replication.rules.SeqNoRange;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 
 /** The hidden index in which a cluster keeps its unreplicated writes. They do not expire. */
 public record UnreplicatedStore(Cluster cluster) {
@@ -101,13 +99,7 @@ public record UnreplicatedStore(Cluster cluster) {
         if (source == null || source.length <= LARGEST_UNCOMPRESSED) {
             return write;
         }
-        var compressed = new ByteArrayOutputStream();
-        try (var gzip = new GZIPOutputStream(compressed)) {
-            gzip.write(source);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
-        return write.withSource(compressed.toByteArray());
+        return write.withSource(Gzip.compress(source));
     }
 
     public long count(ServiceId service) throws ClusterException {
@@ -156,19 +148,27 @@ public record UnreplicatedStore(Cluster cluster) {
     }
 
     /**
-     * Removes a saved write, unless another process has removed or replaced it. {@link #count} shows that after the
-     * next refresh. The id is sent in the body, because in a URL a forged one could lead to another index.
+     * Removes saved writes, except those that another process has removed or replaced. {@link #count} shows that after
+     * the next refresh. The ids are sent in the body, because in a URL a forged one could lead to another index.
      */
-    public void remove(Hit stored) throws ClusterException {
-        var delete = new Write(stored.id(), null, null, new Write.Unchanged(stored.seqNo(), stored.primaryTerm()));
-        var item = cluster.client()
+    public void remove(List<Hit> stored) throws ClusterException {
+        if (stored.isEmpty()) {
+            return;
+        }
+        var deletes = stored.stream()
+                .map(hit -> new Write(hit.id(), null, null, new Write.Unchanged(hit.seqNo(), hit.primaryTerm())))
+                .toList();
+        var items = cluster.client()
                 .send("POST", PATH + "/_bulk?timeout=10s",
-                        new BulkRequest(List.of(delete), Registry.UNREPLICATED, false).body())
+                        new BulkRequest(deletes, Registry.UNREPLICATED, false).body())
                 .orThrow()
-                .at("/items/0/delete");
-        int status = item.path("status").asInt();
-        if (status != 404 && status != 409) {
-            new Answer(status, item, cluster.client().name()).orThrow();
+                .path("items");
+        for (int i = 0; i < deletes.size(); i++) {
+            var item = items.path(i).path("delete");
+            int status = item.path("status").asInt();
+            if (status != 404 && status != 409) {
+                new Answer(status, item, cluster.client().name()).orThrow();
+            }
         }
     }
 

@@ -71,7 +71,15 @@ public final class IndexDefinition {
      *
      * @throws ClusterException with {@link FailureCode#STATIC_SETTING_CHANGED} if {@link Closing} must act first
      */
-    public synchronized Format follow(IndexMetadata source, IndexMetadata copy) throws ClusterException {
+    public Format follow(IndexMetadata source, IndexMetadata copy) throws ClusterException {
+        // Every batch of every shard gets here, so the usual case takes no lock.
+        if (!isCurrent(source, copy)) {
+            update(source, copy);
+        }
+        return requireNonNull(followed).format();
+    }
+
+    private synchronized void update(IndexMetadata source, IndexMetadata copy) throws ClusterException {
         if (!isCurrent(source, copy)) {
             var original = readCopyable(clusters.source(), source);
             var actual = clusters.target().readDefinition(copy);
@@ -98,7 +106,6 @@ public final class IndexDefinition {
                     ClusterMetadata.findPipelines(wanted.tree()).toList(),
                     !wanted.changesForClosed(actual).equals(wanted.changesFor(actual)));
         }
-        return requireNonNull(followed).format();
     }
 
     private static List<String> describeDifferences(Definition wanted, Definition actual) {

@@ -9,6 +9,7 @@ import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
+import io.evenkeel.replication.cluster.Parallel;
 import io.evenkeel.replication.cluster.Primary;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
@@ -31,7 +32,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -203,29 +206,41 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         return Optional.of(shard.cluster().client().name() + " was restored, or has lost writes");
     }
 
-    /** Changes nothing. Call it only if there is no {@linkplain #findLoss loss}. */
-    long countUnreplicated(Limits.Work proceed) throws ClusterException, InterruptedException {
-        if (findUnchanged().isPresent()) {
-            return 0;
-        }
-        var count = new AtomicLong();
-        for (int shard = 0; shard < target.shards(); shard++) {
-            var _ = open(shard).run(writes -> {
+    /**
+     * Returns one task per shard that adds its unreplicated writes to the counter. They change nothing. Call it only if
+     * there is no {@linkplain #findLoss loss}.
+     */
+    List<Limits.Work> countUnreplicated(AtomicLong count, Scans scans, Limits.Work proceed) throws ClusterException {
+        return findUnchanged().isPresent() ? List.of() : forEachShard(shard -> {
+            var _ = open(shard, scans).run(writes -> {
                 proceed.run();
                 count.addAndGet(writes.size());
             });
-        }
-        return count.get();
+        });
     }
 
-    private ShardRewind open(int shard) throws ClusterException {
+    @FunctionalInterface
+    private interface ShardWork {
+        void run(int shard) throws ClusterException, InterruptedException;
+    }
+
+    /** The lane bounds how many shards, and so how many pages, are in memory. */
+    private List<Limits.Work> forEachShard(ShardWork work) {
+        return IntStream
+                .range(0, target.shards()).<Limits
+                        .Work>mapToObj(shard -> () -> clusters.limits().run(Limits.Lane.SYNC, () -> work.run(shard)))
+                .toList();
+    }
+
+    private ShardRewind open(int shard, Scans scans) throws ClusterException {
         var known = requireNonNull(readFork(shard)).value();
         var inSource = source == null ? null : Primary.read(clusters.source(), source, shard);
         return new ShardRewind(clusters, service, inSource, Primary.read(clusters.target(), target, shard),
                 new IndexDefinition(clusters).readFormat(source, target),
                 back == null
                         ? ShardRewind.Fork.resuming(known)
-                        : ShardRewind.Fork.turning(known, inSource == null ? 0 : inSource.term()));
+                        : ShardRewind.Fork.turning(known, inSource == null ? 0 : inSource.term()),
+                scans);
     }
 
     /**
@@ -233,9 +248,9 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
      *
      * @param proceed throws if the rewind must end
      */
-    long run(Limits.Work proceed) throws ClusterException, InterruptedException {
+    long run(Scans scans, Limits.Work proceed) throws ClusterException, InterruptedException {
         if (back == null) {
-            long saved = rewindShards(own, proceed);
+            long saved = rewindShards(own, scans, proceed);
             replaceLink(clusters.store(), own, requireNonNull(own).turned(false));
             return saved;
         }
@@ -243,7 +258,7 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         replaceLink(sourceStore(), back, back.turned(true));
         stopFormerDirection(back);
 
-        long saved = rewindShards(null, proceed);
+        long saved = rewindShards(null, scans, proceed);
         reverseClosure();
         replaceLink(clusters.store(), null, back.reversed(clusters.source().readCatalog(target.name())));
         replaceLink(sourceStore(), back.turned(true), null);
@@ -279,23 +294,25 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
     }
 
     /** @param expected the link of the target until the end */
-    private long rewindShards(@Nullable Link expected, Limits.Work proceed)
+    private long rewindShards(@Nullable Link expected, Scans scans, Limits.Work proceed)
             throws ClusterException, InterruptedException {
         var saved = new AtomicLong();
-        var positions = new ArrayList<Position>();
         var replaced = new ArrayList<StateStore.@Nullable Stored<Position>>();
-        var unchanged = findUnchanged();
         for (int shard = 0; shard < target.shards(); shard++) {
             replaced.add(clusters.store().readPosition(target.uuid(), shard, null));
+        }
+        var positions = new AtomicReferenceArray<Position>(target.shards());
+        var unchanged = findUnchanged();
+        Parallel.run(forEachShard(shard -> {
             // Otherwise a process that wakes up late would take the copies of a finished rewind for unreplicated
             // writes.
             replaceLink(clusters.store(), expected, expected);
-            positions.add(unchanged.isPresent() ? unchanged.get().get(shard) : open(shard).run(writes -> {
+            positions.set(shard, unchanged.isPresent() ? unchanged.get().get(shard) : open(shard, scans).run(writes -> {
                 proceed.run();
                 new UnreplicatedStore(clusters.target()).save(writes);
                 saved.addAndGet(writes.size());
             }));
-        }
+        }));
         proceed.run();
         for (int shard = 0; source != null && shard < target.shards(); shard++) {
             if (clusters.store()

@@ -1,26 +1,39 @@
 package io.evenkeel.replication.rewind;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.UnreadableResponseException;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
 import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.bulk.WriteOutcome;
+import io.evenkeel.elasticsearch.index.BatchSizer;
+import io.evenkeel.elasticsearch.index.Digester;
+import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.MultiGet;
 import io.evenkeel.elasticsearch.index.Storage;
 import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Limits;
 import io.evenkeel.replication.cluster.Searchable;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +44,21 @@ public final class Recovery {
 
     private static final String CHANGED = "the active cluster has another version of the document, which may be newer";
 
+    private static final int BATCH_WRITES = 1_000;
+    private static final int BATCH_BYTES = 2 << 20;
+
     public enum Mode {
         LIST,
         /** Applies those that are PENDING. */
         APPLY,
         /** Also those that are MISSING. */
         CREATE,
-        DISCARD
+        DISCARD;
+
+        private boolean applies(UnreplicatedWrite.State state) {
+            return (state == UnreplicatedWrite.State.PENDING && (this == APPLY || this == CREATE))
+                    || (state == UnreplicatedWrite.State.MISSING && this == CREATE);
+        }
     }
 
     /**
@@ -45,6 +66,9 @@ public final class Recovery {
      * @param reason why it is a CONFLICT, or why the active cluster has rejected it; otherwise null
      */
     public record Judged(UnreplicatedWrite write, UnreplicatedWrite.State state, @Nullable String reason) {}
+
+    /** A saved write, with the document that stores it. */
+    private record Saved(Hit stored, UnreplicatedWrite write) {}
 
     private final ServiceId service;
     private final Selection selection;
@@ -68,52 +92,187 @@ public final class Recovery {
         var done = new AtomicLong();
         for (var saver : List.of(inactive, active)) {
             var store = new UnreplicatedStore(saver);
+            var batch = new Batch(saver.equals(active) ? inactive : active, mode);
+            Limits.Work finish = () -> {
+                var results = batch.finish();
+                results.values().forEach(listener);
+                results.values()
+                        .removeIf(judged -> mode != Mode.DISCARD
+                                && (mode == Mode.LIST || judged.state() != UnreplicatedWrite.State.APPLIED));
+                store.remove(results.keySet().stream().map(Saved::stored).toList());
+                progress.report("unreplicated writes", Math.min(done.get(), total), total);
+            };
             store.forEach(service, (stored, write) -> {
-                var judged = recover(write, saver.equals(active) ? inactive : active, mode);
-                listener.accept(judged);
-                if (mode == Mode.DISCARD || (mode != Mode.LIST && judged.state() == UnreplicatedWrite.State.APPLIED)) {
-                    store.remove(stored);
+                if (!batch.fits(new Saved(stored, write))) {
+                    finish.run();
                 }
-                progress.report("unreplicated writes", Math.min(done.incrementAndGet(), total), total);
+                batch.add(new Saved(stored, write));
+                done.incrementAndGet();
             });
+            finish.run();
             store.refresh();
         }
     }
 
-    /** @param other the cluster that has not saved it */
-    private Judged recover(UnreplicatedWrite write, Cluster other, Mode mode) throws ClusterException {
-        if (!Selection.isIndexName(write.index())) {
-            return ignore(write);
+    /** The current versions of one document. Each is null if its cluster has none. */
+    private record Versions(@Nullable Hit inOther, @Nullable Hit inActive) {
+
+        int bytes() {
+            return Stream.of(inOther, inActive).mapToInt(hit -> hit == null ? 0 : hit.bytes()).sum();
         }
+    }
+
+    /**
+     * Consecutive saved writes of one index that share their requests. A document appears only once, so that its later
+     * write is judged against the result of its earlier one.
+     */
+    private final class Batch {
+
+        /** The cluster that has not saved them. */
+        private final Cluster other;
+        private final Mode mode;
+        private final BatchSizer sizer = new BatchSizer(Math.min(BATCH_WRITES, active.client().batchSize()));
+        private final Map<String, Saved> byId = new LinkedHashMap<>();
+        private int bytes;
+
+        Batch(Cluster other, Mode mode) {
+            this.other = other;
+            this.mode = mode;
+        }
+
+        boolean fits(Saved next) {
+            var first = byId.values().stream().findFirst().map(Saved::write).orElse(null);
+            return first == null || (first.index().equals(next.write().index())
+                    && Objects.equals(first.otherIndex(), next.write().otherIndex())
+                    && !byId.containsKey(next.write().id()) && byId.size() < BATCH_WRITES
+                    && bytes + next.stored().bytes() <= BATCH_BYTES);
+        }
+
+        void add(Saved next) {
+            byId.put(next.write().id(), next);
+            bytes += next.stored().bytes();
+        }
+
+        /** Judges the writes, applies them if the mode says so, and empties the batch. The result has their order. */
+        Map<Saved, Judged> finish() throws ClusterException {
+            var judged =
+                    byId.isEmpty() ? List.<Judged>of() : recover(byId.values().stream().map(Saved::write).toList());
+            var results = new LinkedHashMap<Saved, Judged>();
+            var judgedById = judged.stream().collect(Collectors.toMap(each -> each.write().id(), each -> each));
+            byId.forEach((id, saved) -> results.put(saved, requireNonNull(judgedById.get(id))));
+            byId.clear();
+            bytes = 0;
+            return results;
+        }
+
+        private List<Judged> recover(List<UnreplicatedWrite> writes) throws ClusterException {
+            String name = writes.getFirst().index();
+            if (!Selection.isIndexName(name)) {
+                return writes.stream().map(Recovery.this::ignore).toList();
+            }
+            var catalog = active.readCatalog(Set.of(name));
+            var known = (other.equals(active) ? catalog : other.readCatalog(Set.of(name))).find(name,
+                    writes.getFirst().otherIndex());
+            var index = catalog.indices().get(name);
+            var judged = new ArrayList<Judged>();
+            var open = new ArrayList<UnreplicatedWrite>();
+            writes.forEach(
+                    write -> findObstacle(write, known, index).ifPresentOrElse(judged::add, () -> open.add(write)));
+            while (!open.isEmpty()) {
+                var versions = readFitting(open, requireNonNull(known), requireNonNull(index));
+                var part = open.subList(0, versions.size());
+                judged.addAll(judgeAndApply(part, versions, index,
+                        readStorage(active, index).digesterWith(readStorage(other, known))));
+                part.clear();
+            }
+            return judged;
+        }
+
+        /**
+         * Reads the versions of the first writes, as many as fit into a response. They may be larger than the saved
+         * ones.
+         */
+        private List<Versions> readFitting(List<UnreplicatedWrite> writes, IndexMetadata known, IndexMetadata index)
+                throws ClusterException {
+            while (true) {
+                int size =
+                        Math.min(writes.size(), sizer.next(limit -> writes.subList(0, Math.min(limit, writes.size())),
+                                sample -> read(sample, known, index).stream().map(Versions::bytes).toList()));
+                try {
+                    var versions = read(writes.subList(0, size), known, index);
+                    sizer.record(versions.stream().map(Versions::bytes).toList());
+                    return versions;
+                } catch (UnreadableResponseException unreadable) {
+                    if (size == 1) {
+                        throw unreadable;
+                    }
+                    sizer.shrink();
+                }
+            }
+        }
+
+        private List<Versions> read(List<UnreplicatedWrite> writes, IndexMetadata known, IndexMetadata index)
+                throws ClusterException {
+            var ids = writes.stream().map(UnreplicatedWrite::documentId).toList();
+            var inActive = get(active, index, ids);
+            var inOther = other.equals(active) ? inActive : get(other, known, ids);
+            return ids.stream().map(id -> new Versions(inOther.get(id), inActive.get(id))).toList();
+        }
+
+        private List<Judged> judgeAndApply(List<UnreplicatedWrite> writes, List<Versions> versions, IndexMetadata index,
+                Digester digester) throws ClusterException {
+            var judged = new ArrayList<Judged>();
+            var due = new ArrayList<Judged>();
+            var requests = new ArrayList<Write>();
+            for (int i = 0; i < writes.size(); i++) {
+                var write = writes.get(i);
+                var replaced = versions.get(i).inActive();
+                var state = write.judge(versions.get(i).inOther(), replaced, digester);
+                if (state == UnreplicatedWrite.State.CONFLICT) {
+                    judged.add(conflict(write,
+                            replaced == null ? "the active cluster has deleted the document since" : CHANGED));
+                } else if (mode.applies(state)) {
+                    due.add(new Judged(write, state, null));
+                    requests.add(new Write(write.id(), write.routing(), write.source(),
+                            replaced == null
+                                    ? new Write.Absent()
+                                    : new Write.Unchanged(replaced.seqNo(), replaced.primaryTerm())));
+                } else {
+                    judged.add(new Judged(write, state, null));
+                }
+            }
+            judged.addAll(due.isEmpty() ? due : apply(due, requests, index));
+            return judged;
+        }
+    }
+
+    /**
+     * Why a write cannot be applied, whatever its document is now.
+     *
+     * @param known its index in the cluster that has not saved it; null if that is gone. Likewise {@code index}, in the
+     *     active cluster
+     */
+    private Optional<Judged> findObstacle(UnreplicatedWrite write, @Nullable IndexMetadata known,
+            @Nullable IndexMetadata index) {
         if (write.note() != null) {
-            return conflict(write, write.note());
+            return Optional.of(conflict(write, write.note()));
         }
-        var catalog = active.readCatalog(Set.of(write.index()));
-        var known = (other.equals(active) ? catalog : other.readCatalog(Set.of(write.index()))).find(write.index(),
-                write.otherIndex());
-        var index = catalog.indices().get(write.index());
         if (known == null || index == null) {
-            return conflict(write, "its index was deleted or created again after the traffic had moved");
+            return Optional.of(conflict(write, "its index was deleted or created again after the traffic had moved"));
         }
         if (!known.isOpen() || !index.isOpen()) {
-            return conflict(write, "its index is closed. Open it, and run this command again");
+            return Optional.of(conflict(write, "its index is closed. Open it, and run this command again"));
         }
-        var moved = write.aliases().stream().filter(alias -> !index.aliases().contains(alias)).sorted().findFirst();
-        if (moved.isPresent()) {
-            return conflict(write, "in the active cluster, the alias " + moved.get() + " does not lead to its index");
-        }
-        if (selection.findPattern(index).isEmpty() || selection.findRefusal(index).isPresent()) {
-            return ignore(write);
-        }
-        var inActive = get(active, index, write);
-        var state = write.judge(other.equals(active) ? inActive : get(other, known, write), inActive,
-                readStorage(active, index).digesterWith(readStorage(other, known)));
-        if (state == UnreplicatedWrite.State.CONFLICT) {
-            return conflict(write, inActive == null ? "the active cluster has deleted the document since" : CHANGED);
-        }
-        boolean applies = (state == UnreplicatedWrite.State.PENDING && (mode == Mode.APPLY || mode == Mode.CREATE))
-                || (state == UnreplicatedWrite.State.MISSING && mode == Mode.CREATE);
-        return applies ? apply(write, index, inActive, state) : new Judged(write, state, null);
+        return write.aliases()
+                .stream()
+                .filter(alias -> !index.aliases().contains(alias))
+                .sorted()
+                .findFirst()
+                .map(moved -> conflict(write,
+                        "in the active cluster, the alias " + moved + " does not lead to its index"))
+                .or(() -> Optional.of(ignore(write))
+                        .filter(_ -> selection.findPattern(index).isEmpty()
+                                || selection.findRefusal(index).isPresent()));
     }
 
     /** Whoever can write the hidden index could otherwise change any document with the privileges of this command. */
@@ -125,24 +284,28 @@ public final class Recovery {
         return new Judged(write, UnreplicatedWrite.State.CONFLICT, reason);
     }
 
-    private Judged apply(UnreplicatedWrite write, IndexMetadata index, @Nullable Hit replaced,
-            UnreplicatedWrite.State state) throws ClusterException {
-        var request = new BulkRequest(List.of(new Write(write.id(), write.routing(), write.source(),
-                replaced == null ? new Write.Absent() : new Write.Unchanged(replaced.seqNo(), replaced.primaryTerm()))),
-                index.name(), false);
-        var answer = active.bulk(index, request.body());
-        return switch (request.evaluate(answer).getFirst()) {
-            case WriteOutcome.Applied _,
-                    WriteOutcome.Outdated _ ->
-                new Judged(write, UnreplicatedWrite.State.APPLIED, null);
-            case WriteOutcome.Refused(String reason) -> new Judged(write, state, reason);
-            case WriteOutcome.Deferred deferred -> {
-                if (answer.body().findPath("status").asInt() != 409) {
-                    throw deferred.exception();
+    /** @param requests one for each of the writes that are due */
+    private List<Judged> apply(List<Judged> due, List<Write> requests, IndexMetadata index) throws ClusterException {
+        var request = new BulkRequest(requests, index.name(), false);
+        var response = active.bulk(index, request.body());
+        var outcomes = request.evaluate(response);
+        var judged = new ArrayList<Judged>();
+        for (int i = 0; i < due.size(); i++) {
+            var write = due.get(i).write();
+            judged.add(switch (outcomes.get(i)) {
+                case WriteOutcome.Applied _,
+                        WriteOutcome.Outdated _ ->
+                    new Judged(write, UnreplicatedWrite.State.APPLIED, null);
+                case WriteOutcome.Refused(String reason) -> new Judged(write, due.get(i).state(), reason);
+                case WriteOutcome.Deferred deferred -> {
+                    if (response.body().path("items").path(i).findPath("status").asInt() != 409) {
+                        throw deferred.exception();
+                    }
+                    yield conflict(write, CHANGED);
                 }
-                yield conflict(write, CHANGED);
-            }
-        };
+            });
+        }
+        return judged;
     }
 
     private Storage readStorage(Cluster cluster, IndexMetadata index) throws ClusterException {
@@ -154,10 +317,13 @@ public final class Recovery {
         return storage;
     }
 
-    /** In real time, and with its vectors. Null if there is no such document. */
-    private @Nullable Hit get(Cluster cluster, IndexMetadata index, UnreplicatedWrite write) throws ClusterException {
-        var found = MultiGet.withSource(cluster.index(write.index()), readStorage(cluster, index))
-                .get(List.of(write.documentId()));
-        return found.values().stream().map(Searchable::hit).findFirst().orElse(null);
+    /** In real time, and with their vectors. It leaves out the documents that do not exist. */
+    private Map<DocumentId, Hit> get(Cluster cluster, IndexMetadata index, List<DocumentId> ids)
+            throws ClusterException {
+        var hits = new HashMap<DocumentId, Hit>();
+        MultiGet.withSource(cluster.index(index.name()), readStorage(cluster, index))
+                .get(ids)
+                .forEach((id, found) -> hits.put(id, Searchable.hit(found)));
+        return hits;
     }
 }

@@ -10,10 +10,12 @@ import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
+import io.evenkeel.replication.cluster.Parallel;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.Creation;
@@ -37,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,9 +48,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Prepares a cluster that has taken writes to follow the other one, as {@code pg_rewind} does. It saves what only the
  * target has. The replication then undoes that, and copies what the source has written since. Decision 0098 has the
- * design. For one thread and one use.
+ * design. Not reusable, and for one calling thread. It handles the shards in parallel.
  */
 public final class Rewind {
+
+    /** @param doubt why an operator must confirm it */
+    private record Planned(IndexRewind rewind, @Nullable String doubt, AtomicLong unreplicated) {}
 
     private final Clusters clusters;
     private final ServiceId service;
@@ -60,7 +66,8 @@ public final class Rewind {
     private final Map<String, UnreplicatedWrite> changes = new HashMap<>();
     /** The hidden indices that were never copied, and why they are hidden. */
     private final Map<HiddenIndex, String> uncopied = new LinkedHashMap<>();
-    private final List<IndexRewind> rewinds = new ArrayList<>();
+    private final List<Planned> rewinds = new ArrayList<>();
+    private final Scans scans = new Scans();
 
     /**
      * Reads the indices and the links of both clusters.
@@ -158,11 +165,43 @@ public final class Rewind {
                     refill.contains(name)
                             ? new RewindStep.Refill(rules.forward().target().indices().get(name), "--refill names it",
                                     false)
-                            : each.getValue(),
-                    proceed);
+                            : each.getValue());
         }
         progress.report("comparing indices", done, steps.size());
-        return new RewindPlan(List.copyOf(entries));
+        countUnreplicated(progress, oneAtATime(proceed));
+        return new RewindPlan(entries.stream().sorted(Comparator.comparing(RewindPlan.Entry::index)).toList());
+    }
+
+    private void countUnreplicated(Progress progress, Limits.Work proceed)
+            throws ClusterException, InterruptedException {
+        var tasks = new ArrayList<Limits.Work>();
+        var scanned = new ArrayList<IndexMetadata>();
+        for (var planned : rewinds) {
+            if (tasks.addAll(planned.rewind().countUnreplicated(planned.unreplicated(), scans, proceed))) {
+                scanned.add(planned.rewind().target());
+            }
+        }
+        scans.reportTo(progress,
+                clusters.target()
+                        .readStats(scanned)
+                        .values()
+                        .stream()
+                        .flatMap(shards -> shards.values().stream())
+                        .mapToLong(ShardStats::documents)
+                        .sum());
+        Parallel.run(tasks);
+        scans.reportTo(Progress.NONE, 0);
+        rewinds.forEach(planned -> entries.add(new RewindPlan.Entry(planned.rewind().target().name(),
+                RewindPlan.Action.REWIND, planned.unreplicated().get(), planned.doubt(), planned.doubt() != null)));
+    }
+
+    /** The shards call it from their own threads. It shares the lock of the progress, so a caller needs none. */
+    private Limits.Work oneAtATime(Limits.Work proceed) {
+        return () -> {
+            synchronized (scans) {
+                proceed.run();
+            }
+        };
     }
 
     /** @throws ClusterException if an index that a step must read is closed */
@@ -186,17 +225,16 @@ public final class Rewind {
         return turn.isPresent() ? turn.get().findUnchanged().isEmpty() : !(step instanceof RewindStep.Forget);
     }
 
-    private void plan(String name, RewindStep step, Limits.Work proceed) throws ClusterException, InterruptedException {
+    private void plan(String name, RewindStep step) throws ClusterException {
         switch (step) {
             case RewindStep.Turn(_, var source, var target) -> add(findTurn(name, step).orElseThrow(),
                     source != null || hasSuccessor(target)
                             ? null
-                            : "the active cluster has deleted it, and has no complete successor",
-                    proceed);
+                            : "the active cluster has deleted it, and has no complete successor");
             case RewindStep.Resume(var link, var source, var target) -> {
                 var rewind = new IndexRewind(clusters, service, source, target, null, link);
                 if (rewind.isStopped()) {
-                    add(rewind, link.isTurned() ? null : "another program has written to the copy", proceed);
+                    add(rewind, link.isTurned() ? null : "another program has written to the copy");
                 }
             }
             case RewindStep.Refill refill -> add(name, refill);
@@ -217,20 +255,17 @@ public final class Rewind {
     }
 
     /** @param doubt why a person must confirm it */
-    private void add(IndexRewind rewind, @Nullable String doubt, Limits.Work proceed)
-            throws ClusterException, InterruptedException {
+    private void add(IndexRewind rewind, @Nullable String doubt) throws ClusterException {
         String name = rewind.target().name();
         var loss = rewind.findLoss();
         if (loss.isPresent()) {
             add(name, new RewindStep.Refill(rewind.target(), loss.get(), false));
         } else {
-            rewinds.add(rewind);
+
             rewind.findAliasChange()
                     .ifPresent(change -> changes.put(
                             rewind.target().uuid() + "-aliases-" + requireNonNull(change.note()).hashCode(), change));
-            String reason = rewind.findUnknownStop().orElse(doubt);
-            entries.add(new RewindPlan.Entry(name, RewindPlan.Action.REWIND, rewind.countUnreplicated(proceed), reason,
-                    reason != null));
+            rewinds.add(new Planned(rewind, rewind.findUnknownStop().orElse(doubt), new AtomicLong()));
         }
     }
 
@@ -307,10 +342,10 @@ public final class Rewind {
             new Creation(clusters, events).refill(name, rules.forward());
             forgetBack(name);
         }
-        for (var rewind : rewinds) {
+        for (var planned : rewinds) {
             proceed.run();
-            events.accept(
-                    rewind.target().name() + ": saved " + Counts.exact(rewind.run(proceed), "unreplicated write"));
+            long saved = planned.rewind().run(scans, oneAtATime(proceed));
+            events.accept(planned.rewind().target().name() + ": saved " + Counts.exact(saved, "unreplicated write"));
         }
         for (String name : rules.decide().keySet()) {
             forgetBack(name);

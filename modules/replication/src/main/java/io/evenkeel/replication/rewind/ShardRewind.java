@@ -17,11 +17,13 @@ import io.evenkeel.replication.rules.Listing;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.SeqNoRange;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param source null if the source has deleted the index
  */
 record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary source, Primary target, Format format,
-        Fork fork) {
+        Fork fork, Scans scans) {
 
     private static final int IDS_AT_ONCE = 1_000;
 
@@ -83,17 +85,49 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
                 inTarget.read(part, format.inTarget(),
                         page -> writes.visit(page.stream().filter(this::isBelowFork).toList()));
             }
-            if (inSource != null && mayHaveDeletes(inTarget, end)) {
-                inSource.list(List.of(SeqNoRange.upTo(fork.position().source().copiedUpTo())),
-                        page -> keepingIds.visit(findDeletes(page, inTarget)));
-            }
-            long documents = inTarget.count(List.of(SeqNoRange.upTo(end))).getFirst();
+            long scanned = inSource != null && mayHaveDeletes(inTarget, end)
+                    ? visitDeletes(inSource, inTarget, end, keepingIds)
+                    : 0;
+            scans.advance(Math.max(0, target.stats().documents() - scanned));
+            long documents = inTarget.countUpTo(end);
             if (target.awaitDurable().stats().maxSeqNo() != end) {
                 throw FailureCode.TRANSIENT.exception(
                         target.index().name() + " still gets writes in " + clusters.target().client().name());
             }
             return fork.position().rewound(end, documents, ids);
         }
+    }
+
+    /**
+     * Returns how many ids it has read. That is none if the plan has found the deletes, and nothing has changed since.
+     */
+    private long visitDeletes(PointInTime inSource, PointInTime inTarget, long end, Visitor visitor)
+            throws ClusterException, InterruptedException {
+        var unchanged = SeqNoRange.upTo(fork.position().source().copiedUpTo());
+        var key = new Scans.Key(target.index().uuid(), target.number(), target.term(), target.stats().history(), end,
+                fork);
+        var known = scans.findDeletes(key);
+        if (known.isPresent()) {
+            for (var part : known.get().stream().gather(Gatherers.windowFixed(IDS_AT_ONCE)).toList()) {
+                inSource.read(part, false, page -> visitor.visit(
+                        findDeletes(page.stream().filter(hit -> unchanged.contains(hit.seqNo())).toList(), inTarget)));
+            }
+            return 0;
+        }
+        var found = new ArrayList<String>();
+        var scanned = new AtomicLong();
+        inSource.list(List.of(unchanged), page -> {
+            var deletes = findDeletes(page, inTarget);
+            // One page too many stays in the list, so that an incomplete list is never remembered.
+            if (scans.hasRoomFor(found.size())) {
+                deletes.values().forEach(delete -> found.add(delete.id()));
+            }
+            visitor.visit(deletes);
+            scanned.addAndGet(page.size());
+            scans.advance(page.size());
+        });
+        scans.remember(key, found);
+        return scanned.get();
     }
 
     private boolean isBelowFork(Hit inTarget) {
@@ -108,8 +142,7 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
     /** Counts cannot find them, because the deletes of both sides cancel out. But they can rule them out. */
     private boolean mayHaveDeletes(PointInTime inTarget, long end) throws ClusterException {
         return !fork.isExact() || !fork.differing().isEmpty()
-                || inTarget.count(List.of(new SeqNoRange(fork.deletedUpTo(), end))).getFirst() != end
-                        - fork.deletedUpTo();
+                || inTarget.count(new SeqNoRange(fork.deletedUpTo(), end)) != end - fork.deletedUpTo();
     }
 
     private Map<String, UnreplicatedWrite> findWrites(List<Hit> page, @Nullable PointInTime inSource)
@@ -145,7 +178,11 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable Primary sourc
     }
 
     private Map<String, UnreplicatedWrite> findDeletes(List<Hit> page, PointInTime inTarget) throws ClusterException {
-        var kept = new HashSet<>(inTarget.lookUp(page.stream().map(Hit::id).toList()).keySet());
+        var ids = page.stream().map(Hit::id).toList();
+        if (inTarget.hasAll(ids)) {
+            return Map.of();
+        }
+        var kept = new HashSet<>(inTarget.lookUp(ids).keySet());
         // The target has never had these.
         fork.position().findDiffering().forEach(id -> kept.add(id.id()));
         var deletes = new LinkedHashMap<String, UnreplicatedWrite>();

@@ -12,12 +12,13 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds the documents that the source has deleted, which no search shows. Both shards have the same documents in the
  * same order, and the target has the deleted ones too. So it counts both between common documents, and descends where
- * the target has more. The order only saves time: if that does not explain the difference, it reads all ids. For one
- * use.
+ * the target has more. If the whole shards have equal counts, nothing was deleted, and it reads no old document. The
+ * order only saves time: if that does not explain the difference, it reads all ids. For one use.
  */
 public final class DeleteSearch {
 
@@ -25,6 +26,9 @@ public final class DeleteSearch {
     private static final int SECTIONS_AT_ONCE = 100;
     private static final int PIVOTS_PER_SECTION = 6;
     private static final int FEWEST_PIVOTS = 64;
+
+    /** A larger section is split by itself into {@link Listing#CHEAP_RANGES}, because counting it is expensive. */
+    private static final int LARGE_SECTION = 200_000;
 
     /** Reading so many ids costs about as much as further levels of counting. */
     private static final int IDS_PER_DELETE = 30;
@@ -60,6 +64,10 @@ public final class DeleteSearch {
         boolean isWorthSplitting() {
             return documents > IDS_PER_DELETE * surplus;
         }
+
+        boolean isLarge() {
+            return documents > LARGE_SECTION;
+        }
     }
 
     /**
@@ -83,31 +91,40 @@ public final class DeleteSearch {
         ignoredInTarget.add(target.lookUp(rejected));
         source.list(List.of(SeqNoRange.above(position.source().copiedUpTo())),
                 newer -> ignoredInTarget.add(target.lookUp(ids(newer))));
-        var whole = measure(List.of(SeqNoRange.upTo(position.source().copiedUpTo())),
-                List.of(SeqNoRange.upTo(position.target().ownUpTo()))).getFirst();
+        long copiedUpTo = position.source().copiedUpTo();
+        long ownUpTo = position.target().ownUpTo();
+        var whole = compare(SeqNoRange.upTo(copiedUpTo), source.countUpTo(copiedUpTo), SeqNoRange.upTo(ownUpTo),
+                target.countUpTo(ownUpTo));
         return descend(List.of(whole)) == whole.surplus() || scan(List.of(whole)) == whole.surplus();
     }
 
     /** Returns how many it has found. */
     private long descend(List<Section> sections) throws ClusterException, InterruptedException {
         long found = 0;
-        for (var part : sections.stream()
-                .filter(section -> section.surplus() > 0)
-                .gather(Gatherers.windowFixed(SECTIONS_AT_ONCE))
-                .toList()) {
-            var large = part.stream().filter(Section::isWorthSplitting).toList();
-            var smaller = large.isEmpty() ? large : split(large);
-            found += smaller.size() == large.size()
+        for (var part : group(sections.stream().filter(section -> section.surplus() > 0).toList())) {
+            var divisible = part.stream().filter(Section::isWorthSplitting).toList();
+            var smaller = divisible.isEmpty() ? divisible : split(divisible);
+            found += smaller.size() == divisible.size()
                     ? scan(part)
                     : scan(part.stream().filter(section -> !section.isWorthSplitting()).toList()) + descend(smaller);
         }
         return found;
     }
 
+    /** The sections that share their requests. */
+    private static List<List<Section>> group(List<Section> sections) {
+        return Stream.concat(sections.stream().filter(Section::isLarge).map(List::of),
+                sections.stream().filter(section -> !section.isLarge()).gather(Gatherers.windowFixed(SECTIONS_AT_ONCE)))
+                .toList();
+    }
+
     private List<Section> split(List<Section> sections) throws ClusterException, InterruptedException {
+        int wanted = sections.getFirst().isLarge()
+                ? Listing.CHEAP_RANGES - 1
+                : Math.max(FEWEST_PIVOTS, PIVOTS_PER_SECTION * sections.size());
         var pivots = target
                 .sample(sections.stream().map(Section::inTarget).toList(),
-                        Math.max(FEWEST_PIVOTS, PIVOTS_PER_SECTION * sections.size()))
+                        sections.stream().mapToLong(Section::documents).sum(), wanted)
                 .stream()
                 .sorted(Comparator.comparingLong(Hit::seqNo))
                 .toList();
@@ -139,11 +156,14 @@ public final class DeleteSearch {
             throws ClusterException, InterruptedException {
         var expected = source.count(inSource);
         var actual = target.count(inTarget);
-        return IntStream.range(0, inSource.size()).mapToObj(i -> {
-            long documents = actual.get(i) - ignoredInTarget.countIn(inTarget.get(i));
-            return new Section(inSource.get(i), inTarget.get(i), documents,
-                    documents - expected.get(i) + ignoredInSource.countIn(inSource.get(i)));
-        }).toList();
+        return IntStream.range(0, inSource.size())
+                .mapToObj(i -> compare(inSource.get(i), expected.get(i), inTarget.get(i), actual.get(i)))
+                .toList();
+    }
+
+    private Section compare(SeqNoRange inSource, long expected, SeqNoRange inTarget, long actual) {
+        long documents = actual - ignoredInTarget.countIn(inTarget);
+        return new Section(inSource, inTarget, documents, documents - expected + ignoredInSource.countIn(inSource));
     }
 
     private long scan(List<Section> sections) throws ClusterException, InterruptedException {

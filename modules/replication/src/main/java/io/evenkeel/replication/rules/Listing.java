@@ -15,11 +15,21 @@ public interface Listing {
         void visit(List<Hit> page) throws ClusterException, InterruptedException;
     }
 
+    /** So few ranges are cheap to count, however many documents they have. More should be small together. */
+    int CHEAP_RANGES = 8;
+
+    /** The number of documents up to this sequence number. It is cheap if few documents are newer. */
+    long countUpTo(long seqNo) throws ClusterException, InterruptedException;
+
     /** The number of documents in each range. */
     List<Long> count(List<SeqNoRange> ranges) throws ClusterException, InterruptedException;
 
-    /** Up to so many random documents. */
-    List<Hit> sample(List<SeqNoRange> ranges, int size) throws ClusterException, InterruptedException;
+    /**
+     * Up to {@code size} documents that are spread over the ranges.
+     *
+     * @param documents about how many the ranges have; at least 1
+     */
+    List<Hit> sample(List<SeqNoRange> ranges, long documents, int size) throws ClusterException, InterruptedException;
 
     /** The sequence numbers of those that exist. */
     Map<String, Long> lookUp(List<String> ids) throws ClusterException, InterruptedException;

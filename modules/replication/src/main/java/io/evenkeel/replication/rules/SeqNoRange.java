@@ -1,5 +1,9 @@
 package io.evenkeel.replication.rules;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
 /** The sequence numbers above {@code after}, up to and including {@code upTo}. */
 public record SeqNoRange(long after, long upTo) {
 
@@ -9,6 +13,28 @@ public record SeqNoRange(long after, long upTo) {
 
     public static SeqNoRange above(long seqNo) {
         return new SeqNoRange(seqNo, Long.MAX_VALUE);
+    }
+
+    /** How many numbers it has. */
+    public long width() {
+        return upTo - after;
+    }
+
+    /** One random number from each of so many equal parts of the ranges together, in ascending order. */
+    public static List<Long> spread(List<SeqNoRange> ranges, int parts, RandomGenerator random) {
+        long stride = Math.max(1, Math.ceilDiv(ranges.stream().mapToLong(SeqNoRange::width).sum(), parts));
+        var numbers = new ArrayList<Long>();
+        long offset = random.nextLong(stride);
+        long strides = 0;
+        long passed = 0;
+        for (var range : ranges) {
+            while (offset < passed + range.width()) {
+                numbers.add(range.after() + 1 + offset - passed);
+                offset = ++strides * stride + random.nextLong(stride);
+            }
+            passed += range.width();
+        }
+        return numbers;
     }
 
     public boolean contains(long seqNo) {

@@ -12,6 +12,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.Permit;
@@ -33,9 +34,7 @@ import java.util.function.Consumer;
  * @param retention see {@link RetiredCopies}
  */
 public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, Cluster> clusters,
-        Map<String, Duration> retention) implements AutoCloseable {
-
-    private static final int PARALLEL = 4;
+        Map<String, Duration> retention, Pace pace) implements AutoCloseable {
 
     public ServiceId id() {
         return service.id();
@@ -51,12 +50,12 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, C
 
     /** For the direction from this cluster to the other one. */
     public Clusters from(ClusterId active, InstantSource clock) {
-        return new Clusters(cluster(active), cluster(service.other(active)), PARALLEL, clock);
+        return new Clusters(cluster(active), cluster(service.other(active)), pace.parallel(), clock);
     }
 
     Replicator replicator(ClusterId active, Permit permit, InstantSource clock, Consumer<String> events) {
         return new Replicator(cluster(active), cluster(service.other(active)),
-                new Replicator.Settings(selection(), List.of(), PARALLEL, retention, permit), clock, events);
+                new Replicator.Settings(selection(), List.of(), pace, retention, permit), clock, events);
     }
 
     /** What the cluster stores about the replication into it. It changes nothing. */
@@ -91,7 +90,7 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, C
             var store = new UnreplicatedStore(cluster);
             store.forEach(id(), (stored, write) -> {
                 if (write.index().equals(index)) {
-                    store.remove(stored);
+                    store.remove(List.of(stored));
                 }
             });
             store.refresh();

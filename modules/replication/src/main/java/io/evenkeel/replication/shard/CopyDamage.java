@@ -12,8 +12,6 @@ import io.evenkeel.replication.rules.Audit;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
-import io.evenkeel.replication.rules.SeqNoRange;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -77,8 +75,7 @@ public final class CopyDamage {
                     }
                 }
             });
-            return audit.countLost(view.count(List.of(SeqNoRange.upTo(own.ownUpTo()))).getFirst(),
-                    view.lookUp(audit.replacedIds()));
+            return audit.countLost(view.countUpTo(own.ownUpTo()), view.lookUp(audit.replacedIds()));
         }
     }
 }

@@ -6,6 +6,7 @@ import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Limits;
 import io.evenkeel.replication.cluster.Pager;
+import io.evenkeel.replication.cluster.Parallel;
 import io.evenkeel.replication.cluster.PointInTime;
 import io.evenkeel.replication.cluster.Primary;
 import io.evenkeel.replication.cluster.Searchable;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,10 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The position still stops at the checkpoint. Above it, a write with a lower number may not be searchable yet, so the
  * next pass reads those numbers again.
+ *
+ * <p>
+ * While one page is written, the next one is read. The pages are still read in order and written in order, and each is
+ * written only after its own check that no promotion in the source can undo it.
  */
 public final class ShardCopy {
 
@@ -46,6 +51,12 @@ public final class ShardCopy {
      * A pass that is so many numbers above its checkpoint ends without a proof. The next one has a newer checkpoint.
      */
     private static final int MAX_ABOVE_CHECKPOINT = 50_000;
+
+    /** A shard that has never caught up counts as an initial sync if it is so many numbers behind. */
+    private static final int SYNC_BACKLOG = 10_000;
+
+    /** No page is read ahead beside a larger one, which has unusually large documents. */
+    private static final int MAX_BYTES_FOR_READ_AHEAD = 4 << 20;
 
     /** @param sourceEnd the highest sequence number of the source when the search had ended */
     private record FinishedSearch(Position began, long sourceEnd) {}
@@ -149,64 +160,116 @@ public final class ShardCopy {
         if (source.term() != writer.position().source().term()) {
             throw source.replaced();
         }
-        long checkpoint = source.stats().checkpoint();
-        var after = new AtomicLong(writer.position().source().copiedUpTo());
-        while (writer.position().source().writtenUpTo() < checkpoint
-                && after.get() < checkpoint + MAX_ABOVE_CHECKPOINT) {
-            clusters.limits().runBatch(() -> {
-                proceed.run();
-                after.set(copyPage(source, target, new SeqNoRange(after.get(), checkpoint)));
-            });
-        }
+        new Pass(source, target, proceed).run();
         countFinishedSearch();
     }
 
-    /** Returns the sequence number up to which the page has all documents. */
-    private long copyPage(Primary source, Primary target, SeqNoRange expected)
-            throws ClusterException, InterruptedException {
-        var format = definition.follow(source.index(), target.index());
-        var page = pager.next(source, expected, format.maxHits(), format.inSource());
-        if (page.hits().stream().anyMatch(hit -> hit.primaryTerm() > source.term())) {
-            throw source.replaced();
+    /** One pass over the documents above the position. */
+    private final class Pass {
+
+        private final Primary source;
+        private final Primary target;
+        private final Limits.Work proceed;
+        private final long checkpoint;
+        private final Limits.Lane lane;
+
+        /** The pages that were read have all documents up to this sequence number. */
+        private long readUpTo;
+
+        Pass(Primary source, Primary target, Limits.Work proceed) {
+            this.source = source;
+            this.target = target;
+            this.proceed = proceed;
+            checkpoint = source.stats().checkpoint();
+            var copied = writer.position().source();
+            readUpTo = copied.copiedUpTo();
+            lane = copied.writtenUpTo() < 0 && checkpoint - readUpTo > SYNC_BACKLOG
+                    ? Limits.Lane.SYNC
+                    : Limits.Lane.FOLLOW;
         }
-        hasExternalVersions |= page.hits().stream().anyMatch(Hit::hasExternalVersion);
-        // Everything after the first new document is written again, so that the target keeps the order of the source.
-        var documents = page.hits().stream().dropWhile(hit -> copiedAhead.contains(hit.seqNo())).toList();
-        write(source, target, documents, position -> {
-            var copied = position.copied(Math.min(page.end(), expected.upTo()),
-                    page.hits().stream().map(Hit::seqNo).toList());
+
+        void run() throws ClusterException, InterruptedException {
+            try {
+                while (writer.position().source().writtenUpTo() < checkpoint && hasMore()) {
+                    clusters.limits().run(lane, this::takeTurn);
+                }
+            } catch (ClusterException failed) {
+                if (Failure.of(failed).code() == FailureCode.BATCH_DEFERRED) {
+                    pager.shrink();
+                }
+                throw failed;
+            }
+        }
+
+        private boolean hasMore() {
+            return readUpTo < checkpoint + MAX_ABOVE_CHECKPOINT;
+        }
+
+        /** It holds at most two pages, and none after it has returned. */
+        private void takeTurn() throws ClusterException, InterruptedException {
+            var isOver = clusters.limits().startTurn(lane);
+            proceed.run();
+            var next = new AtomicReference<>(read());
+            while (hasMore() && !isOver.getAsBoolean() && countBytes(next.get().hits()) <= MAX_BYTES_FOR_READ_AHEAD) {
+                var page = next.get();
+                Parallel.run(List.of(() -> write(page), () -> next.set(read())));
+                proceed.run();
+            }
+            write(next.get());
+        }
+
+        private Pager.Page read() throws ClusterException {
+            var format = definition.follow(source.index(), target.index());
+            var page = pager.next(source, new SeqNoRange(readUpTo, checkpoint), format.maxHits(), format.inSource());
+            if (page.hits().stream().anyMatch(hit -> hit.primaryTerm() > source.term())) {
+                throw source.replaced();
+            }
+            readUpTo = page.end();
+            return page;
+        }
+
+        private void write(Pager.Page page) throws ClusterException, InterruptedException {
+            hasExternalVersions |= page.hits().stream().anyMatch(Hit::hasExternalVersion);
+            // Everything after the first new document is written again, so that the target keeps the order of the
+            // source.
+            var documents = page.hits().stream().dropWhile(hit -> copiedAhead.contains(hit.seqNo())).toList();
+            writeDurable(source, target, lane, documents, position -> advance(position, page));
+            if (!documents.isEmpty()) {
+                copiedAhead.tailSet(documents.getFirst().seqNo()).clear();
+                documents.forEach(hit -> copiedAhead.add(hit.seqNo()));
+            }
+            copiedAhead.headSet(writer.position().source().copiedUpTo(), true).clear();
+        }
+
+        private Position advance(Position position, Pager.Page page) throws ClusterException {
+            var copied =
+                    position.copied(Math.min(page.end(), checkpoint), page.hits().stream().map(Hit::seqNo).toList());
             if (!page.isLast()) {
                 return copied;
             }
             // The target may have added fields by itself. That must be known before the shard counts as caught up.
             var _ = definition.follow(source.index(), clusters.target().reread(target.index()));
             return copied.reachedEnd();
-        });
-        if (!documents.isEmpty()) {
-            copiedAhead.tailSet(documents.getFirst().seqNo()).clear();
-            documents.forEach(hit -> copiedAhead.add(hit.seqNo()));
         }
-        copiedAhead.headSet(writer.position().source().copiedUpTo(), true).clear();
-        return page.end();
     }
 
-    private void write(Primary source, Primary target, List<Hit> documents, ShardWriter.Advance advance)
-            throws ClusterException, InterruptedException {
-        int bytes = documents.stream().mapToInt(Hit::bytes).sum();
-        var durable = source.awaitDurable(length -> clusters.limits().pauseBatch(length, bytes));
+    private static int countBytes(List<Hit> documents) {
+        return documents.stream().mapToInt(Hit::bytes).sum();
+    }
+
+    /** @param lane in which the caller has a place */
+    private void writeDurable(Primary source, Primary target, Limits.Lane lane, List<Hit> documents,
+            ShardWriter.Advance advance) throws ClusterException, InterruptedException {
+        // The page that is read ahead has about the same size.
+        var durable = source.awaitDurable(length -> clusters.limits().pause(lane, length, 2 * countBytes(documents)));
         var format = definition.follow(durable.index(), target.index());
-        try {
+
             var parts = BulkRequest.split(documents, Hit::bytes);
             for (int part = 0; part < parts.size(); part++) {
                 writer.write(target, format, parts.get(part), List.of(),
                         part == parts.size() - 1 ? advance : ShardWriter.Advance.NONE);
             }
-        } catch (ClusterException failed) {
-            if (Failure.of(failed).code() == FailureCode.BATCH_DEFERRED) {
-                pager.shrink();
-            }
-            throw failed;
-        }
+        
     }
 
     /** Sends the rejected documents again. */
@@ -227,13 +290,14 @@ public final class ShardCopy {
     private void sendAgain(Primary source, Primary target, List<DocumentId> ids)
             throws ClusterException, InterruptedException {
         for (var part : ids.stream().gather(Gatherers.windowFixed(IDS_AT_ONCE)).toList()) {
-            clusters.limits().runBatch(() -> {
+            clusters.limits().run(Limits.Lane.FOLLOW, () -> {
                 deleteIfGone(source, target, part);
                 var format = definition.follow(source.index(), target.index());
                 Pager.forDocuments(clusters.source())
                         .visit(source, Searchable.query(part.stream().map(DocumentId::id).toList()),
                                 SeqNoRange.upTo(writer.position().source().copiedUpTo()), format.maxHits(),
-                                format.inSource(), page -> write(source, target, page, ShardWriter.Advance.NONE));
+                                format.inSource(), page -> writeDurable(source, target, Limits.Lane.FOLLOW, page,
+                                        ShardWriter.Advance.NONE));
             });
         }
     }

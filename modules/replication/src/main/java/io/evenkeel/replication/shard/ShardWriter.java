@@ -208,8 +208,7 @@ final class ShardWriter {
                     }
                 }
             });
-            var proved = audit.conclude(view.count(List.of(SeqNoRange.upTo(before.ownUpTo()))).getFirst(),
-                    view.lookUp(audit.replacedIds()), end);
+            var proved = audit.conclude(view.countUpTo(before.ownUpTo()), view.lookUp(audit.replacedIds()), end);
             boolean isQuiet = target.awaitDurable().stats().maxSeqNo() == end;
             if (proved.isEmpty()
                     || applied.stream().anyMatch(claim -> claim.digest() != null && !audit.hasSeen(claim.id()))) {

@@ -27,6 +27,7 @@ final class DeleteSearchTest {
         final Random random;
         long maxSeqNo = -1;
         int listed;
+        int aggregated;
 
         Shard(Random random) {
             this.random = random;
@@ -52,12 +53,19 @@ final class DeleteSearchTest {
         }
 
         @Override
+        public long countUpTo(long seqNo) {
+            return bySeqNo.headMap(seqNo, true).size();
+        }
+
+        @Override
         public List<Long> count(List<SeqNoRange> ranges) {
+            aggregated +=
+                    ranges.size() > CHEAP_RANGES ? ranges.stream().mapToInt(range -> hits(range).size()).sum() : 0;
             return ranges.stream().map(range -> (long) hits(range).size()).toList();
         }
 
         @Override
-        public List<Hit> sample(List<SeqNoRange> ranges, int size) {
+        public List<Hit> sample(List<SeqNoRange> ranges, long documents, int size) {
             var all = ranges.stream().flatMap(range -> hits(range).stream()).toList();
             return random.ints(size, 0, all.size()).distinct().mapToObj(all::get).toList();
         }
@@ -112,6 +120,35 @@ final class DeleteSearchTest {
 
         assertThat(found).containsExactly("0", "49999", "777");
         assertThat(target.listed).isLessThan(1_000);
+    }
+
+    @Test
+    void equalCountsProveThatUpdatesHaveDeletedNothing() throws Exception {
+        fill(5_000);
+        IntStream.range(0, 10).forEach(_ -> source.write("7"));
+
+        assertThat(search(copy())).isTrue();
+
+        assertThat(target.listed + target.aggregated).isZero();
+    }
+
+    @Test
+    void aLargeShardIsNarrowedDownWithPlainCounts() throws Exception {
+        fill(250_000);
+        source.delete("777");
+
+        assertThat(search(copy())).isTrue();
+
+        assertThat(found).containsExactly("777");
+        assertThat(source.aggregated).isLessThan(125_000);
+    }
+
+    @Test
+    void guessesAreSpreadOverAllRanges() {
+        var ranges = List.of(new SeqNoRange(-1, 99), new SeqNoRange(499, 499), new SeqNoRange(999, 1_299));
+
+        assertThat(SeqNoRange.spread(ranges, 4, random)).map(number -> number / 100).containsExactly(0L, 10L, 11L, 12L);
+        assertThat(SeqNoRange.spread(List.of(new SeqNoRange(4, 7)), 64, random)).containsExactly(5L, 6L, 7L);
     }
 
     @Test

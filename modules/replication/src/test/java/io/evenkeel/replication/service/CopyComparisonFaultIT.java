@@ -12,6 +12,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.ShopFixture;
 import java.time.Duration;
@@ -37,7 +38,7 @@ final class CopyComparisonFaultIT extends ShopFixture {
             new ReplicatedService(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY),
                     Map.of(PRIMARY, new Cluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
                             new Cluster(replication.connectAsSuperuser(STANDBY))),
-                    Map.of());
+                    Map.of(), Pace.DEFAULT);
     private final AtomicReference<ReplicationStatus> status = new AtomicReference<>();
     private final CopyComparison comparison = new CopyComparison(service,
             () -> Optional.of(new CopyComparison.Running(PRIMARY, status.get())), InstantSource.system());

@@ -22,6 +22,7 @@ import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopFixture;
 import io.evenkeel.replication.testing.Synonyms;
@@ -61,7 +62,7 @@ final class ShopMonthFaultIT extends ShopFixture {
                     DirectIndices.of(DirectIndex.replicated(shop.name + "*", DecisionPolicy.MAX_LAG))),
             Map.of(PRIMARY, new Cluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
                     new Cluster(replication.connectAsSuperuser(STANDBY))),
-            Map.of(shop.name + "*", RETENTION));
+            Map.of(shop.name + "*", RETENTION), new Pace(4, Duration.ofMillis(300)));
 
     private volatile Duration ahead = Duration.ZERO;
     private final InstantSource clock = () -> Instant.now().plus(ahead);

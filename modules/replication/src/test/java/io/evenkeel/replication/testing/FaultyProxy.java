@@ -18,8 +18,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Stands before a cluster, for faults at an exact moment. It logs in as the lab's superuser. */
 public final class FaultyProxy implements AutoCloseable {
@@ -49,6 +51,9 @@ public final class FaultyProxy implements AutoCloseable {
 
     /** Changes the body of each response of the cluster. The text has one character per byte. */
     public volatile UnaryOperator<String> rewrite = UnaryOperator.identity();
+    /** The size of all request bodies as they were sent. */
+    public final AtomicLong sentBytes = new AtomicLong();
+
     /** The size of the largest response of the cluster, in bytes. */
     public final AtomicInteger largestResponse = new AtomicInteger();
 
@@ -71,7 +76,9 @@ public final class FaultyProxy implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException, InterruptedException {
         String path = exchange.getRequestURI().toString();
         byte[] body = exchange.getRequestBody().readAllBytes();
-        Supplier<HttpResponse<byte[]>> forward = () -> send(exchange.getRequestMethod(), path, body);
+        Supplier<HttpResponse<byte[]>> forward = () -> send(exchange.getRequestMethod(), path, body,
+                exchange.getRequestHeaders().getFirst("Content-Encoding"));
+        sentBytes.addAndGet(body.length);
         int status = fault.apply(path, forward::get);
         if (status == DROP) {
             return;
@@ -89,11 +96,14 @@ public final class FaultyProxy implements AutoCloseable {
         }
     }
 
-    private HttpResponse<byte[]> send(String method, String path, byte[] body) {
+    private HttpResponse<byte[]> send(String method, String path, byte[] body, @Nullable String encoding) {
         var request = HttpRequest.newBuilder(cluster.resolve(path))
                 .header("Authorization", NodeLogin.HEADER)
                 .header("Content-Type", "application/json")
                 .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+        if (encoding != null) {
+            request.header("Content-Encoding", encoding);
+        }
         return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray()).join();
     }
 

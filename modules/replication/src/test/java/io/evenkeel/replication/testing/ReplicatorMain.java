@@ -9,6 +9,7 @@ import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.testkit.elasticsearch.NodeLogin;
@@ -33,6 +34,9 @@ final class ReplicatorMain {
     static final String TARGET_AUTHORIZATION = "TARGET_AUTHORIZATION";
     static final String ALLOW_CLOSE = "ALLOW_CLOSE";
 
+    /** Faster than the default, so that the tests are short. */
+    static final Pace PACE = new Pace(4, Duration.ofMillis(300));
+
     static final ObjectMapper JSON = JsonMapper.builder().addModule(new JavaTimeModule()).build();
 
     private ReplicatorMain() {}
@@ -41,7 +45,7 @@ final class ReplicatorMain {
         var source = connect(URI.create(arguments[0]), System.getenv(SOURCE_AUTHORIZATION), "the source");
         var target = connect(URI.create(arguments[1]), System.getenv(TARGET_AUTHORIZATION), "the target");
         var settings = new Replicator.Settings(new Selection(Stream.of(arguments).skip(2).toList(), Set.of()),
-                List.of(), 4, Map.of(), new Permit.ByHand(Boolean.parseBoolean(System.getenv(ALLOW_CLOSE))));
+                List.of(), PACE, Map.of(), new Permit.ByHand(Boolean.parseBoolean(System.getenv(ALLOW_CLOSE))));
         var replicator = new Replicator(new Cluster(source), new Cluster(target), settings, InstantSource.system(),
                 System.out::println);
         replicator.start();
@@ -56,9 +60,9 @@ final class ReplicatorMain {
         }
     }
 
-    /** The defaults of {@code evenkeel replicate}. */
+    /** As {@code evenkeel replicate} without options, except for its pace. */
     static Replicator.Settings settings(List<String> patterns, List<String> resync) {
-        return new Replicator.Settings(new Selection(patterns, Set.of()), resync, 4, Map.of(),
+        return new Replicator.Settings(new Selection(patterns, Set.of()), resync, PACE, Map.of(),
                 new Permit.ByHand(false));
     }
 

@@ -145,7 +145,7 @@ public final class ShopReplication {
                 var target = connectToTarget();
                 var replicator =
                         new Replicator(new Cluster(source, ownSettings(true)), new Cluster(target, ownSettings(false)),
-                                new Replicator.Settings(selection(), resync, 4, retention,
+                                new Replicator.Settings(selection(), resync, ReplicatorMain.PACE, retention,
                                         new Permit.ByHand(allowsClose)),
                                 InstantSource.offset(InstantSource.system(), ahead), System.out::println)) {
             replicator.start();
@@ -234,7 +234,7 @@ public final class ShopReplication {
     public void rewind(boolean needsOperator) throws ClusterException, InterruptedException {
         try (var active = ReplicatorMain.connect(shop.target, NodeLogin.HEADER, "standby");
                 var old = ReplicatorMain.connect(shop.source, NodeLogin.HEADER, "primary")) {
-            var clusters = new Clusters(new Cluster(active), new Cluster(old), 1, InstantSource.system());
+            var clusters = new Clusters(new Cluster(active), new Cluster(old), 4, InstantSource.system());
             var rewind = new Rewind(clusters, new ServiceId(shop.name), selection(), _ -> {});
             assertThat(rewind.plan(List.of(), Progress.NONE, () -> {}).findDoubt().isPresent())
                     .isEqualTo(needsOperator);

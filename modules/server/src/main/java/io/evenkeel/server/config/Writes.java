@@ -7,6 +7,7 @@ import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.probe.http.ClientCertificate;
+import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.writer.QueuedIndex;
 import java.net.URI;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The queued indices of all services, and the section {@code writer}.
@@ -24,14 +26,15 @@ import java.util.stream.Stream;
  * @param batchSize the most documents that replication, a rewind or a comparison reads in one request
  */
 public record Writes(List<QueuedIndex> indices, Map<ServiceId, Map<String, Duration>> keepDeleted,
-        Map<ClusterId, Target> targets, int batchSize, EvenkeelConfig.Metrics metrics) {
+        Map<ClusterId, Target> targets, int batchSize, Pace pace, EvenkeelConfig.Metrics metrics) {
 
     /**
      * @param login of the writer, which should not be allowed to create an index
      * @param manageLogin of {@code evenkeel restore} and {@code evenkeel writes}, which must
+     * @param compresses whether replication compresses its bulk requests; null for the default
      */
     public record Target(List<URI> urls, Login login, Login manageLogin, Optional<Path> caCertificate,
-            Optional<ClientCertificate> clientCertificate) {}
+            Optional<ClientCertificate> clientCertificate, @Nullable Boolean compresses) {}
 
     /** The topics that exist only for queued indices, without those that another program owns. */
     public List<TopicSpec<?>> topics(Topics topics) {

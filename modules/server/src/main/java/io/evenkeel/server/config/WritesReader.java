@@ -3,6 +3,7 @@ package io.evenkeel.server.config;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
+import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.server.config.EvenkeelConfig.Cluster;
 import io.evenkeel.writer.QueuedIndex;
 import java.time.Duration;
@@ -23,7 +24,9 @@ final class WritesReader {
         clusters.forEach(cluster -> targets.put(cluster.id(),
                 target(section.section("clusters").section(cluster.id().value()), cluster)));
         int batchSize = section.integer("batchSize", ClusterAccess.DEFAULT_BATCH_SIZE, 1, ClusterAccess.MAX_BATCH_SIZE);
-        return new Writes(indices, keepDeleted, Map.copyOf(targets), batchSize,
+        var pace = new Pace(section.integer("parallel", Pace.DEFAULT.parallel(), 1, Pace.MAX_PARALLEL),
+                section.duration("pollInterval", Pace.DEFAULT.pollInterval(), Pace.SHORTEST_POLL, Pace.LONGEST_POLL));
+        return new Writes(indices, keepDeleted, Map.copyOf(targets), batchSize, pace,
                 ConfigReader.metrics(section.section("metrics"), METRICS_PORT));
     }
 
@@ -39,6 +42,7 @@ final class WritesReader {
         var login = ClusterLogin.read(section, urls.size() == 1);
         return new Writes.Target(urls, login,
                 section.has("manage") ? ClusterLogin.read(section.section("manage"), urls.size() == 1) : login,
-                cluster.caCertificate(), cluster.clientCertificate());
+                cluster.caCertificate(), cluster.clientCertificate(),
+                section.has("compress") ? section.flag("compress", true) : null);
     }
 }

@@ -70,8 +70,10 @@ public final class WriterSetup {
 
     /** With the login {@code manage}. Only documents are written with that of the writer. The caller closes it. */
     public static ReplicatedService forReplication(EvenkeelConfig config, DecisionPolicy.Service service) {
-        return connect(config, service, id -> new Cluster(new ClusterClient(manageAccess(config, id), id.value()),
-                target(config, id).login(), config.cluster(id).indexSettings()));
+        return connect(config, service,
+                id -> new Cluster(new ClusterClient(manageAccess(config, id), id.value()),
+                        Cluster.Bulks.of(target(config, id).login(), target(config, id).compresses()),
+                        config.cluster(id).indexSettings()));
     }
 
     /** With the logins of the agents. The caller closes it. */
@@ -85,7 +87,7 @@ public final class WriterSetup {
         return new ReplicatedService(service,
                 Map.of(service.primary(), cluster.apply(service.primary()), service.standby(),
                         cluster.apply(service.standby())),
-                config.writes().keepDeleted().getOrDefault(service.id(), Map.of()));
+                config.writes().keepDeleted().getOrDefault(service.id(), Map.of()), config.writes().pace());
     }
 
     private static Writes.Target target(EvenkeelConfig config, ClusterId id) {

@@ -11,6 +11,7 @@ import io.evenkeel.elasticsearch.definition.OwnSettings;
 import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
+import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.server.writer.WriterSetup;
 import io.evenkeel.writer.IndexCopy;
 import java.net.URI;
@@ -67,15 +68,17 @@ final class WritesConfigTest {
                         "delete", "retention.ms", "604800000", "message.timestamp.type", "LogAppendTime")));
         assertThat(index.version(5)).isEqualTo((1L << 40) + 5);
         assertThat(writes.targets()).containsEntry(PRIMARY, new Writes.Target(List.of(URI.create("http://a")),
-                Login.NONE, Login.NONE, Optional.empty(), Optional.empty()));
+                Login.NONE, Login.NONE, Optional.empty(), Optional.empty(), null));
+        assertThat(writes.pace()).isEqualTo(new Pace(4, Duration.ofSeconds(1)));
         assertThat(writes.metrics().port()).isEqualTo(9466);
     }
 
     @Test
     void everyKeyIsRead() {
-        var writes = file("{name: products, filledBy: queue, partitions: 3, retention: 1h, epoch: 0}", """
-                {metrics: {port: 1},
-                 clusters: {a: {urls: ["http://data"], apiKey: "${WRITE}", manage: {apiKey: "${MANAGE}"}}}}""")
+        var writes = file("{name: products, filledBy: queue, partitions: 3, retention: 1h, epoch: 0}",
+                """
+                        {metrics: {port: 1}, parallel: 30, pollInterval: 5s,
+                         clusters: {a: {compress: false, urls: ["http://data"], apiKey: "${WRITE}", manage: {apiKey: "${MANAGE}"}}}}""")
                 .writes();
 
         var index = writes.indices().getFirst();
@@ -87,6 +90,8 @@ final class WritesConfigTest {
         assertThat(((ClusterLogin) target.login()).authorization()).isEqualTo("ApiKey WRITE");
         assertThat(((ClusterLogin) target.manageLogin()).authorization()).isEqualTo("ApiKey MANAGE");
         assertThat(writes.metrics().port()).isEqualTo(1);
+        assertThat(writes.pace()).isEqualTo(new Pace(30, Duration.ofSeconds(5)));
+        assertThat(target.compresses()).isFalse();
     }
 
     @Test

@@ -1,11 +1,17 @@
 package io.evenkeel.lab.bench.kafka;
 
+
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.text.Counts;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.bench.Bench;
 import io.evenkeel.lab.bench.BenchOptions;
 import io.evenkeel.lab.bench.Figure;
 import io.evenkeel.lab.bench.Goal;
+import io.evenkeel.replication.cluster.Limits;
+import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.process.ChildProcess;
 import java.io.File;
@@ -16,30 +22,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
-import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
-import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Measures {@code evenkeel replicate}: the first fill, the delay of writes and deletes, and the cost of idle indices.
+ * Measures replication, each figure beside its reference from the same run: an initial sync from far away, the cost and
+ * the lag of following a large shard, a rewind, and the cost of idle indices.
  */
 public final class ReplicationBench implements Bench {
 
-    private static final String INDEX = "products";
     private static final List<String> HEAP = List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError");
-    private static final int BULK = 2_000;
-    private static final int TICKS_PER_SECOND = 5;
-    /** With one delete. */
-    private static final int WRITES_PER_TICK = 100;
-    /** Of each tick. Reading all of them would be a load of its own. */
-    private static final int WATCHED_WRITES = 5;
-    private static final Duration LIMIT = Duration.ofMinutes(15);
+    private static final Duration ROUND_TRIP = Duration.ofMillis(70);
+    private static final Duration LIMIT = Duration.ofMinutes(30);
 
     @Override
     public String name() {
@@ -51,92 +47,135 @@ public final class ReplicationBench implements Bench {
         try (var world = KafkaWorld.start(options)) {
             options.log("starting two clusters");
             var run = new Run(world, options, world.startElasticsearch("source", KafkaWorld.LARGE_HEAP_MB),
-                    world.startElasticsearch("target", KafkaWorld.LARGE_HEAP_MB), options.quick() ? 20_000 : 1_000_000,
+                    world.startElasticsearch("target", KafkaWorld.LARGE_HEAP_MB),
                     Duration.ofSeconds(options.quick() ? 10 : 60));
-            return Stream.of(run.measureFill(), run.measureDelays(), run.measureIdleIndices(options.quick() ? 20 : 500))
+            return Stream
+                    .of(run.measureDistance(new BenchIndex("articles", 8, options.quick() ? 10_000 : 300_000, 140)),
+                            run.measureLargeShard(
+                                    new BenchIndex("products", 1, options.quick() ? 20_000 : 8_000_000, 2)),
+                            run.measureIdleIndices(options.quick() ? 20 : 500))
                     .flatMap(List::stream)
                     .toList();
         }
     }
 
-    /** @param price what the target must have at least; null for a delete */
-    private record Change(int id, @Nullable Long price, long acknowledgedAt) {}
+    /** @param cpuSeconds of the process, until shortly before its end */
+    private record Timing(double seconds, double cpuSeconds) {}
 
-    private record Run(KafkaWorld world, BenchOptions options, URI source, URI target, int documents, Duration length) {
+    private record Run(KafkaWorld world, BenchOptions options, URI source, URI target, Duration length) {
 
-        List<Figure> measureFill() throws Exception {
-            options.log("writing documents");
-            load(source, INDEX);
-            // The target is slow until it has compiled its code.
-            load(target, "warm-up");
-            double bare = load(target, "bare");
-            options.log("the first fill");
-            double own = rate(replicate(INDEX, "--once"), INDEX);
-            var figures = new ArrayList<>(List.of(Figure.beside(
-                    "the first fill, " + HEAP.getFirst() + ", beside a bare bulk loop", "documents/s", own, bare)));
-            if (Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                    .anyMatch(folder -> Files.isExecutable(Path.of(folder, "elasticdump")))) {
-                options.log("elasticdump");
-                create(target, "dumped");
-                double dumped = rate(world.program("elasticdump",
-                        List.of("elasticdump", "--input=" + source + "/" + INDEX, "--output=" + target + "/dumped",
-                                "--limit=" + BULK, "--throttleInterval=0", "--noRefresh", "--quiet")),
-                        "dumped");
-                figures.add(Figure.beside("the same, beside elasticdump", "documents/s", own, dumped,
-                        new Goal(Goal.Bound.AT_LEAST, dumped)));
+        List<Figure> measureDistance(BenchIndex index) throws Exception {
+            options.log("writing documents of 1 KB");
+            index.load(source);
+            // Both clusters are slow until they have compiled the code of a sync.
+            var _ = measureSync(index, source);
+            options.log("an initial sync, near and far");
+            var near = measureSync(index, source);
+            try (var relay = new DelayRelay(source, ROUND_TRIP)) {
+                double nearRate = index.documents() / near.seconds();
+                double farRate = index.documents() / measureSync(index, relay.url()).seconds();
+                var figures = new ArrayList<>(List.of(
+                        Figure.beside("initial sync of 1 KB documents, 70 ms from the source, beside no delay",
+                                "documents/s", farRate, nearRate, new Goal(Goal.Bound.AT_LEAST, 0.8 * nearRate)),
+                        Figure.of("the rate at which one core of replicate would be the limit", "documents/s",
+                                index.documents() / near.cpuSeconds())));
+                if (isInstalled("elasticdump")) {
+                    double dumped = measureElasticdump(index, relay.url());
+                    figures.add(Figure.beside("the same sync, beside elasticdump at that distance", "documents/s",
+                            farRate, dumped, new Goal(Goal.Bound.AT_LEAST, 2 * dumped)));
+                }
+                return figures;
+            } finally {
+                index.delete(source);
             }
+        }
+
+        private static boolean isInstalled(String program) {
+            return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                    .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
+        }
+
+        /** It leaves the target empty. */
+        private Timing measureSync(BenchIndex index, URI from) throws IOException {
+            var timing = awaitSuccess(replicate(from, target, index.name(), "--once"));
+            requireEqualCounts(index);
+            index.delete(target);
+            Indices.call(target, "DELETE", "/" + Registry.INDEX, "");
+            return timing;
+        }
+
+        private double measureElasticdump(BenchIndex index, URI from) throws IOException {
+            options.log("elasticdump");
+            index.create(target);
+            var timing = awaitSuccess(world.program("elasticdump",
+                    List.of("elasticdump", "--input=" + from + "/" + index.name(),
+                            "--output=" + target + "/" + index.name(), "--limit=" + BenchIndex.BULK,
+                            "--throttleInterval=0", "--noRefresh", "--quiet")));
+            requireEqualCounts(index);
+            index.delete(target);
+            return index.documents() / timing.seconds();
+        }
+
+        private void requireEqualCounts(BenchIndex index) {
+            if (index.count(source) != index.count(target)) {
+                throw new IllegalStateException("the clusters have different numbers of documents in " + index.name());
+            }
+        }
+
+        private ChildProcess replicate(URI from, URI to, String pattern, String... more) {
+            return world.evenkeel("replicate-" + System.nanoTime(), HEAP, Stream
+                    .concat(Stream.of("replicate", from.toString(), to.toString(), "--index", pattern), Stream.of(more))
+                    .toList());
+        }
+
+        /** Waits until a process that has just started has succeeded. */
+        private static Timing awaitSuccess(ChildProcess process) throws IOException {
+            long began = System.nanoTime();
+            var limit = Deadline.after(LIMIT);
+            var cpu = Duration.ZERO;
+            while (!process.await(Duration.ofMillis(100)) && !limit.hasPassed()) {
+                cpu = ProcessHandle.of(process.pid()).flatMap(handle -> handle.info().totalCpuDuration()).orElse(cpu);
+            }
+            if (process.isAlive() || process.onExit().join() != 0) {
+                throw new IllegalStateException(process.name() + " has failed: " + Files.readString(process.log()));
+            }
+            return new Timing(secondsSince(began), cpu.toMillis() / 1e3);
+        }
+
+        List<Figure> measureLargeShard(BenchIndex index) throws Exception {
+            options.log("writing " + Counts.exact(index.documents(), "document") + " into one shard");
+            index.load(source);
+            var load = new SteadyLoad(index, source);
+            options.log("the load without replication");
+            index.setRefreshInterval(source, "1s");
+            load.run(length, _ -> {});
+            double reference = measureSourceCpu(() -> load.run(length, _ -> {}));
+            index.setRefreshInterval(source, "30s");
+            options.log("their initial sync");
+            double sync = awaitSuccess(replicate(source, target, index.name(), "--once")).seconds();
+            var figures = new ArrayList<>(List.of(Figure.of("initial sync of one shard of small documents",
+                    "documents/s", index.documents() / sync)));
+            figures.addAll(measureFollowing(index, load, reference));
+            figures.add(Figure.beside("a rewind after 900 updates and 100 deletes, beside that sync", "s",
+                    measureRewind(index, load), sync, Goal.atMost(sync / 4)));
+            Stream.of(source, target).forEach(index::delete);
             return figures;
         }
 
-        private static void create(URI cluster, String index) {
-            Indices.call(cluster, "PUT", "/" + index, """
-                    {"settings": {"number_of_shards": 2, "number_of_replicas": 0},
-                     "mappings": {"properties": {"price": {"type": "long"}, "text": {"type": "text"}}}}""");
-        }
-
-        /** Documents a second. */
-        private double load(URI cluster, String index) {
-            create(cluster, index);
-            long began = System.nanoTime();
-            IntStream.range(0, documents)
-                    .mapToObj(id -> action(id, id))
-                    .gather(Gatherers.windowFixed(BULK))
-                    .forEach(bulk -> send(cluster, index, String.join("", bulk)));
-            return documents / secondsSince(began);
-        }
-
-        private static String action(int id, long price) {
-            return "{\"index\": {\"_id\": \"" + id + "\"}}\n{\"price\": " + price + ", \"text\": \""
-                    + "anchor chain %d ".formatted(id % 1_000).repeat(10) + "\"}\n";
-        }
-
-        private static void send(URI cluster, String index, String actions) {
-            if (Json.tree(Indices.call(cluster, "POST", "/" + index + "/_bulk?filter_path=errors", actions))
-                    .path("errors")
-                    .asBoolean()) {
-                throw new IllegalStateException(cluster + " has refused documents");
+        private double measureRewind(BenchIndex index, SteadyLoad load) throws IOException {
+            options.log("a rewind");
+            var _ = awaitSuccess(replicate(source, target, index.name(), "--once"));
+            long documents = index.count(target);
+            load.write(900, 100, _ -> {});
+            var command = Stream.of(List.of(options.evenkeel().getFirst()), HEAP,
+                    List.of("-cp", System.getProperty("java.class.path"), RewindMain.class.getName(), target.toString(),
+                            source.toString(), index.name()));
+            double seconds = awaitSuccess(world.program("rewind", command.flatMap(List::stream).toList())).seconds()
+                    + awaitSuccess(replicate(target, source, index.name(), "--once")).seconds();
+            if (index.count(source) != documents) {
+                throw new IllegalStateException("the rewind has not undone the deletes");
             }
-        }
-
-        private ChildProcess replicate(String pattern, String... more) {
-            return world.evenkeel(
-                    "replicate-" + System.nanoTime(), HEAP, Stream
-                            .concat(Stream.of("replicate", source.toString(), target.toString(), "--index", pattern),
-                                    Stream.of(more))
-                            .toList());
-        }
-
-        /** Documents a second, with the start of the process. */
-        private double rate(ChildProcess copying, String index) throws IOException {
-            long began = System.nanoTime();
-            boolean isDone = copying.await(LIMIT) && copying.onExit().join() == 0;
-            double rate = documents / secondsSince(began);
-            Indices.call(target, "POST", "/" + index + "/_refresh", "");
-            if (!isDone || get(target, "/" + index + "/_count").path("count").asInt() != documents) {
-                throw new IllegalStateException(
-                        copying.name() + " has not copied all documents: " + Files.readString(copying.log()));
-            }
-            return rate;
+            return seconds;
         }
 
         private static void awaitCaughtUp(ChildProcess replicator) throws IOException, InterruptedException {
@@ -153,67 +192,31 @@ public final class ReplicationBench implements Bench {
                     && indices.valueStream().allMatch(index -> index.path("state").asText().equals("FOLLOWING"));
         }
 
-        List<Figure> measureDelays() throws Exception {
-            options.log("writes and deletes");
-            var replicator = replicate(INDEX, "--output", "json");
+        private List<Figure> measureFollowing(BenchIndex index, SteadyLoad load, double reference) throws Exception {
+            options.log("the load with replication");
+            var replicator = replicate(source, target, index.name(), "--output", "json");
             awaitCaughtUp(replicator);
-            var pending = new ConcurrentLinkedQueue<Change>();
-            var application = new FutureTask<>(() -> writeAndDelete(pending));
+            load.run(length, _ -> {});
+            var pending = new ConcurrentLinkedQueue<SteadyLoad.Change>();
+            var application = new FutureTask<>(() -> measureSourceCpu(() -> load.run(length, pending::add)));
             Thread.ofPlatform().daemon().start(application);
             var writes = new ArrayList<Double>();
             var deletes = new ArrayList<Double>();
             while (!application.isDone() || !pending.isEmpty()) {
                 KafkaWorld.requireAlive(replicator);
                 Thread.sleep(100);
-                for (var change : findArrived(List.copyOf(pending))) {
+                for (var change : load.findArrived(target, List.copyOf(pending))) {
                     (change.price() == null ? deletes : writes).add(secondsSince(change.acknowledgedAt()));
                     pending.remove(change);
                 }
             }
-            double rate = application.get();
+            double cpu = application.get();
             replicator.stop(Duration.ofSeconds(15));
             return List.of(
-                    Figure.of("the load: half updates and half new documents, and 1 % deletes", "writes/s", rate),
-                    Figure.of("99 % of the writes arrive within", "s", percentile99(writes), Goal.atMost(2)),
-                    Figure.of("99 % of the deletes arrive within", "s", percentile99(deletes), Goal.atMost(15)));
-        }
-
-        /** Updates odd ids, and deletes even ones. Returns the writes a second. */
-        private double writeAndDelete(Queue<Change> pending) throws InterruptedException {
-            var random = new Random(1);
-            var deleted = random.ints(0, documents / 2).distinct().iterator();
-            long ticks = length.toSeconds() * TICKS_PER_SECOND;
-            long began = System.nanoTime();
-            for (int tick = 0; tick < ticks; tick++) {
-                Thread.sleep(Duration
-                        .ofNanos(Math.max(0, began + tick * 1_000_000_000L / TICKS_PER_SECOND - System.nanoTime())));
-                int firstNew = documents + tick * WRITES_PER_TICK;
-                long price = firstNew;
-                var ids = IntStream.range(0, WRITES_PER_TICK)
-                        .mapToObj(i -> i % 2 == 0 ? firstNew + i : 2 * random.nextInt(documents / 2) + 1)
-                        .toList();
-                int gone = 2 * deleted.nextInt();
-                send(source, INDEX, ids.stream().map(id -> action(id, price)).collect(Collectors.joining())
-                        + "{\"delete\": {\"_id\": \"" + gone + "\"}}\n");
-                long now = System.nanoTime();
-                ids.stream().limit(WATCHED_WRITES).forEach(id -> pending.add(new Change(id, price, now)));
-                pending.add(new Change(gone, null, now));
-            }
-            return ticks * WRITES_PER_TICK / secondsSince(began);
-        }
-
-        private List<Change> findArrived(List<Change> changes) {
-            if (changes.isEmpty()) {
-                return changes;
-            }
-            var found = Json.tree(Indices.call(target, "POST", "/" + INDEX + "/_mget",
-                    "{\"ids\": " + changes.stream().map(Change::id).toList() + "}")).path("docs");
-            return IntStream.range(0, changes.size()).filter(i -> {
-                Long price = changes.get(i).price();
-                return price == null
-                        ? !found.path(i).path("found").asBoolean(true)
-                        : found.path(i).at("/_source/price").asLong() >= price;
-            }).mapToObj(changes::get).toList();
+                    Figure.beside("CPU of the source at 200 updates and 2 deletes/s, beside refresh_interval 1s alone",
+                            "% of a core", cpu, reference, Goal.atMost(2 * reference)),
+                    Figure.of("99 % of those writes arrive within", "s", percentile99(writes), Goal.atMost(2)),
+                    Figure.of("99 % of those deletes arrive within", "s", percentile99(deletes), Goal.atMost(5)));
         }
 
         List<Figure> measureIdleIndices(int count) throws Exception {
@@ -221,8 +224,9 @@ public final class ReplicationBench implements Bench {
             Stream.of(source, target)
                     .forEach(cluster -> Indices.call(cluster, "PUT", "/_cluster/settings",
                             "{\"persistent\": {\"cluster.max_shards_per_node\": 3000}}"));
-            IntStream.range(0, count).forEach(number -> send(source, "idle-" + number, action(1, 1)));
-            var replicator = replicate("idle-*", "--output", "json");
+            IntStream.range(0, count)
+                    .forEach(number -> Indices.call(source, "PUT", "/idle-" + number + "/_doc/1", "{\"price\": 1}"));
+            var replicator = replicate(source, target, "idle-*", "--output", "json");
             awaitCaughtUp(replicator);
             options.log("measuring them");
             // Otherwise each shard flushes by itself after five idle minutes, which counts as a refresh.
@@ -231,7 +235,7 @@ public final class ReplicationBench implements Bench {
             var process = ProcessHandle.of(replicator.pid()).orElseThrow();
             var ownBefore = process.info().totalCpuDuration().orElseThrow();
             long requestsBefore = countSearchesAndRefreshes();
-            double busy = measureSourceCpu();
+            double busy = measureSourceCpu(() -> Thread.sleep(length));
             long requests = countSearchesAndRefreshes() - requestsBefore;
             double own = 100.0 * process.info().totalCpuDuration().orElseThrow().minus(ownBefore).toMillis()
                     / length.toMillis();
@@ -242,7 +246,7 @@ public final class ReplicationBench implements Bench {
                             Goal.atMost(0)),
                     Figure.of(what + "CPU of replicate", "% of a core", own),
                     Figure.beside(what + "CPU of the source, beside that without it", "% of a core", busy,
-                            measureSourceCpu()));
+                            measureSourceCpu(() -> Thread.sleep(length))));
         }
 
         private long countSearchesAndRefreshes() {
@@ -250,11 +254,16 @@ public final class ReplicationBench implements Bench {
             return total.at("/search/query_total").asLong() + total.at("/refresh/external_total").asLong();
         }
 
-        private double measureSourceCpu() throws InterruptedException {
-            long before = get(source, "/_nodes/stats/process").findPath("total_in_millis").asLong();
-            Thread.sleep(length);
-            return 100.0 * (get(source, "/_nodes/stats/process").findPath("total_in_millis").asLong() - before)
-                    / length.toMillis();
+        /** In percent of a core, while this work runs. */
+        private double measureSourceCpu(Limits.Work work) throws ClusterException, InterruptedException {
+            long began = System.nanoTime();
+            long before = readSourceCpuMillis();
+            work.run();
+            return (readSourceCpuMillis() - before) / 10.0 / secondsSince(began);
+        }
+
+        private long readSourceCpuMillis() {
+            return get(source, "/_nodes/stats/process").findPath("total_in_millis").asLong();
         }
     }
 

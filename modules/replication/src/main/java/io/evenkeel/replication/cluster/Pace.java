@@ -1,0 +1,20 @@
+package io.evenkeel.replication.cluster;
+
+import java.time.Duration;
+
+/**
+ * The settings that trade the lag of replication for load on the clusters.
+ *
+ * @param parallel how many shards each {@linkplain Limits.Lane lane} serves at a time
+ * @param pollInterval the time between two polls. Each poll that finds new writes refreshes their index in the source
+ */
+public record Pace(int parallel, Duration pollInterval) {
+
+    public static final int MAX_PARALLEL = 64;
+    public static final Duration SHORTEST_POLL = Duration.ofMillis(100);
+
+    /** A failover needs a recent poll to tell a shard that took no writes from one that lags. */
+    public static final Duration LONGEST_POLL = Duration.ofSeconds(10);
+
+    public static final Pace DEFAULT = new Pace(4, Duration.ofSeconds(1));
+}

@@ -1,0 +1,55 @@
+package io.evenkeel.replication.cluster;
+
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.replication.rules.Failure;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+
+/** Runs a few tasks at the same time, each in a virtual thread. Use {@link Limits} inside them if there can be many. */
+public final class Parallel {
+
+    private Parallel() {}
+
+    /**
+     * Returns when all tasks have ended. A failure of one does not stop the others.
+     *
+     * @throws ClusterException of several failures, the one that most needs an operator
+     */
+    public static void run(List<Limits.Work> tasks) throws ClusterException, InterruptedException {
+        if (tasks.size() == 1) {
+            tasks.getFirst().run();
+            return;
+        }
+        var failures = new ArrayList<ClusterException>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (var task : threads.invokeAll(tasks.stream().map(Parallel::toCallable).toList())) {
+                task.get().ifPresent(failures::add);
+            }
+        } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof InterruptedException interrupted) {
+                throw interrupted;
+            }
+            throw new IllegalStateException("a task of replication has failed", failed);
+        }
+        if (!failures.isEmpty()) {
+            throw Collections.max(failures, Comparator.comparing(failed -> Failure.of(failed).effect()));
+        }
+    }
+
+    private static Callable<Optional<ClusterException>> toCallable(Limits.Work task) {
+        return () -> {
+            try {
+                task.run();
+                return Optional.empty();
+            } catch (ClusterException failed) {
+                return Optional.of(failed);
+            }
+        };
+    }
+}
