@@ -213,8 +213,13 @@ public final class LoginOptions {
      *     option
      */
     public ClusterAccess connect(NamedCluster cluster) {
+        return connect(cluster, false);
+    }
+
+    /** @param mayBeDown whether the caller waits for a cluster that does not respond */
+    public ClusterAccess connect(NamedCluster cluster, boolean mayBeDown) {
         try {
-            return cluster.access(this::variable);
+            return cluster.access(this::variable, mayBeDown);
         } catch (ConfigException unusable) {
             throw new IllegalStateException(unusable.getMessage());
         }

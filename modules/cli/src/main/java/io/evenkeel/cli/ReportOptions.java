@@ -2,7 +2,6 @@ package io.evenkeel.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.core.text.Printable;
-import io.evenkeel.elasticsearch.Progress;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -24,7 +23,7 @@ public abstract class ReportOptions {
         return new ParameterException(spec.commandLine(), message);
     }
 
-    public Progress progress() {
+    public ProgressBar progress() {
         return new ProgressBar(spec.commandLine());
     }
 

@@ -223,9 +223,11 @@ public record Topics(String prefix) {
         return prefix + DECISION;
     }
 
-    /** The writers that replicate a service. No index starts with an underscore, so no queue has this name. */
-    public String replicationGroup(ServiceId service) {
-        return writesPrefix() + service.value() + "._replication";
+    /**
+     * The writers that share the replicated services. The group of a queue also has an index and a cluster in its name.
+     */
+    public String replicationGroup() {
+        return writesPrefix() + "_replication";
     }
 
     /** Which writes each queued index has. Key: {@code cluster/index}. Every record is kept for at least 30 days. */

@@ -220,10 +220,7 @@ final class IndexCopy {
 
         private void verify(List<ShardWorker> due) throws ClusterException, InterruptedException {
             try {
-                Parallel.run(due
-                        .stream().<Limits
-                                .Work>map(shard -> () -> clusters.limits().run(Limits.Lane.FOLLOW, () -> verify(shard)))
-                        .toList());
+                Parallel.forEach(due, shard -> clusters.limits().run(Limits.Lane.FOLLOW, () -> verify(shard)));
             } catch (ClusterException failed) {
                 if (Failure.of(failed).code() == FailureCode.TAKEN_OVER) {
                     var _ = definition.follow(original, copy);

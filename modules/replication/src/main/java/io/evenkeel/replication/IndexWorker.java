@@ -72,7 +72,7 @@ final class IndexWorker {
         this.mayRefill = mayRefill;
         aliasesSince = now;
         closing = new Closing(clusters, settings.permit(), events);
-        main = new Job(threads, _ -> Duration.ZERO);
+        main = new Job(threads, clusters.target().counters(), _ -> Duration.ZERO);
 
     }
 

@@ -2,6 +2,7 @@ package io.evenkeel.replication;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.replication.cluster.Counters;
 import io.evenkeel.replication.cluster.Limits;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
@@ -34,14 +35,16 @@ final class Job {
     private record Streak(Failure last, int attempts) {}
 
     private final Executor threads;
+    private final Counters counters;
     private final UnaryOperator<Duration> rest;
     private volatile boolean isRunning;
     private volatile Deadline notBefore = Deadline.after(Duration.ZERO);
     private volatile @Nullable Streak streak;
 
     /** @param rest the pause after a success that has taken this long */
-    Job(Executor threads, UnaryOperator<Duration> rest) {
+    Job(Executor threads, Counters counters, UnaryOperator<Duration> rest) {
         this.threads = threads;
+        this.counters = counters;
         this.rest = rest;
     }
 
@@ -92,6 +95,7 @@ final class Job {
     }
 
     private void backOff(Failure failure) {
+        counters.countError(failure);
         var before = streak;
         int attempts = before == null ? 1 : before.attempts() + 1;
         if (failure.effect() == Effect.YIELD) {

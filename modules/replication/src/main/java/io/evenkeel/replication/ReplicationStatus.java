@@ -3,7 +3,11 @@ package io.evenkeel.replication;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.evenkeel.replication.rules.Failure;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +46,22 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
             return Outcome.INCOMPLETE;
         }
         return isSettled ? Outcome.CAUGHT_UP : Outcome.SYNCING;
+    }
+
+    /** The indices that have a lag: those that follow their source, and those that are waiting. */
+    public List<IndexStatus> findFollowing() {
+        return indices.stream().filter(index -> index.follows() || index.state() == IndexStatus.State.WAITING).toList();
+    }
+
+    /**
+     * The oldest time of all {@linkplain #findFollowing following} indices. Empty unless each of them has one.
+     *
+     * @param asOf chooses the writes or the deletes
+     */
+    public Optional<Instant> findOldest(Function<IndexStatus.Progress, @Nullable Instant> asOf) {
+        var following = findFollowing();
+        var times = following.stream().flatMap(index -> Stream.ofNullable(asOf.apply(index.progress()))).toList();
+        return times.size() < following.size() ? Optional.empty() : times.stream().min(Comparator.naturalOrder());
     }
 
     ReplicationStatus failing(Failure reason, boolean hasGivenUp) {

@@ -11,6 +11,7 @@ import io.evenkeel.replication.cluster.ApiCheck;
 import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.Counters;
 import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.definition.Reopening;
@@ -64,7 +65,6 @@ public final class Replicator implements AutoCloseable {
 
     /**
      * @param refill patterns of the indices to resync if they are stopped, or if their definition differs
-     *
      * @param retention see {@link RetiredCopies}
      */
     public record Settings(Selection selection, List<String> refill, Pace pace, Map<String, Duration> retention,
@@ -120,7 +120,15 @@ public final class Replicator implements AutoCloseable {
         if (settings.isByHand()) {
             startReopening();
         }
-        var patience = Deadline.after(BRIEF_FAILURE);
+        startPolling(Deadline.after(BRIEF_FAILURE));
+    }
+
+    /** Makes one more attempt after {@link #start} has failed. */
+    public void retryStart() throws ClusterException {
+        startPolling(Deadline.after(Duration.ZERO));
+    }
+
+    private void startPolling(Deadline patience) throws ClusterException {
         while (isFirstPoll) {
             try {
                 poll();
@@ -161,6 +169,10 @@ public final class Replicator implements AutoCloseable {
         return upkeep.capacity();
     }
 
+    public Counters counters() {
+        return clusters.target().counters();
+    }
+
     public ReplicationStatus status() {
         return status;
     }
@@ -190,6 +202,7 @@ public final class Replicator implements AutoCloseable {
     }
 
     private void report(Failure failure, Deadline lastSuccess) {
+        clusters.target().counters().countError(failure);
         if (lastSuccess.plus(BRIEF_FAILURE).hasPassed()) {
             status = status.failing(failure, lastSuccess.plus(IndexWorker.PATIENCE).hasPassed());
         }

@@ -61,9 +61,9 @@ final class ShardWorker {
         this.clusters = clusters;
         this.copy = copy;
         this.number = number;
-        job = new Job(threads, _ -> Duration.ZERO);
+        job = new Job(threads, clusters.target().counters(), _ -> Duration.ZERO);
         // A shard is searched at most half of the time.
-        search = new Job(threads,
+        search = new Job(threads, clusters.target().counters(),
                 took -> Collections.max(List.of(pollInterval, Collections.min(List.of(took, LONGEST_REST)))));
     }
 

@@ -12,6 +12,7 @@ import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.decision.state.WriteBlock;
 import io.evenkeel.core.facts.ClusterFacts.Allocation;
+import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.SearchQuality;
@@ -68,10 +69,17 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
             var data = Gates.data(new GateContext.OrderedSwitch(decision.state(), decision.policies().decision(),
                     service.with(List.of()), active, decision.asOf()));
             var direct = service.direct();
+            String progress = decision.state()
+                    .comparisons()
+                    .replication(service, service.other(active))
+                    .flatMap(known -> known.findSync(decision.asOf()))
+                    .map(SyncProgress::describe)
+                    .orElse(null);
             return new Service(row,
                     isArmed(decision, Action.FAIL_OVER, List.of(row.name(), row.active()),
                             List.of(row.name(), row.active(), row.other())),
-                    writesBlocked, direct == null ? null : new Copied(direct.names(), data.allowsMove(), data.detail()),
+                    writesBlocked,
+                    direct == null ? null : new Copied(direct.names(), data.allowsMove(), data.detail(), progress),
                     queues.stream().filter(queue -> queue.service().equals(row.name())).toList());
         }
     }
@@ -95,8 +103,12 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
         }
     }
 
-    /** The direct indices in the inactive cluster, as the gate catch-up judges them. */
-    public record Copied(List<String> indices, boolean caughtUp, String detail) {}
+    /**
+     * The direct indices in the inactive cluster, as the gate catch-up judges them.
+     *
+     * @param progress the rate and the remaining time of an initial sync or a rewind; null if none is measured
+     */
+    public record Copied(List<String> indices, boolean caughtUp, String detail, @Nullable String progress) {}
 
     /** @param notUp states by the name of the node */
     public record Zone(String name, int up, SortedMap<String, NodeState> notUp) {

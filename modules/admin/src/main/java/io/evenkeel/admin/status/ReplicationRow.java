@@ -2,6 +2,7 @@ package io.evenkeel.admin.status;
 
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Duration;
 import java.util.List;
@@ -13,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param seconds the cluster has each write and delete that is older than this; null if it has not caught up
  * @param unreplicated writes that rewinds have saved, in both clusters; null if either may have others
  * @param problem why it is stopped or waits; otherwise null
+ * @param sync how far an initial sync or a rewind has come; null if none is measured
  */
 public record ReplicationRow(String service, String cluster, ReplicationReading.State state, @Nullable Long seconds,
-        @Nullable Long unreplicated, @Nullable String problem) {
+        @Nullable Long unreplicated, @Nullable String problem, @Nullable SyncProgress sync) {
 
     static List<ReplicationRow> list(DecisionSnapshot decision) {
         return decision.policies()
@@ -38,6 +40,7 @@ public record ReplicationRow(String service, String cluster, ReplicationReading.
         boolean isCounted = state == ReplicationReading.State.COPYING && problem == null;
         return new ReplicationRow(service.id().value(), cluster.value(), state,
                 known.flatMap(each -> each.lag(decision.asOf())).map(Duration::toSeconds).orElse(null),
-                isCounted ? comparisons.countUnreplicated(service) : null, problem);
+                isCounted ? comparisons.countUnreplicated(service) : null, problem,
+                known.flatMap(each -> each.findSync(decision.asOf())).orElse(null));
     }
 }

@@ -8,7 +8,9 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.whatif.DecisionSnapshot;
@@ -43,5 +45,23 @@ class ReplicationRowTest {
         var row = ReplicationRow.list(new DecisionSnapshot(state, policies, Instant.EPOCH)).getFirst();
 
         assertThat(row.unreplicated()).isEqualTo(shown);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, true", "40, false"})
+    void theRateOfASyncIsShownOnlyWhileAWriterReportsIt(int age, boolean isShown) {
+        var sync = new SyncProgress(42, 12_000, 180L);
+        var now = Instant.EPOCH.plusSeconds(age);
+        var state = new DecisionState(_ -> 0);
+        state.comparisons()
+                .add(new ReplicationReading(SEARCH.id(), SEARCH.standby(), ReplicationReading.State.COPYING, null, null,
+                        0, 0, ReplicatedData.unusable(ReplicatedData.Cause.INITIAL_SYNC, Instant.EPOCH).withSync(sync),
+                        now), now);
+        var policies = new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(),
+                DecisionPolicy.defaults("r1", List.of(SEARCH)));
+
+        var row = ReplicationRow.list(new DecisionSnapshot(state, policies, now)).getFirst();
+
+        assertThat(row.sync()).isEqualTo(isShown ? sync : null);
     }
 }

@@ -19,12 +19,14 @@ import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.server.process.ShutdownSignal;
+import io.evenkeel.server.writer.ReplicationMeters;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +46,7 @@ import picocli.CommandLine.Spec;
         exitCodeList = {" 0:the target has caught up, or the plan has no problem",
                 " 1:an index, a document or a definition was not copied",
                 " 2:wrong command line or configuration, or an unsupported cluster",
-                " 4:a cluster or an index does not answer, or refuses the login"},
+                " 4:the credentials are rejected, or --once or --dry-run gets no response"},
         footer = """
                 evenkeel replicate http://a:9200 http://b:9200 --index 'shop-*'
                 evenkeel replicate http://a:9200 http://b:9200 --index '*,-tmp*' --dry-run
@@ -56,6 +58,7 @@ public final class ReplicateCommand implements Callable<Integer> {
 
     private static final Duration SHOWN_EVERY = Duration.ofMillis(200);
 
+    private static final Duration RETRY_START_AFTER = Duration.ofSeconds(1);
     /** Time to end the running batches after Ctrl-C. */
     private static final Duration STOP_WITHIN = Duration.ofSeconds(6);
 
@@ -112,6 +115,9 @@ public final class ReplicateCommand implements Callable<Integer> {
     private LoginOptions logins = new LoginOptions();
 
     @Mixin
+    private MetricsOptions metrics = new MetricsOptions();
+
+    @Mixin
     private ConfigOption config = new ConfigOption();
 
     @Mixin
@@ -124,8 +130,10 @@ public final class ReplicateCommand implements Callable<Integer> {
         var to = logins.standby(from, target, null, true);
         var display = new ReplicationDisplay(spec.commandLine(), output, indices, once);
         try (var signal = new ShutdownSignal(STOP_WITHIN);
-                var sourceClient = new ClusterClient(batchSize.applyTo(logins.connect(from)), "the source");
-                var targetClient = new ClusterClient(batchSize.applyTo(logins.connect(to)), "the target");
+                var sourceClient =
+                        new ClusterClient(batchSize.applyTo(logins.connect(from, waitsAtStart())), "the source");
+                var targetClient =
+                        new ClusterClient(batchSize.applyTo(logins.connect(to, waitsAtStart())), "the target");
                 var replicator = new Replicator(
                         new Cluster(sourceClient, ownSettings.primary()), new Cluster(targetClient,
                                 Cluster.Bulks.of(targetClient.login(), compresses), ownSettings.standby()),
@@ -180,10 +188,50 @@ public final class ReplicateCommand implements Callable<Integer> {
 
     private int run(Replicator replicator, ReplicationDisplay display, ShutdownSignal signal)
             throws ClusterException, InterruptedException, JsonProcessingException {
-        replicator.start();
+        try (var _ = metrics.serve(new ReplicationMeters("replicate", "target", replicator.counters(),
+                () -> Optional.of(replicator.status()), InstantSource.system()))) {
+            start(replicator, display, signal);
+            return follow(replicator, display, signal);
+        }
+    }
+
+    /** Whether it waits for a cluster that is down at its start, until Ctrl-C. */
+    private boolean waitsAtStart() {
+        return !once && !dryRun;
+    }
+
+    private void start(Replicator replicator, ReplicationDisplay display, ShutdownSignal signal)
+            throws ClusterException, InterruptedException {
+        boolean isWaiting = false;
+        do {
+            try {
+                if (isWaiting) {
+                    replicator.retryStart();
+                } else {
+                    replicator.start();
+                }
+                return;
+            } catch (ClusterException failed) {
+                var failure = Failure.of(failed);
+                if (!waitsAtStart() || failure.effect() != Effect.RETRY) {
+                    throw failed;
+                }
+                replicator.counters().countError(failure);
+                if (!isWaiting) {
+                    display.event("Waiting: " + failure.message()
+                            + ". Replication starts when both clusters respond. If they are running, press Ctrl-C, and check"
+                            + " their addresses and whether they use http or https.");
+                }
+                isWaiting = true;
+            }
+        } while (!signal.await(RETRY_START_AFTER));
+    }
+
+    private int follow(Replicator replicator, ReplicationDisplay display, ShutdownSignal signal)
+            throws ClusterException, InterruptedException, JsonProcessingException {
         while (!signal.await(SHOWN_EVERY)) {
             var status = replicator.status();
-            display.update(status, Instant.now());
+            display.update(status, replicator.counters().documents(), Instant.now());
             if (once && status.isSettled()) {
                 if (status.failure() == null) {
                     replicator.refreshCopies();

@@ -8,6 +8,7 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.ProgressBar;
 import io.evenkeel.cli.TerminalWriter;
 import io.evenkeel.cli.TextTable;
+import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.core.text.Printable;
 import io.evenkeel.core.time.Durations;
@@ -17,16 +18,17 @@ import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.IndexStatus.State;
 import io.evenkeel.replication.Plan;
 import io.evenkeel.replication.ReplicationStatus;
+import io.evenkeel.replication.SyncMeter;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -60,6 +62,7 @@ final class ReplicationDisplay {
     private final boolean isOnce;
     private final boolean isTerminal;
     private final ProgressBar bar;
+    private final SyncMeter meter = new SyncMeter();
     private Set<Finding> reported = Set.of();
     private Deadline nextLag = Deadline.after(Duration.ZERO);
     /** A new process needs a moment to read its positions. Until then, a complete copy would look empty. */
@@ -84,7 +87,8 @@ final class ReplicationDisplay {
         TerminalWriter.control(command.getErr(), isTerminal ? CLEAR_LINE : "");
     }
 
-    synchronized void update(ReplicationStatus status, Instant now) throws JsonProcessingException {
+    /** @param documents how many this process has written so far */
+    synchronized void update(ReplicationStatus status, long documents, Instant now) throws JsonProcessingException {
         // With --once, the result has the other findings.
         var findings = new LinkedHashMap<>(findWaits(status));
         (isOnce ? List.<String>of() : findings(status))
@@ -96,8 +100,9 @@ final class ReplicationDisplay {
                 .forEach(this::event);
         reported = Set.copyOf(findings.keySet());
         var filling = status.indices().stream().filter(index -> index.state() == State.FILLING).toList();
+        var sync = meter.measure(status, documents, now);
         if (!filling.isEmpty() && status.failure() == null) {
-            showProgress(status, filling);
+            showProgress(status, filling, sync);
         } else if (wasFilling && status.failure() == null
                 && status.indices()
                         .stream()
@@ -116,20 +121,20 @@ final class ReplicationDisplay {
         }
     }
 
-    private void showProgress(ReplicationStatus status, List<IndexStatus> filling) {
+    private void showProgress(ReplicationStatus status, List<IndexStatus> filling, Optional<SyncProgress> sync) {
         var all = status.indices().stream().map(IndexStatus::progress).toList();
         // An index that is not created yet has no numbers, so the bar never reaches its end here.
         long writes = all.stream().mapToLong(IndexStatus.Progress::writes).sum() + filling.size();
         bar.report("copying " + (filling.size() == 1 ? filling.getFirst().index() : "the indices"),
-                all.stream().mapToLong(progress -> Math.min(progress.copiedWrites(), progress.writes())).sum(), writes);
+                all.stream().mapToLong(progress -> Math.min(progress.copiedWrites(), progress.writes())).sum(), writes,
+                sync.map(SyncProgress::describeRate));
     }
 
     /** Such as {@code write lag 0.4 s, delete lag 1.2 s, 52,000 documents in 3 indices, 1 stopped}. */
     private static String summary(ReplicationStatus status, Instant now) {
-        var copied =
-                status.indices().stream().filter(index -> index.follows() || index.state() == State.WAITING).toList();
-        var text = new StringJoiner(", ").add("write lag " + worstLag(copied, IndexStatus.Progress::writesAsOf, now))
-                .add("delete lag " + worstLag(copied, IndexStatus.Progress::deletesAsOf, now))
+        var copied = status.findFollowing();
+        var text = new StringJoiner(", ").add("write lag " + worstLag(status, IndexStatus.Progress::writesAsOf, now))
+                .add("delete lag " + worstLag(status, IndexStatus.Progress::deletesAsOf, now))
                 .add(Counts.exact(copied.stream().mapToLong(index -> index.progress().documents()).sum(), "document")
                         + " in " + copied.size() + (copied.size() == 1 ? " index" : " indices"));
         long rejected = copied.stream().mapToLong(index -> index.progress().rejected()).sum();
@@ -144,10 +149,9 @@ final class ReplicationDisplay {
         return text.toString();
     }
 
-    private static String worstLag(List<IndexStatus> indices, Function<IndexStatus.Progress, @Nullable Instant> asOf,
+    private static String worstLag(ReplicationStatus status, Function<IndexStatus.Progress, @Nullable Instant> asOf,
             Instant now) {
-        var times = indices.stream().flatMap(index -> Stream.ofNullable(asOf.apply(index.progress()))).toList();
-        return times.isEmpty() || times.size() < indices.size() ? "unknown" : lag(Collections.min(times), now);
+        return status.findOldest(asOf).map(time -> lag(time, now)).orElse("unknown");
     }
 
     private static String lag(@Nullable Instant completeAsOf, Instant now) {

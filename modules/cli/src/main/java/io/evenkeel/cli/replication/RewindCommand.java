@@ -5,10 +5,13 @@ import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.replication.SyncMeter;
 import io.evenkeel.replication.definition.Reopening;
 import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rewind.RewindPlan;
@@ -65,7 +68,7 @@ public final class RewindCommand implements Callable<Integer> {
         }
         var rewind = new Rewind(service.from(active, InstantSource.system()), service.id(), service.selection(),
                 options::print);
-        var plan = rewind.plan(refill, options.progress(), () -> {});
+        var plan = rewind.plan(refill, showScan(), () -> {});
         requirePlanned(plan);
         // After a crash, only the old links may be left to remove.
         boolean hasWork = rewind.isTurning() || !plan.indices().isEmpty();
@@ -83,13 +86,21 @@ public final class RewindCommand implements Callable<Integer> {
                     throw FailureCode.BLOCKED.exception("the rewind has stopped, because " + late.get());
                 }
             });
-            options.print("The writer now brings " + inactive + " up to date. To see the saved writes: "
+            options.print("The writer now brings " + inactive
+                    + " up to date, and 'evenkeel status' shows its progress. To see the saved writes: "
                     + CommandLine.of(new Remedy.ListUnreplicated(service.id())));
         } else if (hasWork) {
             options.print(stop.map("Nothing was changed, because "::concat).orElse(ReportOptions.NO_CHANGE));
         }
         options.printJson(new Result(active.value(), inactive.value(), plan.indices(), stop.orElse(null), runs));
         return stop.isPresent() ? 1 : 0;
+    }
+
+    private Progress showScan() {
+        var bar = options.progress();
+        var meter = new SyncMeter();
+        return (task, done, total) -> bar.report(task, done, total,
+                meter.measure(task, done, total, Instant.now()).map(SyncProgress::describeRate));
     }
 
     private void requirePlanned(RewindPlan plan) {

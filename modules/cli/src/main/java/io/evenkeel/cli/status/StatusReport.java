@@ -186,6 +186,13 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
                         row.unreplicated() == null ? "unknown" : Counts.exact(row.unreplicated()),
                         Objects.requireNonNullElse(row.problem(), "-")));
         printTable(table);
+        var syncs = new TextTable("SYNC OF", "INTO", "PROGRESS");
+        for (var row : status.replications()) {
+            if (row.sync() != null) {
+                syncs.row(row.service(), row.cluster(), row.sync().describe());
+            }
+        }
+        printTable(syncs);
     }
 
     private void printProgress() {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.OutputOption;
-import picocli.CommandLine;
+import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.rules.FailureCode;
 import java.io.PrintWriter;
@@ -12,6 +12,7 @@ import java.io.StringWriter;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 final class ReplicationDisplayTest {
 
@@ -23,10 +24,29 @@ final class ReplicationDisplayTest {
 
         for (int queued = 1; queued <= 3; queued++) {
             var busy = FailureCode.TRANSIENT.because("429, with " + queued + " queued tasks");
-            display.update(new ReplicationStatus(null, List.of(), List.of(), List.of(), List.of(), busy, false),
+            display.update(new ReplicationStatus(null, List.of(), List.of(), List.of(), List.of(), busy, false), 0,
                     Instant.EPOCH);
         }
 
         assertThat(err.toString()).containsOnlyOnce("Waiting: ");
+    }
+
+    @Test
+    void anInitialSyncShowsItsRateAndItsRemainingTimeWithoutFloodingALog() throws JsonProcessingException {
+        var err = new StringWriter();
+        var command = new CommandLine(CommandLine.Model.CommandSpec.create()).setErr(new PrintWriter(err));
+        var display = new ReplicationDisplay(command, new OutputOption(), List.of("shop*"), true);
+
+        for (long second = 0; second < 10; second++) {
+            var progress = new IndexStatus.Progress(0, second * 1_000, 1_000_000, List.of(), 0, List.of());
+            var index = new IndexStatus("shop", IndexStatus.State.FILLING, progress, null, List.of(), false);
+            display.update(new ReplicationStatus(null, List.of(index), List.of(), List.of(), List.of(), null, false),
+                    second * (1_000 + second), Instant.EPOCH.plusSeconds(second));
+        }
+
+        assertThat(err.toString().lines()).hasSize(2)
+                .last()
+                .asString()
+                .endsWith("0%  copying shop: 1,004 documents/s, about 16 min left");
     }
 }

@@ -11,6 +11,7 @@ import io.evenkeel.admin.status.FleetStatus;
 import io.evenkeel.admin.status.Headline;
 import io.evenkeel.admin.status.OrderRow;
 import io.evenkeel.admin.status.QueueRow;
+import io.evenkeel.admin.status.ReplicationRow;
 import io.evenkeel.admin.status.ServiceRow;
 import io.evenkeel.admin.status.ServiceRow.Failover;
 import io.evenkeel.admin.status.ServiceRow.Readiness;
@@ -18,6 +19,8 @@ import io.evenkeel.core.action.Author;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.SearchFallback.Availability;
+import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.SearchQuality;
@@ -49,6 +52,7 @@ class StatusReportTest {
             new ArrayList<>(List.of(cluster("logs-a", ClusterState.HEALTHY, NodeState.UP)));
 
     private final List<QueueRow> queues = new ArrayList<>();
+    private final List<ReplicationRow> replications = new ArrayList<>();
 
     private static ClusterRow cluster(String name, ClusterState state, NodeState nodeState) {
         var node = new ClusterRow.Node("n1", nodeState, FAILED_AT, "zone-a", List.of("master"), "");
@@ -62,7 +66,7 @@ class StatusReportTest {
 
     private FleetStatus status() {
         var last = new ActionRow("", "replace logs-a/n9", List.of("logs-a"), NOW.minus(Duration.ofDays(3)), "");
-        return new FleetStatus(new DataAge(asOf, NOW), "3f9c01", List.of(), alerts, services, queues, List.of(),
+        return new FleetStatus(new DataAge(asOf, NOW), "3f9c01", List.of(), alerts, services, queues, replications,
                 inProgress, orders, clusters, last);
     }
 
@@ -115,6 +119,17 @@ class StatusReportTest {
                 SEARCHES OF  FALL BACK NOW
                 shop         no, not to logs-b: orders is missing
                 wiki         unknown for logs-b: the login is refused
+                """);
+    }
+
+    @Test
+    void anInitialSyncIsShownWithItsRateAndItsRemainingTime() {
+        replications.add(new ReplicationRow("logs", "logs-b", ReplicationReading.State.COPYING, null, 0L, null,
+                new SyncProgress(42, 12_000, 180L)));
+
+        assertThat(text()).contains("""
+                SYNC OF  INTO    PROGRESS
+                logs     logs-b  42 %, 12,000 documents/s, about 3 min left
                 """);
     }
 

@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param lags each shard is at least as complete as one of them says, unless a flaw says otherwise
  * @param flaws the worst one of each cause
  * @param progressAt when an initial sync or a rewind last made progress; null if none is running
+ * @param sync how far it has come; null if none is running, or its rate is not measured yet
  */
-public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws, @Nullable Instant progressAt) {
+public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws, @Nullable Instant progressAt,
+        @Nullable SyncProgress sync) {
 
     /**
      * How far behind some shards are.
@@ -99,6 +101,11 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
         flaws = List.copyOf(flaws);
     }
 
+    /** Without a measured rate. */
+    public ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws, @Nullable Instant progressAt) {
+        this(checkedAt, lags, flaws, progressAt, null);
+    }
+
     /** For a cluster that cannot take over, however recent its data is. */
     public static ReplicatedData unusable(Cause cause, Instant now) {
         return new ReplicatedData(now, List.of(), List.of(new Flaw(cause, null)), null);
@@ -113,17 +120,21 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
     }
 
     public ReplicatedData withProgressAt(@Nullable Instant time) {
-        return new ReplicatedData(checkedAt, lags, flaws, time);
+        return new ReplicatedData(checkedAt, lags, flaws, time, sync);
+    }
+
+    public ReplicatedData withSync(@Nullable SyncProgress next) {
+        return new ReplicatedData(checkedAt, lags, flaws, progressAt, next);
     }
 
     public ReplicatedData with(Flaw flaw) {
         var others = flaws.stream().filter(each -> each.cause() != flaw.cause());
-        return new ReplicatedData(checkedAt, lags, Stream.concat(others, Stream.of(flaw)).toList(), progressAt);
+        return new ReplicatedData(checkedAt, lags, Stream.concat(others, Stream.of(flaw)).toList(), progressAt, sync);
     }
 
     /** The same on a clock that is ahead by this much. */
     public ReplicatedData plus(Duration offset) {
         return new ReplicatedData(checkedAt.plus(offset), lags.stream().map(lag -> lag.plus(offset)).toList(), flaws,
-                progressAt == null ? null : progressAt.plus(offset));
+                progressAt == null ? null : progressAt.plus(offset), sync);
     }
 }

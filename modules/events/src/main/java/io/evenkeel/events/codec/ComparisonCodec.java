@@ -13,6 +13,7 @@ import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.time.Gaps;
 import io.evenkeel.events.avro.ComparedIndex;
 import io.evenkeel.events.avro.ComparedSide;
@@ -133,8 +134,13 @@ final class ComparisonCodec {
         var flaws = data.flaws()
                 .stream()
                 .map(flaw -> new CopyFlaw(flaw.cause().name(), flaw.index(), flaw.missing(), flaw.documents()));
+        var sync = data.sync();
         return new io.evenkeel.events.avro.ReplicatedData(AvroValues.micros(data.checkedAt()), lags.toList(),
-                flaws.toList(), AvroValues.microsOrNull(data.progressAt()));
+                flaws.toList(), AvroValues.microsOrNull(data.progressAt()),
+                sync == null
+                        ? null
+                        : new io.evenkeel.events.avro.SyncProgress(sync.percent(), sync.documentsPerSecond(),
+                                sync.remainingSeconds()));
     }
 
     private static ReplicatedData decode(io.evenkeel.events.avro.ReplicatedData avro) {
@@ -151,8 +157,13 @@ final class ComparisonCodec {
                 .stream()
                 .map(flaw -> new ReplicatedData.Flaw(ReplicatedData.Cause.parse(flaw.getCause()),
                         AvroValues.cutOrNull(flaw.getIndex()), flaw.getMissing(), flaw.getDocuments()));
+        var sync = avro.getSync();
         return new ReplicatedData(AvroValues.instant(avro.getCheckedAtMicros()), lags.toList(), flaws.toList(),
-                AvroValues.instantOrNull(avro.getProgressAtMicros()));
+                AvroValues.instantOrNull(avro.getProgressAtMicros()),
+                sync == null
+                        ? null
+                        : new SyncProgress(sync.getPercent(), sync.getDocumentsPerSecond(),
+                                sync.getRemainingSeconds()));
     }
 
     /** A state of a newer version allows no planned switch. */

@@ -49,6 +49,7 @@ import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.ScalingInstance;
+import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.event.Cause;
@@ -292,7 +293,7 @@ public final class SampleEvents {
                                                 List.of(new Gaps.Gap(T0, T0.plusSeconds(1))))),
                                         List.of(new ReplicatedData.Flaw(ReplicatedData.Cause.REJECTED, "shop-1", 2,
                                                 900)),
-                                        T0),
+                                        T0, new SyncProgress(42, 12_000, 180L)),
                                 T0),
                         ReplicationReading.failed(new ServiceId("search"), CLUSTER, "no answer", T0),
                         new DefinitionReading(new ServiceId("search"),

@@ -2,14 +2,18 @@ package io.evenkeel.integration.replication;
 
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.evenkeel.events.json.Json;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopFixture;
+import io.evenkeel.testkit.process.FreePorts;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -87,6 +91,7 @@ final class ReplicateCommandFaultIT extends ShopFixture {
         shop.target = shop.source;
 
         assertThat(commands.replicate(2, "--once")).contains("the same cluster");
+        assertThat(commands.replicate(2)).contains("the same cluster");
     }
 
     @Test
@@ -116,6 +121,47 @@ final class ReplicateCommandFaultIT extends ShopFixture {
         process.stop(Shop.LIMIT);
 
         assertThat(shop.log()).contains("The same command continues from here");
+    }
+
+    @Test
+    void aProcessWaitsForAClusterThatIsDownAtItsStartAndServesMetrics() throws Exception {
+        shop.write("@", IntStream.range(0, 10), 1);
+        int port = FreePorts.find();
+        try (var proxy = new FaultyProxy(shop.source)) {
+            shop.source = proxy.url();
+            proxy.fault = (_, _) -> 401;
+            assertThat(commands.replicate(4)).contains("Could not replicate").doesNotContain("Waiting");
+            proxy.fault = (_, _) -> FaultyProxy.DROP;
+            assertThat(commands.replicate(4, "--once")).doesNotContain("Waiting");
+
+            var stopped = commands.startReplicate();
+            shop.awaitLog("Waiting: ");
+            stopped.stop(Shop.LIMIT);
+            assertThat(shop.log()).contains("The same command continues from here");
+
+            commands.startReplicate("--metrics-port", String.valueOf(port));
+            await().atMost(Shop.LIMIT).ignoreExceptions().until(() -> readMetric(port, "errors_total") >= 3);
+            assertThat(shop.log().lines().filter(line -> line.contains("Waiting: "))).as("one per process").hasSize(2);
+            assertThat(readMetric(port, "write_lag_seconds")).isNaN();
+
+            proxy.fault = FaultyProxy.NONE;
+            await().atMost(Shop.LIMIT)
+                    .until(() -> readMetric(port, "write_lag_seconds") >= 0
+                            && readMetric(port, "delete_lag_seconds") >= 0);
+            assertThat(readMetric(port, "documents_total")).isEqualTo(10);
+            assertThat(readMetric(port, "bytes_total")).isGreaterThan(100);
+            assertThat(readMetric(port, "rejected_documents")).isZero();
+        }
+    }
+
+    private static double readMetric(int port, String name) throws IOException {
+        try (var body = URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
+            String line = new String(body.readAllBytes(), UTF_8).lines()
+                    .filter(each -> each.startsWith("evenkeel_replication_" + name + "{"))
+                    .findFirst()
+                    .orElseThrow();
+            return Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1));
+        }
     }
 
     @Test

@@ -9,14 +9,28 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.elasticsearch.client.ClusterAccess;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.login.Login;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.Pace;
+import io.evenkeel.replication.service.Ownership;
+import io.evenkeel.replication.service.ReplicatedService;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.Shop;
+import io.evenkeel.testkit.elasticsearch.NodeLogin;
 import java.io.IOException;
-import java.util.Optional;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.MemberDescription;
+import java.util.stream.Stream;
+import org.apache.kafka.common.GroupState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +41,7 @@ final class ReplicateWritersFaultIT extends ShopServiceFixture {
 
     /** How {@code Ownership} checks a cluster, once a second. */
     private static final String CHECK = "/_cluster/state/version?";
+    private static final List<ServiceId> FOUR = Stream.of("a", "b", "c", "d").map(ServiceId::new).toList();
 
     @Test
     void aWriterThatLosesAClusterGivesWayButADeadClusterMovesNothing() throws Exception {
@@ -37,21 +52,21 @@ final class ReplicateWritersFaultIT extends ShopServiceFixture {
             service.awaitCaughtUp(STANDBY);
             service.startWriter(ofSecond.url());
             await().atMost(Shop.LIMIT)
-                    .until(() -> service.describeGroup().members().size() == 2 && findOwner().isPresent());
+                    .until(() -> service.describeGroup().members().size() == 2
+                            && service.describeGroup().groupState() == GroupState.STABLE);
             assertThat(countStarts()).as("a new writer takes nothing over").isOne();
 
             ofFirst.fault = (_, _) -> FaultyProxy.DROP;
             shop.change(PRIMARY, "1=2");
             shop.awaitEqual("@");
 
-            var owner = findOwner();
             var checks = new AtomicInteger();
             ofSecond.fault = (path, _) -> {
                 checks.addAndGet(path.startsWith(CHECK) ? 1 : 0);
                 return FaultyProxy.DROP;
             };
             await().atMost(Shop.LIMIT).until(() -> checks.get() > 25);
-            assertThat(findOwner()).isEqualTo(owner);
+
             assertThat(countStarts()).isEqualTo(2);
 
             ofFirst.fault = FaultyProxy.NONE;
@@ -60,13 +75,41 @@ final class ReplicateWritersFaultIT extends ShopServiceFixture {
         }
     }
 
-    private Optional<String> findOwner() throws Exception {
-        return service.describeGroup()
-                .members()
-                .stream()
-                .filter(member -> !member.assignment().topicPartitions().isEmpty())
-                .map(MemberDescription::consumerId)
-                .findFirst();
+    @Test
+    void aWriterThatJoinsLaterTakesHalfOfTheServicesOnceItReachesTheirClusters() throws Exception {
+        var kafka = new KafkaSettings(Map.of("bootstrap.servers", broker.bootstrapServers()));
+        var topics = new Topics(shop.name + ".");
+        try (var proxy = new FaultyProxy(shop.source);
+                var direct = replication.connectAsSuperuser(PRIMARY);
+                var faulty = new ClusterClient(
+                        new ClusterAccess(List.of(proxy.url()), Login.of(NodeLogin.HEADER), NodeLogin::tls), "primary");
+                var first = new Ownership(fourServices(direct), kafka, topics)) {
+            await().atMost(Shop.LIMIT).until(() -> listOwned(first).size() == 4);
+            var checks = new AtomicInteger();
+            proxy.fault = (_, _) -> {
+                checks.incrementAndGet();
+                return 503;
+            };
+            try (var second = new Ownership(fourServices(faulty), kafka, topics)) {
+                await().atMost(Shop.LIMIT).failFast(() -> !listOwned(second).isEmpty()).until(() -> checks.get() > 50);
+
+                proxy.fault = FaultyProxy.NONE;
+                await().atMost(Shop.LIMIT).until(() -> listOwned(first).size() == 2 && listOwned(second).size() == 2);
+                assertThat(listOwned(first)).doesNotContainAnyElementsOf(listOwned(second));
+            }
+            await().atMost(Shop.LIMIT).until(() -> listOwned(first).size() == 4);
+        }
+    }
+
+    private static List<ReplicatedService> fourServices(ClusterClient client) {
+        return FOUR.stream()
+                .map(id -> new ReplicatedService(new DecisionPolicy.Service(id, PRIMARY, STANDBY),
+                        Map.of(PRIMARY, new Cluster(client), STANDBY, new Cluster(client)), Map.of(), Pace.DEFAULT))
+                .toList();
+    }
+
+    private static List<ServiceId> listOwned(Ownership writer) {
+        return FOUR.stream().filter(writer::owns).toList();
     }
 
     private long countStarts() throws IOException {

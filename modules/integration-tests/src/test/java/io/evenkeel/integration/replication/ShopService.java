@@ -184,7 +184,7 @@ final class ShopService implements AutoCloseable {
     /** The consumer group of the writers. */
     ConsumerGroupDescription describeGroup() throws InterruptedException, ExecutionException {
         try (var admin = Admin.create(kafka.admin("test"))) {
-            String group = topics.replicationGroup(service.id());
+            String group = topics.replicationGroup();
             return admin.describeConsumerGroups(List.of(group)).all().get().get(group);
         }
     }

@@ -67,6 +67,7 @@ public final class Cluster {
     private final ClusterClient client;
     private final Bulks bulks;
     private final OwnSettings ownSettings;
+    private final Counters counters = new Counters();
     private volatile @Nullable Cached cached;
     private volatile Deadline refusesNodePreferenceUntil = Deadline.after(Duration.ZERO);
 
@@ -132,6 +133,11 @@ public final class Cluster {
 
     void noteRefusedNodePreference() {
         refusesNodePreferenceUntil = Deadline.after(RETRY_NODE_PREFERENCE_AFTER);
+    }
+
+    /** Counts the replication into this cluster. */
+    public Counters counters() {
+        return counters;
     }
 
     /** If nothing has changed, it costs one small request. */

@@ -14,7 +14,17 @@ import java.util.concurrent.Executors;
 /** Runs a few tasks at the same time, each in a virtual thread. Use {@link Limits} inside them if there can be many. */
 public final class Parallel {
 
+    @FunctionalInterface
+    public interface Task<T> {
+        void run(T item) throws ClusterException, InterruptedException;
+    }
+
     private Parallel() {}
+
+    /** Runs the task once for each item, as {@link #run} does. */
+    public static <T> void forEach(List<T> items, Task<T> task) throws ClusterException, InterruptedException {
+        run(items.stream().<Limits.Work>map(item -> () -> task.run(item)).toList());
+    }
 
     /**
      * Returns when all tasks have ended. A failure of one does not stop the others.

@@ -110,7 +110,7 @@ public final class PointInTime implements Searchable, Listing, AutoCloseable {
             return aggregate(ranges);
         }
         var counts = new ConcurrentHashMap<SeqNoRange, Long>();
-        Parallel.run(ranges.stream().<Limits.Work>map(range -> () -> counts.put(range, count(range))).toList());
+        Parallel.forEach(ranges, range -> counts.put(range, count(range)));
         return ranges.stream().map(range -> requireNonNull(counts.get(range))).toList();
     }
 

@@ -14,6 +14,7 @@ import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.replication.Replicator;
+import io.evenkeel.replication.SyncMeter;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rules.Failure;
@@ -51,6 +52,7 @@ final class Direction implements AutoCloseable {
     private volatile @Nullable Replicator replicator;
     private List<String> warnings = List.of();
     private Reporter reporter = new Reporter(null);
+    private SyncMeter meter = new SyncMeter();
     private boolean hasReported;
     /** Null until the first report, and during a reversal. */
     private @Nullable Inventory inventory;
@@ -112,6 +114,10 @@ final class Direction implements AutoCloseable {
         }
     }
 
+    void countError(ClusterException failed) {
+        clusters.target().counters().countError(Failure.of(failed));
+    }
+
     private void logNew(List<String> current) {
         current.stream()
                 .filter(warning -> !warnings.contains(warning))
@@ -170,6 +176,7 @@ final class Direction implements AutoCloseable {
             }
             return follow(known);
         } catch (ClusterException failed) {
+            countError(failed);
             var state = Failure.of(failed).effect() == Effect.REFUSE
                     ? ReplicationReading.State.REFUSED
                     : isTurning ? ReplicationReading.State.REWINDING : known.state();
@@ -191,6 +198,7 @@ final class Direction implements AutoCloseable {
 
     private Report follow(Report earlier) throws ClusterException, InterruptedException {
         reporter = new Reporter(earlier);
+        meter = new SyncMeter();
         var now = permit.rewind();
         if (!earlier.hasCaughtUp() && now.mode() == RewindPermit.Mode.STOPPED) {
             return Report.waiting(clock.instant(), ReplicationReading.State.COPYING, String.valueOf(now.reason()))
@@ -211,8 +219,9 @@ final class Direction implements AutoCloseable {
 
     private Report report(Replicator running, @Nullable Report earlier) throws InterruptedException {
         var checked = checkData(earlier);
+        var sync = meter.measure(running.status(), clusters.target().counters().documents(), clock.instant());
         var report = reporter.report(running.status(), requireNonNull(inventory).closedAndComplete(), clock.instant())
-                .with(checked);
+                .with(checked == null ? null : checked.withSync(sync.orElse(null)));
         if (move != null && !move.isVerified() && !report.hasCaughtUp()
                 && report.state() == ReplicationReading.State.WRITTEN) {
             // The traffic came back before replication had reversed, so these are no stray writes.

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.service;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import java.nio.ByteBuffer;
@@ -10,43 +11,54 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor;
 import org.apache.kafka.common.Configurable;
-import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the writer that replicates a service, by assigning it the only partition of its consumer group.
+ * Spreads the replicated services over the writers. It assigns no partition: the names of the services are the user
+ * data of the subscriptions and the assignments. Kafka creates this class by its name.
  *
  * <p>
- * A writer that reaches both clusters wins. Among equals, the current owner stays. So if a cluster is down for every
- * writer, the service keeps its owner, and nothing calls for another rebalance. Kafka creates this class by its name.
+ * A service goes to a writer that reaches both of its clusters. It leaves such an owner only for a writer that has at
+ * least two services fewer. If no writer reaches its clusters, it keeps its owner. So a second rebalance with the same
+ * facts moves nothing.
  */
 public final class OwnerAssignor implements ConsumerPartitionAssignor, Configurable {
 
-    private static final String CANDIDATE = "evenkeel.candidate";
+    private static final String MEMBER = "evenkeel.member";
 
-    /** What a writer tells the group about itself at each rebalance. */
-    record Candidate(boolean reachesClusters, boolean isOwner) {
+    /** What a writer sends to the group about one service at each rebalance. */
+    record Candidate(boolean reachesClusters, boolean isOwner) {}
 
-        byte rank() {
-            return (byte) ((reachesClusters ? 2 : 0) + (isOwner ? 1 : 0));
-        }
+    /** The writer in this process. Services are identified by their names. */
+    interface Member {
+
+        /** Returns an entry for each replicated service in the configuration of this writer. */
+        Map<String, Candidate> announce();
+
+        /** Receives all services that this writer owns from now on. */
+        void own(Set<String> services);
     }
 
-    private Supplier<?> candidate = () -> new Candidate(true, false);
+    private @Nullable Member member;
 
     /** The properties of a consumer that uses this assignor. Only the classic protocol assigns in the client. */
-    static Map<String, Object> properties(Supplier<Candidate> candidate) {
+    static Map<String, Object> properties(Member member) {
         return Map.of(ConsumerConfig.GROUP_PROTOCOL_CONFIG, "classic",
-                ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG, List.of(OwnerAssignor.class), CANDIDATE,
-                candidate);
+                ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG, List.of(OwnerAssignor.class), MEMBER, member);
     }
 
     @Override
     public void configure(Map<String, ?> properties) {
-        candidate = (Supplier<?>) requireNonNull(properties.get(CANDIDATE));
+        member = (Member) properties.get(MEMBER);
     }
 
     @Override
@@ -54,23 +66,91 @@ public final class OwnerAssignor implements ConsumerPartitionAssignor, Configura
         return "evenkeel-owner";
     }
 
+    /** One line per service, such as {@code search true false}. A newer version may append fields. */
     @Override
     public ByteBuffer subscriptionUserData(Set<String> topics) {
-        return ByteBuffer.wrap(new byte[]{((Candidate) candidate.get()).rank()});
+        return encode(requireNonNull(member).announce()
+                .entrySet()
+                .stream()
+                .map(each -> each.getKey() + " " + each.getValue().reachesClusters() + " "
+                        + each.getValue().isOwner()));
     }
 
     @Override
     public GroupAssignment assign(org.apache.kafka.common.Cluster metadata, GroupSubscription group) {
-        var members = new TreeMap<>(group.groupSubscription());
-        var owner = Collections.max(members.entrySet(), Comparator.comparingInt(member -> rank(member.getValue())));
+        var candidates = new TreeMap<String, Map<String, Candidate>>();
+        group.groupSubscription()
+                .forEach((writer, subscription) -> decode(subscription.userData()).map(line -> line.split(" ", -1))
+                        .forEach(fields -> candidates.computeIfAbsent(fields[0], _ -> new TreeMap<>())
+                                .put(writer, new Candidate(Boolean.parseBoolean(fields[1]),
+                                        Boolean.parseBoolean(fields[2])))));
+        var owners = spread(candidates);
         var assignments = new HashMap<String, Assignment>();
-        members.keySet().forEach(member -> assignments.put(member, new Assignment(List.of())));
-        assignments.put(owner.getKey(),
-                new Assignment(List.of(new TopicPartition(owner.getValue().topics().getFirst(), 0))));
+        for (String writer : group.groupSubscription().keySet()) {
+            assignments.put(writer, new Assignment(List.of(),
+                    encode(owners.keySet().stream().filter(service -> writer.equals(owners.get(service))))));
+        }
         return new GroupAssignment(assignments);
     }
 
-    private static byte rank(Subscription member) {
-        return member.userData().get(member.userData().position());
+    @Override
+    public void onAssignment(Assignment assignment, ConsumerGroupMetadata metadata) {
+        requireNonNull(member).own(decode(assignment.userData()).collect(Collectors.toUnmodifiableSet()));
+    }
+
+    /**
+     * Returns the owner of each service.
+     *
+     * @param candidates by service, and then by writer
+     */
+    private static Map<String, String> spread(Map<String, Map<String, Candidate>> candidates) {
+        var owners = new HashMap<String, String>();
+        candidates.forEach((service, writers) -> findEligible(writers).stream()
+                .filter(writer -> requireNonNull(writers.get(writer)).isOwner())
+                .findFirst()
+                .ifPresent(writer -> owners.put(service, writer)));
+        ToIntFunction<String> load = writer -> Collections.frequency(owners.values(), writer);
+        Function<String, String> leastLoaded = service -> Collections
+                .min(findEligible(requireNonNull(candidates.get(service))), Comparator.comparingInt(load));
+        // Services without an owner come first, because placing them may make a move unnecessary.
+        for (String service : candidates.keySet()) {
+            if (!owners.containsKey(service)) {
+                owners.put(service, leastLoaded.apply(service));
+            }
+        }
+        // Each move lowers the sum of the squared loads, so the loop ends.
+        while (true) {
+            ToIntFunction<String> gap = service -> load.applyAsInt(requireNonNull(owners.get(service)))
+                    - load.applyAsInt(leastLoaded.apply(service));
+            var next = candidates.keySet()
+                    .stream()
+                    .filter(service -> gap.applyAsInt(service) > 1)
+                    .max(Comparator.comparingInt(gap));
+            if (next.isEmpty()) {
+                return owners;
+            }
+            owners.put(next.get(), leastLoaded.apply(next.get()));
+        }
+    }
+
+    /** The writers that reach both clusters. If none does, the owner. If there is no owner either, all writers. */
+    private static List<String> findEligible(Map<String, Candidate> writers) {
+        return Stream.<Predicate<Candidate>>of(Candidate::reachesClusters, Candidate::isOwner)
+                .map(test -> writers.entrySet()
+                        .stream()
+                        .filter(each -> test.test(each.getValue()))
+                        .map(Map.Entry::getKey)
+                        .toList())
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElseGet(() -> List.copyOf(writers.keySet()));
+    }
+
+    private static ByteBuffer encode(Stream<String> lines) {
+        return ByteBuffer.wrap(lines.collect(Collectors.joining("\n")).getBytes(UTF_8));
+    }
+
+    private static Stream<String> decode(ByteBuffer data) {
+        return UTF_8.decode(data.duplicate()).toString().lines();
     }
 }

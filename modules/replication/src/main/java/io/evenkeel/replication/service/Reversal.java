@@ -7,10 +7,12 @@ import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicationReading.State;
+import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.replication.SyncMeter;
 import io.evenkeel.replication.cluster.Limits;
 import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rules.Failure;
@@ -57,6 +59,8 @@ final class Reversal {
     private Deadline nextReport = Deadline.after(Duration.ZERO);
     /** An attempt that follows a failed one is no progress, or a rewind that always fails would never page. */
     private boolean hasAttempted;
+    /** Of the scan that is running; otherwise null. The threads of the scan write it. */
+    private volatile @Nullable SyncProgress scan;
 
     /** @param quiet for how long the old cluster must have got no write before it is rewound */
     Reversal(Supplier<RewindPermit> permit, @Nullable ReplicatedData verified, Duration quiet, InstantSource clock,
@@ -121,15 +125,19 @@ final class Reversal {
     }
 
     /** Null if it may run by itself. */
-    private static @Nullable Doubt plan(Rewind rewind, Limits.Work proceed)
-            throws ClusterException, InterruptedException {
+    private @Nullable Doubt plan(Rewind rewind, Limits.Work proceed) throws ClusterException, InterruptedException {
+        var meter = new SyncMeter();
+        Progress progress =
+                (task, done, total) -> scan = meter.measure(task, done, total, clock.instant()).orElse(null);
         try {
-            return rewind.plan(List.of(), Progress.NONE, proceed).findDoubt().map(Reversal::needsOperator).orElse(null);
+            return rewind.plan(List.of(), progress, proceed).findDoubt().map(Reversal::needsOperator).orElse(null);
         } catch (ClusterException failed) {
             if (Failure.of(failed).effect() != Effect.REFUSE) {
                 throw failed;
             }
             return new Doubt(State.REFUSED, "the rewind is impossible: " + failed.getMessage());
+        } finally {
+            scan = null;
         }
     }
 
@@ -144,7 +152,7 @@ final class Reversal {
             nextReport = Deadline.after(REPORT_EVERY);
             var now = clock.instant();
             reports.store(Report.waiting(now, step.state(), requireNonNull(step.problem()))
-                    .with(requireNonNull(step.data()).withProgressAt(isProgress ? now : null)));
+                    .with(requireNonNull(step.data()).withProgressAt(isProgress ? now : null).withSync(scan)));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.evenkeel.replication.service;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.ServiceStatus;
@@ -9,6 +11,7 @@ import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.RestartingWorker;
 import io.evenkeel.events.kafka.TopicReader;
 import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.definition.Reopening;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,12 +57,13 @@ public final class ServiceReplication implements AutoCloseable {
      *
      * @param quiet for how long a cluster must have got no write before it is rewound
      */
-    public ServiceReplication(ReplicatedService service, KafkaSettings kafka, Topics topics, EventSerdes serdes,
-            Duration quiet) {
+    public ServiceReplication(ReplicatedService service, Ownership ownership, KafkaSettings kafka, Topics topics,
+            EventSerdes serdes, Duration quiet) {
         this.service = service;
         this.quiet = quiet;
-        String group = topics.replicationGroup(service.id());
-        states = TopicReader.fromBeginning(kafka, group + "-states", serdes.deserializer())
+        this.ownership = ownership;
+        states = TopicReader
+                .fromBeginning(kafka, topics.replicationGroup() + "-" + service.id() + "-states", serdes.deserializer())
                 .follow(topics.serviceStates(), entry -> {
                     var status = entry.value();
                     if (status != null && status.service().equals(service.id())) {
@@ -67,7 +71,7 @@ public final class ServiceReplication implements AutoCloseable {
                     }
                 })
                 .start();
-        ownership = new Ownership(service, kafka, topics);
+
         reopenings = service.clusters().keySet().stream().map(this::startReopening).toList();
         thread = Thread.ofPlatform().name("replication-" + service.id()).daemon().start(this::run);
     }
@@ -108,9 +112,9 @@ public final class ServiceReplication implements AutoCloseable {
         return Optional.ofNullable(direction).flatMap(Direction::findRunning);
     }
 
-    /** Why this process cannot replicate the service, whether or not it is the owner. */
-    public Optional<String> findUnreachable() {
-        return ownership.findUnreachable();
+    /** Empty unless this process is copying the indices of the service into this cluster. */
+    public Optional<ReplicationStatus> findStatus(ClusterId target) {
+        return findRunning().filter(running -> !running.source().equals(target)).map(CopyComparison.Running::status);
     }
 
     private void run() {
@@ -131,7 +135,7 @@ public final class ServiceReplication implements AutoCloseable {
 
     private void advance() throws InterruptedException {
         var seen = newest;
-        turnTo(ownership.isOwner() && seen != null && service.service().uses(seen.status().active())
+        turnTo(ownership.owns(service.id()) && seen != null && service.service().uses(seen.status().active())
                 ? seen.status()
                 : null);
         try {
@@ -140,6 +144,7 @@ public final class ServiceReplication implements AutoCloseable {
             }
             isFailing = false;
         } catch (ClusterException failed) {
+            requireNonNull(direction).countError(failed);
             // The lag grows meanwhile, and that raises an alert.
             warn(failed.getMessage());
         } catch (RuntimeException bug) {
@@ -180,13 +185,13 @@ public final class ServiceReplication implements AutoCloseable {
                 .map(Seen::status);
     }
 
-    /** Leaves the group last, so that the next owner finds no batch in flight. */
+    /** Close the {@link Ownership} afterwards, so that the next owner finds no batch in flight. */
     @Override
     public void close() {
         isClosed = true;
         thread.interrupt();
         reopenings.forEach(RestartingWorker::close);
-        try (ownership; states) {
+        try (states) {
             var _ = thread.join(READ_WITHIN);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

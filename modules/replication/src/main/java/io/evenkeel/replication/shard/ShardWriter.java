@@ -178,6 +178,7 @@ final class ShardWriter {
                 .collect(Collectors.partitioningBy(i -> outcomes.get(i).isTaken(),
                         Collectors.mapping(claims::get, Collectors.toList())));
         var applied = requireNonNull(byResult.get(true));
+        clusters.target().counters().countBulk(applied.size(), body.length);
         long last =
                 answer.body().findValues("_seq_no").stream().mapToLong(JsonNode::asLong).max().orElse(before.ownUpTo());
         return new Sent(last == before.ownUpTo() + applied.size()

@@ -37,14 +37,16 @@ final class StoredJsonTest {
                      "rejected": {"2": {"routing": null, "reason": "too large" MORE}},
                      "outdated": [{"id": "3", "routing": "r" MORE}], "rewoundAt": null,
                      "stopped": {"code": "FOREIGN_WRITE", "message": "any text" MORE} MORE}""",
-            "registry",
-            """
+            "registry", """
                     {"links": {"shop-2": LINK}, "definitions": {"templates.shop": [1]}, "retired": [
-                      {"name": "shop-1", "uuid": "u", "at": "2027-01-01T00:00:00Z", "deleted": LINK, "mayExpire": true MORE}] MORE}""",
+                      {"name": "shop-1", "uuid": "u", "at": "2027-01-01T00:00:00Z", "deleted": LINK, "mayExpire": true,
+                       "awaitsSuccessor": false MORE}],
+                     "closures": {"shop-2": {"uuid": "t", "at": "2027-01-01T00:00:00Z", "undo": null MORE}} MORE}""",
             "report",
             """
                     {"at": "2027-01-01T00:00:00Z", "state": "COPYING", "completeAsOf": null, "hasCaughtUp": true,
                      "problem": null, "rejected": 0, "closedInBoth": ["shop-1"], "data": {"checkedAt": "2027-01-01T00:00:00Z", "progressAt": null,
+                     "sync": {"percent": 42, "documentsPerSecond": 900, "remainingSeconds": 60 MORE},
                      "lags": [{"entry": "shop*", "writesAsOf": "2027-01-01T00:00:00Z", "deletesAsOf": "2027-01-01T00:00:00Z",
                      "pauses": [{"from": "2027-01-01T00:00:00Z", "to": "2027-01-01T00:00:01Z" MORE}] MORE}],
                      "flaws": [{"cause": "REJECTED", "index": "shop", "missing": 1, "documents": 9 MORE}] MORE} MORE}""",

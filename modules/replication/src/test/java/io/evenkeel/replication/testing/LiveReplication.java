@@ -36,8 +36,8 @@ public final class LiveReplication implements AutoCloseable {
         source = ReplicatorMain.connect(shop.source, NodeLogin.HEADER, "the source");
         target = ReplicatorMain.connect(shop.target, NodeLogin.HEADER, "the target");
         replicator = new Replicator(new Cluster(source), new Cluster(target),
-                new Replicator.Settings(new Selection(List.of(shop.expand(pattern)), Set.of()), List.of(), 4, Map.of(),
-                        new Permit.ByHand(allowsClose)),
+                new Replicator.Settings(new Selection(List.of(shop.expand(pattern)), Set.of()), List.of(),
+                        ReplicatorMain.PACE, Map.of(), new Permit.ByHand(allowsClose)),
                 InstantSource.system(), System.out::println);
         try {
             replicator.start();

@@ -1,6 +1,5 @@
 package io.evenkeel.server.process;
 
-import java.net.InetAddress;
 import io.evenkeel.http.Port;
 import io.evenkeel.http.Request;
 import io.evenkeel.http.Response;
@@ -9,6 +8,7 @@ import io.evenkeel.http.WebServer;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -33,14 +33,9 @@ public final class MetricsEndpoint implements AutoCloseable {
     /** Starts to listen. Empty if the port is taken, since several processes may share a machine. */
     public static Optional<MetricsEndpoint> open(EvenkeelConfig.Metrics settings, PrometheusMeterRegistry registry,
             Readiness readiness) {
-        var metrics = new SharedAnswer<>(() -> Response.of(200, TEXT, registry.scrape(TEXT)));
-        WebServer server;
+        MetricsEndpoint endpoint;
         try {
-            boolean isLocal = InetAddress.getByName(settings.host()).isLoopbackAddress();
-            server = WebServer.start(Port.METRICS, settings.host(), settings.port(), null,
-                    request -> isLocal && !request.isForLoopback()
-                            ? Response.text(403, "this port listens on loopback, so call it as localhost\n")
-                            : answer(request, metrics, readiness));
+            endpoint = start(settings.host(), settings.port(), registry, readiness);
         } catch (IOException | IllegalArgumentException refused) {
             LOG.atWarn()
                     .addKeyValue("host", settings.host())
@@ -49,12 +44,23 @@ public final class MetricsEndpoint implements AutoCloseable {
                     .log("metrics are not served: set metrics.port, agent.metrics.port or writer.metrics.port to a free port");
             return Optional.empty();
         }
-        var endpoint = new MetricsEndpoint(server);
+
         LOG.atInfo()
                 .addKeyValue("host", settings.host())
                 .addKeyValue("port", endpoint.port())
                 .log("metrics are served");
         return Optional.of(endpoint);
+    }
+
+    /** Starts to listen, or throws if the address cannot be used. */
+    public static MetricsEndpoint start(String host, int port, PrometheusMeterRegistry registry, Readiness readiness)
+            throws IOException {
+        var metrics = new SharedAnswer<>(() -> Response.of(200, TEXT, registry.scrape(TEXT)));
+        boolean isLocal = InetAddress.getByName(host).isLoopbackAddress();
+        return new MetricsEndpoint(WebServer.start(Port.METRICS, host, port, null,
+                request -> isLocal && !request.isForLoopback()
+                        ? Response.text(403, "this port listens on loopback, so call it as localhost\n")
+                        : answer(request, metrics, readiness)));
     }
 
     /** The port that it listens on. */

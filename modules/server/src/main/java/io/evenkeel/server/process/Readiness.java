@@ -18,6 +18,13 @@ public final class Readiness {
     private volatile boolean started;
     private final Map<String, Supplier<Optional<String>>> checks = new ConcurrentSkipListMap<>();
 
+    /** For a command that reports its start itself, so that nothing is logged. */
+    public static Readiness ofStartedProcess() {
+        var readiness = new Readiness();
+        readiness.started = true;
+        return readiness;
+    }
+
     /** The process has all of its parts. */
     public void started() {
         started = true;

@@ -70,13 +70,19 @@ public record NamedCluster(String id, URI url, Login login, Optional<Path> ca, @
     /**
      * For a comparison, which needs no right on the cluster as a whole.
      *
+     * @param mayBeDown whether the caller waits for a cluster that does not respond. Other mistakes still throw
      * @throws ConfigException with one sentence that says what to correct
      */
-    public ClusterAccess access(Function<String, Optional<String>> environment) {
+    public ClusterAccess access(Function<String, Optional<String>> environment, boolean mayBeDown) {
         try (var http = open(environment)) {
             String health = "/_cluster/health?local=true";
-            if (!(get(http, health) instanceof ProbeResponse.Response(int status, String body) && status == 403
-                    && body.contains("security_exception"))) {
+            boolean isAccepted = switch (get(http, health)) {
+                case ProbeResponse.Response(int status, String body) ->
+                    (status == 403 && body.contains("security_exception"))
+                            || (mayBeDown && (status == 429 || status >= 500));
+                case ProbeResponse.Failed(var reason, _) -> mayBeDown && reason != FailureReason.TLS;
+            };
+            if (!isAccepted) {
                 read(http, health);
             }
             return WriterSetup.readAccess(parse(environment), new ClusterId(id));

@@ -5,12 +5,14 @@ import io.evenkeel.core.alert.ReplicationProblems;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.replication.service.CopyComparison;
+import io.evenkeel.replication.service.Ownership;
 import io.evenkeel.replication.service.ReplicatedService;
 import io.evenkeel.replication.service.ServiceReplication;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.Readiness;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.verify.BackgroundComparison;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Replications implements AutoCloseable {
 
     private final EventSerdes serdes;
+    private final Ownership ownership;
     private final List<Member> members;
 
     /** One service, with the comparison that checks its copies. */
@@ -48,17 +51,27 @@ final class Replications implements AutoCloseable {
     }
 
     /** Starts at once. */
-    Replications(EvenkeelConfig config, WriterSettings settings, Readiness readiness) {
+    Replications(EvenkeelConfig config, WriterSettings settings, Readiness readiness, MeterRegistry registry) {
         serdes = new EventSerdes(config.registry().settings());
-        members = WriterSetup.replicated(config)
+        var services = WriterSetup.replicated(config)
                 .stream()
                 .map(policy -> WriterSetup.forReplication(config, policy))
+                .toList();
+        ownership = new Ownership(services, settings.kafka(), settings.topics());
+        members = services.stream()
                 .map(service -> new Member(service,
-                        new ServiceReplication(service, settings.kafka(), settings.topics(), serdes,
+                        new ServiceReplication(service, ownership, settings.kafka(), settings.topics(), serdes,
                                 quiet(service.service()))))
                 .toList();
-        members.forEach(
-                each -> readiness.check("replication of " + each.service.id(), each.replication::findUnreachable));
+        for (var member : members) {
+            var id = member.service.id();
+            readiness.check("replication of " + id, () -> ownership.findUnreachable(id));
+            member.service.clusters()
+                    .forEach((target,
+                            cluster) -> new ReplicationMeters(id.value(), target.value(), cluster.counters(),
+                                    () -> member.replication.findStatus(target), InstantSource.system())
+                                    .bindTo(registry));
+        }
     }
 
     /** A service that accepts little lag also wants its protection back soon. */
@@ -83,6 +96,7 @@ final class Replications implements AutoCloseable {
     public void close() {
         try (serdes) {
             members.forEach(each -> each.replication.close());
+            ownership.close();
             members.forEach(each -> each.service.close());
         }
     }

@@ -39,17 +39,19 @@ public final class WriterProcess {
             topics.add(settings.topics().serviceStates());
         }
         var groups = Stream.concat(settings.ownCopies().stream().map(IndexCopy::group),
-                replicated.stream().map(service -> settings.topics().replicationGroup(service.id()))).toList();
+                Stream.of(settings.topics().replicationGroup()).filter(_ -> !replicated.isEmpty())).toList();
         var copies = settings.ownCopies().stream().map(copy -> new CopyStatus(copy, InstantSource.system())).toList();
         Codecs.load();
         var readiness = new Readiness();
+        var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        copies.forEach(status -> WriterMeters.register(registry, status));
         copies.forEach(status -> readiness.check(status.copy().id(), status::whyNotReady));
         try (var signal = new ShutdownSignal();
-                var _ = serveMetrics(config, copies, readiness);
+                var _ = serveMetrics(config, registry, readiness);
                 var _ = watchAccess(settings, topics, groups, readiness)) {
             awaitTopics(settings, topics, (short) config.kafka().replicationFactor(), readiness);
 
-            try (var replications = new Replications(config, settings, readiness);
+            try (var replications = new Replications(config, settings, readiness, registry);
                     var _ = copies.isEmpty() ? null : new QueueWriter(settings, copies, replications.comparisons());
                     var _ = copies.isEmpty()
                             ? new BackgroundComparison(settings.checkpointInterval(), replications.comparisons())
@@ -61,13 +63,11 @@ public final class WriterProcess {
         }
     }
 
-    private static @Nullable MetricsEndpoint serveMetrics(EvenkeelConfig config, List<CopyStatus> copies,
+    private static @Nullable MetricsEndpoint serveMetrics(EvenkeelConfig config, PrometheusMeterRegistry registry,
             Readiness readiness) {
         if (!config.writes().metrics().enabled()) {
             return null;
         }
-        var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        copies.forEach(status -> WriterMeters.register(registry, status));
         return MetricsEndpoint.open(config.writes().metrics(), registry, readiness).orElse(null);
     }
 

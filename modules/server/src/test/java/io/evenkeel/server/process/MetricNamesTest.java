@@ -17,8 +17,10 @@ import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.events.Topics;
 import io.evenkeel.probe.AgentStatus;
 import io.evenkeel.probe.schedule.Lateness;
+import io.evenkeel.replication.cluster.Counters;
 import io.evenkeel.server.agent.AgentReport;
 import io.evenkeel.server.run.ProtectionMeters;
+import io.evenkeel.server.writer.ReplicationMeters;
 import io.evenkeel.server.writer.WriterMeters;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.writer.QueuedIndex;
@@ -32,6 +34,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -59,6 +62,7 @@ class MetricNamesTest {
         var index = new QueuedIndex(service, "any", new Topics().writes(service, "any", 1, Duration.ofDays(1)), 1,
                 new ClusterId("a"), new ClusterId("b"), Duration.ofMinutes(2), Map.of(), QueuedIndex.Mode.UPSERT);
         WriterMeters.register(registry, new CopyStatus(index.copies().getFirst(), InstantSource.system()));
+        new ReplicationMeters("search", "b", new Counters(), Optional::empty, InstantSource.system()).bindTo(registry);
         var ready = new ServiceRow("search", "a", "b", true, ClusterState.HEALTHY,
                 new ServiceRow.Failover(ServiceRow.Readiness.READY, "", null),
                 new FallbackRow("b", SearchFallback.Availability.AVAILABLE, ""), null);

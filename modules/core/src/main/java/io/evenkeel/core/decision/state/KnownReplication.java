@@ -6,6 +6,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.core.time.Gaps;
 import java.time.Duration;
@@ -30,6 +31,9 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
         @Nullable Instant leftAt) {
     /** A large batch or a slow cluster must not make a sync look stuck. */
     private static final Duration PROGRESS_WITHIN = Duration.ofMinutes(5);
+
+    /** Longer than a few readings. The rate in an older report says nothing about the present. */
+    private static final Duration RATE_HOLDS_FOR = Duration.ofSeconds(30);
 
     /** What is known of the cluster that the traffic has just left, until a writer reports about it. */
     static KnownReplication leftBy(TrafficMove move, Service service, ClusterId cluster, long unreplicated) {
@@ -73,6 +77,11 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
     /** Whether an initial sync or a rewind is making progress. */
     public boolean isSyncing(Instant now) {
         return data().map(ReplicatedData::progressAt).filter(now.minus(PROGRESS_WITHIN)::isBefore).isPresent();
+    }
+
+    /** The rate and the remaining time of an initial sync or a rewind. Empty if the writer has stopped reporting. */
+    public Optional<SyncProgress> findSync(Instant now) {
+        return data().filter(data -> data.checkedAt().plus(RATE_HOLDS_FOR).isAfter(now)).map(ReplicatedData::sync);
     }
 
     /** @param absences of the source */

@@ -18,7 +18,8 @@ export function lag({ status, copied, queues }, clusters) {
     return [index, ...clusters.map((name) => queueCell(copies.find((copy) => copy.cluster === name))), compared];
   });
   if (copied) {
-    const verdict = html`${copied.caughtUp ? nothing : badge('WARN', 'not caught up')} ${copied.detail}`;
+    const verdict = html`${copied.caughtUp ? nothing : badge('WARN', 'not caught up')} ${copied.detail}
+      ${copied.progress ? html`<p class="muted">Progress: ${copied.progress}</p>` : nothing}`;
     rows.push([copied.indices.join(', '), ...clusters.map((name) => (name === status.active ? 'the source' : verdict)), '–']);
   }
   return rows.length
