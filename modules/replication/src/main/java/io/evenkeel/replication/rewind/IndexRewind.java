@@ -219,17 +219,13 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         });
     }
 
-    @FunctionalInterface
-    private interface ShardWork {
-        void run(int shard) throws ClusterException, InterruptedException;
+    /** The lane bounds how many shards, and so how many pages, are in memory. */
+    private List<Limits.Work> forEachShard(Parallel.Task<Integer> work) {
+        return IntStream.range(0, target.shards()).mapToObj(shard -> inLane(() -> work.run(shard))).toList();
     }
 
-    /** The lane bounds how many shards, and so how many pages, are in memory. */
-    private List<Limits.Work> forEachShard(ShardWork work) {
-        return IntStream
-                .range(0, target.shards()).<Limits
-                        .Work>mapToObj(shard -> () -> clusters.limits().run(Limits.Lane.SYNC, () -> work.run(shard)))
-                .toList();
+    private Limits.Work inLane(Limits.Work work) {
+        return () -> clusters.limits().run(Limits.Lane.SYNC, work);
     }
 
     private ShardRewind open(int shard, Scans scans) throws ClusterException {
