@@ -39,6 +39,7 @@ final class IndexCopy {
 
     /** The pause between two attempts to remove a static setting that the source no longer has. */
     private static final Duration CLEAN_UP_EVERY = Duration.ofSeconds(30);
+    private static final Duration RETRY_CLEAN_UP_AFTER = Duration.ofSeconds(3);
 
     /** The active primaries of both indices, by the number of the shard. */
     private record Primaries(Map<Integer, ShardStats> inSource, Map<Integer, ShardStats> inTarget) {}
@@ -150,8 +151,9 @@ final class IndexCopy {
         // If this fails, documents are still copied, and the setting is reported as a difference.
         try {
             changeSettings(round);
-        } catch (ClusterException _) {
-            nextCleanUp = Deadline.after(CLEAN_UP_EVERY);
+        } catch (ClusterException failed) {
+            boolean isTransient = Failure.of(failed).effect() == FailureCode.Effect.RETRY;
+            nextCleanUp = Deadline.after(isTransient ? RETRY_CLEAN_UP_AFTER : CLEAN_UP_EVERY);
         }
         return true;
     }

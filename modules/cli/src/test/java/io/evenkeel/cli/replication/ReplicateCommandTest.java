@@ -21,8 +21,9 @@ final class ReplicateCommandTest {
             URLS --index shop-*,-                     | --index must be a name or a pattern
             URLS --index remote:shop                  | --index must be a name or a pattern
             URLS --index shop --refill shop/_doc      | --refill must be a name or a pattern
-            URLS --index shop --parallel 0            | --parallel must be 1 to 16, was 0
-            URLS --index shop --parallel 17           | --parallel must be 1 to 16, was 17
+            URLS --index shop --parallel 0            | --parallel must be 1 to 64, was 0
+            URLS --index shop --parallel 65           | --parallel must be 1 to 64, was 65
+            URLS --index shop --poll-interval 1m      | --poll-interval must be 100ms to 10s, was 1m
             URLS --index shop --metrics-port 0        | --metrics-port must be 1 to 65535, was 0
             URLS --index shop --metrics-host 0.0.0.0  | --metrics-host needs --metrics-port
             URLS --index shop --batch-size 0          | --batch-size must be 1 to 5000, was 0
