@@ -1,6 +1,5 @@
 package io.evenkeel.elasticsearch;
 
-
 /** The cluster does not let a read choose its node. OpenSearch refuses that if its zones have weights. */
 public final class NodePreferenceException extends ClusterException {
 

@@ -73,10 +73,14 @@ final class ReplicateWritersRandomFaultIT extends ShopServiceFixture {
         service.awaitCaughtUp(PRIMARY);
 
         shop.assertEqual("@");
-        var listed = replication.judge(Recovery.Mode.LIST).stream().map(judged -> judged.write().id()).collect(Collectors.toSet());
+        var listed = replication.judge(Recovery.Mode.LIST)
+                .stream()
+                .map(judged -> judged.write().id())
+                .collect(Collectors.toSet());
         var documents = shop.documents(STANDBY, "@");
         assertThat(ledger.keySet()).as("seed %d: %s", seed, shop.log())
-                .filteredOn(id -> !ledger.get(id).equals(documents.containsKey(id) ? documents.get(id).path("price").asText() : ""))
+                .filteredOn(id -> !ledger.get(id)
+                        .equals(documents.containsKey(id) ? documents.get(id).path("price").asText() : ""))
                 .allMatch(id -> listed.contains(id) && !changedInStandby.contains(id));
     }
 
@@ -110,7 +114,8 @@ final class ReplicateWritersRandomFaultIT extends ShopServiceFixture {
         for (int round = 0; round < rounds; round++) {
             var changes = new LinkedHashMap<String, String>();
             random.ints(20, 0, IDS + 1_000)
-                    .forEach(id -> changes.put(String.valueOf(id), random.nextInt(10) == 0 ? "" : String.valueOf(++price)));
+                    .forEach(id -> changes.put(String.valueOf(id),
+                            random.nextInt(10) == 0 ? "" : String.valueOf(++price)));
             shop.change(active, changes.entrySet().stream().map(Object::toString).collect(Collectors.joining(" ")));
             ledger.putAll(changes);
             changedInStandby.addAll(active.equals(STANDBY) ? changes.keySet() : Set.of());

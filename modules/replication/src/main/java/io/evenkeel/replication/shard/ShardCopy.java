@@ -264,12 +264,12 @@ public final class ShardCopy {
         var durable = source.awaitDurable(length -> clusters.limits().pause(lane, length, 2 * countBytes(documents)));
         var format = definition.follow(durable.index(), target.index());
 
-            var parts = BulkRequest.split(documents, Hit::bytes);
-            for (int part = 0; part < parts.size(); part++) {
-                writer.write(target, format, parts.get(part), List.of(),
-                        part == parts.size() - 1 ? advance : ShardWriter.Advance.NONE);
-            }
-        
+        var parts = BulkRequest.split(documents, Hit::bytes);
+        for (int part = 0; part < parts.size(); part++) {
+            writer.write(target, format, parts.get(part), List.of(),
+                    part == parts.size() - 1 ? advance : ShardWriter.Advance.NONE);
+        }
+
     }
 
     /** Sends the rejected documents again. */

@@ -1,6 +1,5 @@
 package io.evenkeel.lab.bench.kafka;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.elasticsearch.ClusterException;
