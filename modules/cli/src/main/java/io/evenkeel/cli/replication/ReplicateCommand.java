@@ -51,9 +51,7 @@ import picocli.CommandLine.Spec;
                 evenkeel replicate http://a:9200 http://b:9200 --index 'shop-*'
                 evenkeel replicate http://a:9200 http://b:9200 --index '*,-tmp*' --dry-run
                 evenkeel replicate http://a:9200 http://b:9200 --index products --once
-
-                evenkeel replicate http://a:9200 http://b:9200 --index 'day-*' \\
-                  --keep-deleted 7d --standby-setting number_of_replicas=0""")
+                evenkeel replicate http://a:9200 http://b:9200 --index 'd-*' --keep-deleted 7d""")
 public final class ReplicateCommand implements Callable<Integer> {
 
     private static final Duration SHOWN_EVERY = Duration.ofMillis(200);

@@ -84,7 +84,7 @@ public final class Cluster {
     /**
      * How documents are written to it.
      *
-     * @param login need not be allowed to create an index
+     * @param login the credentials, which need not be allowed to create an index
      */
     public record Bulks(Login login, boolean compresses) {
 

@@ -90,7 +90,6 @@ public final class Closing {
             throws ClusterException, InterruptedException {
         // The caller may just have changed the mapping.
         var copy = clusters.target().reread(polled);
-
         var actual = clusters.target().readDefinition(copy);
         var wanted = clusters.forCopy(copy.name(), IndexDefinition.readCopyable(clusters.source(), source), actual);
         if (wanted.changesForClosed(actual).isEmpty()) {
@@ -128,9 +127,11 @@ public final class Closing {
         var next = new Definition(wanted.tree(), actual.mapping(), wanted.own());
         var leftovers = new HashMap<String, @Nullable JsonNode>(actual.settings());
         leftovers.keySet().removeIf(name -> IndexSettings.isReset(name) || wanted.settings().containsKey(name));
-        var both = new Definition(IndexSettings.with(wanted.tree(), leftovers), actual.mapping(), wanted.own());
-        return !both.changesForClosed(actual).isEmpty() && templates.findError(next).isPresent()
-                && templates.findError(wanted).isEmpty() ? both : next;
+        var withLeftovers =
+                new Definition(IndexSettings.with(wanted.tree(), leftovers), actual.mapping(), wanted.own());
+        boolean needsTwoSteps = !withLeftovers.changesForClosed(actual).isEmpty()
+                && templates.findError(next).isPresent() && templates.findError(wanted).isEmpty();
+        return needsTwoSteps ? withLeftovers : next;
     }
 
     /** Opening an open index changes nothing, but fails without the privilege. */
@@ -195,9 +196,10 @@ public final class Closing {
     /** A write of another program can mean that the traffic has moved to the target. */
     private void requireUnchanged(IndexMetadata source, IndexMetadata copy) throws ClusterException {
         clusters.limits().requireRunning();
-        if (clusters.source().reread(source).version() != source.version()
-                || clusters.target().reread(copy).version() != copy.version() || !clusters.hasOnlyOwnWrites(copy)) {
-            throw FailureCode.TRANSIENT.exception("it has just changed in one of the clusters");
+        // The source must still be alive. If it has changed a setting again, another close follows.
+        var _ = clusters.source().reread(source);
+        if (clusters.target().reread(copy).version() != copy.version() || !clusters.hasOnlyOwnWrites(copy)) {
+            throw FailureCode.TRANSIENT.exception("the copy has just changed");
         }
     }
 

@@ -59,6 +59,10 @@ public final class Recovery {
             return (state == UnreplicatedWrite.State.PENDING && (this == APPLY || this == CREATE))
                     || (state == UnreplicatedWrite.State.MISSING && this == CREATE);
         }
+
+        private boolean removes(UnreplicatedWrite.State state) {
+            return this == DISCARD || (this != LIST && state == UnreplicatedWrite.State.APPLIED);
+        }
     }
 
     /**
@@ -96,9 +100,7 @@ public final class Recovery {
             Limits.Work finish = () -> {
                 var results = batch.finish();
                 results.values().forEach(listener);
-                results.values()
-                        .removeIf(judged -> mode != Mode.DISCARD
-                                && (mode == Mode.LIST || judged.state() != UnreplicatedWrite.State.APPLIED));
+                results.values().removeIf(judged -> !mode.removes(judged.state()));
                 store.remove(results.keySet().stream().map(Saved::stored).toList());
                 progress.report("unreplicated writes", Math.min(done.get(), total), total);
             };

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * What the writers may do to the inactive cluster.
  *
  * @param mode whether they may bring it up to date. It counts until that cluster has caught up once
- * @param reason for people; null if the mode is automatic
+ * @param reason for operators; null if the mode is automatic
  * @param expiryBlocker why they must not delete an old copy that has expired; null if they may
  * @param closeBlocker why they must not close a copy; null if they may
  */
