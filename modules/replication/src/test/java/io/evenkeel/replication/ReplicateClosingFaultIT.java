@@ -99,7 +99,7 @@ final class ReplicateClosingFaultIT extends ShopFixture {
     @Test
     void aCompleteCopyIsClosedAndOpenedWithItsSource() {
         replication.createAndCatchUp(10);
-        shop.call(PRIMARY, "POST", "/@/_close", "");
+        shop.call(PRIMARY, "POST", "/@/_close?wait_for_active_shards=1", "");
 
         assertThat(replication.catchUp().indices()).map(IndexStatus::state).containsExactly(IndexStatus.State.CLOSED);
         assertThat(shop.isOpen(STANDBY, "@")).isFalse();
@@ -115,11 +115,11 @@ final class ReplicateClosingFaultIT extends ShopFixture {
     void aCopyThatLacksAWriteIsNotClosedAndIsNotCalledCompleteIfItWasClosedBefore() {
         replication.createAndCatchUp(10);
         shop.change(PRIMARY, "1=2");
-        shop.call(PRIMARY, "POST", "/@/_close", "");
+        shop.call(PRIMARY, "POST", "/@/_close?wait_for_active_shards=1", "");
         replication.assertFails(FailureCode.INDEX_CLOSED);
         assertThat(shop.isOpen(STANDBY, "@")).isTrue();
 
-        shop.call(STANDBY, "POST", "/@/_close", "");
+        shop.call(STANDBY, "POST", "/@/_close?wait_for_active_shards=1", "");
 
         replication.assertFails(FailureCode.INDEX_CLOSED);
     }
@@ -127,7 +127,7 @@ final class ReplicateClosingFaultIT extends ShopFixture {
     @Test
     void aCopyThatAnOperatorHasClosedStaysClosed() {
         replication.createAndCatchUp(10);
-        shop.call(STANDBY, "POST", "/@/_close", "");
+        shop.call(STANDBY, "POST", "/@/_close?wait_for_active_shards=1", "");
 
         replication.assertFails(FailureCode.INDEX_CLOSED);
 
@@ -138,7 +138,7 @@ final class ReplicateClosingFaultIT extends ShopFixture {
     void theCopyOfAClosedIndexIsKeptWhenThatIsDeleted() {
         replication.createAndCatchUp(10);
         shop.write("@-other", IntStream.of(1), 1);
-        shop.call(PRIMARY, "POST", "/@/_close", "");
+        shop.call(PRIMARY, "POST", "/@/_close?wait_for_active_shards=1", "");
         replication.catchUp();
         shop.call(PRIMARY, "DELETE", "/@", "");
 
@@ -151,7 +151,7 @@ final class ReplicateClosingFaultIT extends ShopFixture {
     @Test
     void anIndexThatWasClosedInTheOldPrimaryOpensAfterTheRewind() throws Exception {
         replication.createAndCatchUp(10);
-        shop.call(PRIMARY, "POST", "/@/_close", "");
+        shop.call(PRIMARY, "POST", "/@/_close?wait_for_active_shards=1", "");
         shop.change(STANDBY, "1=2");
 
         replication.rewind();
