@@ -18,10 +18,11 @@ import java.util.Map;
  * @param initialMasterNodes names of the masters that form the cluster for the first time; empty on every other node
  * @param heapMb maximum heap in MiB, at least 128
  * @param extraSettings settings by full name, which override the lab's; an unknown one keeps the server from starting
+ * @param isOptimized whether the JVM uses its optimizing compiler, as in production. Without it, a node starts faster
  */
 public record ElasticsearchNodeSpec(String name, String clusterName, String host, int httpPort, int transportPort,
         List<String> roles, String zone, Map<String, String> attributes, List<String> seedHosts,
-        List<String> initialMasterNodes, int heapMb, Map<String, String> extraSettings) {
+        List<String> initialMasterNodes, int heapMb, Map<String, String> extraSettings, boolean isOptimized) {
 
     /** Enough for a lab's node; measured: 210 MB resident for the server after its start. */
     public static final int DEFAULT_HEAP_MB = 256;
@@ -46,6 +47,14 @@ public record ElasticsearchNodeSpec(String name, String clusterName, String host
         extraSettings = Map.copyOf(extraSettings);
     }
 
+    /** A node that starts fast. */
+    public ElasticsearchNodeSpec(String name, String clusterName, String host, int httpPort, int transportPort,
+            List<String> roles, String zone, Map<String, String> attributes, List<String> seedHosts,
+            List<String> initialMasterNodes, int heapMb, Map<String, String> extraSettings) {
+        this(name, clusterName, host, httpPort, transportPort, roles, zone, attributes, seedHosts, initialMasterNodes,
+                heapMb, extraSettings, false);
+    }
+
     /** A cluster with a single node that has every role. */
     public static ElasticsearchNodeSpec alone(String name, String clusterName, String host, int httpPort,
             int transportPort, String zone) {
@@ -56,6 +65,12 @@ public record ElasticsearchNodeSpec(String name, String clusterName, String host
 
     public ElasticsearchNodeSpec withHeap(int megabytes) {
         return new ElasticsearchNodeSpec(name, clusterName, host, httpPort, transportPort, roles, zone, attributes,
-                seedHosts, initialMasterNodes, megabytes, extraSettings);
+                seedHosts, initialMasterNodes, megabytes, extraSettings, isOptimized);
+    }
+
+    /** For a benchmark that measures the node itself. */
+    public ElasticsearchNodeSpec optimized() {
+        return new ElasticsearchNodeSpec(name, clusterName, host, httpPort, transportPort, roles, zone, attributes,
+                seedHosts, initialMasterNodes, heapMb, extraSettings, true);
     }
 }

@@ -63,7 +63,7 @@ record NodeFiles(Path folder, Engine engine) {
                 PosixFilePermissions.fromString("rwxrwxrwx"));
         Files.deleteIfExists(pidFile());
         Files.writeString(config().resolve(engine.product() + ".yml"), yaml(settings(spec)));
-        Files.writeString(config().resolve("jvm.options"), jvmOptions(spec.heapMb()));
+        Files.writeString(config().resolve("jvm.options"), jvmOptions(spec));
         Files.writeString(config().resolve("log4j2.properties"), LOG4J);
     }
 
@@ -99,20 +99,20 @@ record NodeFiles(Path folder, Engine engine) {
      * MB resident a server; 39 s and 420 MB with the heap touched at start, as Elasticsearch's own defaults do. A
      * shared class archive is no use, the server patches java.base.
      */
-    private String jvmOptions(int heapMb) {
+    private String jvmOptions(ElasticsearchNodeSpec spec) {
         return """
                 -Xms64m
                 -Xmx%dm
                 -XX:-AlwaysPreTouch
                 -XX:+UseSerialGC
-                -XX:TieredStopAtLevel=1
+                -XX:TieredStopAtLevel=%d
                 -XX:+UnlockDiagnosticVMOptions
                 -XX:-BytecodeVerificationRemote
                 -XX:+ExitOnOutOfMemoryError
                 -XX:ErrorFile=%s/hs_err_pid%%p.log
                 -Djava.io.tmpdir=%s
                 %s
-                """.formatted(heapMb, folder.resolve("logs"), temporary(), sandboxOption());
+                """.formatted(spec.heapMb(), spec.isOptimized() ? 4 : 1, folder.resolve("logs"), temporary(), sandboxOption());
     }
 
     /** From the engine's own jvm.options. */

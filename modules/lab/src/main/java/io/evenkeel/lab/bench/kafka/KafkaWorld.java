@@ -97,11 +97,22 @@ final class KafkaWorld implements AutoCloseable {
 
     /** Starts a cluster of one node, and waits until it is green. */
     URI startElasticsearch(String name, int heapMb) {
+        return start(node(name).withHeap(heapMb));
+    }
+
+    /** Starts a large node whose CPU time is comparable to that of a node in production. */
+    URI startOptimizedElasticsearch(String name) {
+        return start(node(name).withHeap(LARGE_HEAP_MB).optimized());
+    }
+
+    private static ElasticsearchNodeSpec node(String name) {
+        return ElasticsearchNodeSpec.alone(name, name, "127.0.0.1", FreePorts.find(), FreePorts.find(), "a");
+    }
+
+    private URI start(ElasticsearchNodeSpec spec) {
         if (distribution == null) {
             distribution = ElasticsearchDistribution.unpack(folder);
         }
-        var spec = ElasticsearchNodeSpec.alone(name, name, "127.0.0.1", FreePorts.find(), FreePorts.find(), "a")
-                .withHeap(heapMb);
         var node = new ElasticsearchNode(spec, distribution, processes);
         node.start();
         ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(5), _ -> {});

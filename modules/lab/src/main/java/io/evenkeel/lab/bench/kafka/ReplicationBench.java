@@ -45,8 +45,8 @@ public final class ReplicationBench implements Bench {
     public List<Figure> measure(BenchOptions options) throws Exception {
         try (var world = KafkaWorld.start(options)) {
             options.log("starting two clusters");
-            var run = new Run(world, options, world.startElasticsearch("source", KafkaWorld.LARGE_HEAP_MB),
-                    world.startElasticsearch("target", KafkaWorld.LARGE_HEAP_MB),
+            var run = new Run(world, options, world.startOptimizedElasticsearch("source"),
+                    world.startOptimizedElasticsearch("target"),
                     Duration.ofSeconds(options.quick() ? 10 : 60));
             return Stream
                     .of(run.measureDistance(new BenchIndex("articles", 8, options.quick() ? 10_000 : 300_000, 140)),
