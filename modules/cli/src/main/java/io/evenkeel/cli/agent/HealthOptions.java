@@ -1,4 +1,6 @@
 package io.evenkeel.cli.agent;
+import io.evenkeel.cli.ListenAddress;
+import java.util.Objects;
 
 import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
@@ -16,9 +18,9 @@ final class HealthOptions {
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
-    @Option(names = "--health-listen", paramLabel = "HOST:PORT",
+    @Option(names = "--health-listen", paramLabel = "HOST:PORT", converter = ListenAddress.Converter.class,
             description = "address of /health; default: 127.0.0.1:8080")
-    private @Nullable String listen;
+    private @Nullable ListenAddress listen;
     @Option(names = "--local-node", paramLabel = "URL",
             description = "the node that /health reports on; default: http://localhost:9200")
     private @Nullable String localNode; // Not a URI, because picocli's error would print a password in it.
@@ -32,15 +34,8 @@ final class HealthOptions {
 
     /** The host and the port apply unless {@code --health-listen} is given. */
     HealthEndpointSettings settings(String host, int port, URI node, Credentials credentials) {
-        String address = listen == null ? host + ":" + port : listen;
-        int colon = address.lastIndexOf(':');
-        try {
-            return new HealthEndpointSettings(address.substring(0, colon),
-                    Integer.parseInt(address.substring(colon + 1)), node.toString(), HealthEndpointSettings.DEADLINE,
-                    credentials);
-        } catch (IndexOutOfBoundsException | IllegalArgumentException notAnAddress) {
-            throw new ParameterException(spec.commandLine(), "--health-listen must be HOST:PORT, was '" + listen + "'",
-                    notAnAddress);
-        }
+        var address = Objects.requireNonNullElseGet(listen, () -> new ListenAddress(host, port));
+        return new HealthEndpointSettings(address.host(), address.port(), node.toString(),
+                HealthEndpointSettings.DEADLINE, credentials);
     }
 }

@@ -24,8 +24,8 @@ final class ReplicateCommandTest {
             URLS --index shop --parallel 0            | --parallel must be 1 to 64, was 0
             URLS --index shop --parallel 65           | --parallel must be 1 to 64, was 65
             URLS --index shop --poll-interval 1m      | --poll-interval must be 100ms to 10s, was 1m
-            URLS --index shop --metrics-port 0        | --metrics-port must be 1 to 65535, was 0
-            URLS --index shop --metrics-host 0.0.0.0  | --metrics-host needs --metrics-port
+            URLS --index shop --metrics-listen 9468   | must be HOST:PORT
+            URLS --index shop --metrics-listen a:70000 | must be HOST:PORT
             URLS --index shop --batch-size 0          | --batch-size must be 1 to 5000, was 0
             http://127.0.0.1:1 --index shop           | TARGET_URL
             127.0.0.1:1 http://127.0.0.1:2 --index a  | 127.0.0.1:1

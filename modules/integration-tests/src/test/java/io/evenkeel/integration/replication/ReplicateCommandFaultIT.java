@@ -1,8 +1,8 @@
 package io.evenkeel.integration.replication;
+import static io.evenkeel.integration.replication.ShopCommands.readMetric;
 
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -139,7 +139,7 @@ final class ReplicateCommandFaultIT extends ShopFixture {
             stopped.stop(Shop.LIMIT);
             assertThat(shop.log()).contains("The same command continues from here");
 
-            commands.startReplicate("--metrics-port", String.valueOf(port));
+            commands.startReplicate("--metrics-listen", "127.0.0.1:" + port);
             await().atMost(Shop.LIMIT).ignoreExceptions().until(() -> readMetric(port, "errors_total") >= 3);
             assertThat(shop.log().lines().filter(line -> line.contains("Waiting: "))).as("one per process").hasSize(2);
             assertThat(readMetric(port, "write_lag_seconds")).isNaN();
@@ -151,16 +151,6 @@ final class ReplicateCommandFaultIT extends ShopFixture {
             assertThat(readMetric(port, "documents_total")).isEqualTo(10);
             assertThat(readMetric(port, "bytes_total")).isGreaterThan(100);
             assertThat(readMetric(port, "rejected_documents")).isZero();
-        }
-    }
-
-    private static double readMetric(int port, String name) throws IOException {
-        try (var body = URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
-            String line = new String(body.readAllBytes(), UTF_8).lines()
-                    .filter(each -> each.startsWith("evenkeel_replication_" + name + "{"))
-                    .findFirst()
-                    .orElseThrow();
-            return Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1));
         }
     }
 

@@ -1,4 +1,9 @@
 package io.evenkeel.integration.replication;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.time.Duration;
+import io.evenkeel.core.facts.ReplicatedData;
+import java.util.regex.Pattern;
 
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
@@ -42,6 +47,37 @@ final class ReplicateWritersFaultIT extends ShopServiceFixture {
     /** How {@code Ownership} checks a cluster, once a second. */
     private static final String CHECK = "/_cluster/state/version?";
     private static final List<ServiceId> FOUR = Stream.of("a", "b", "c", "d").map(ServiceId::new).toList();
+
+    @Test
+    void aWriterReportsTheProgressOfAnInitialSyncAndExportsItsMetrics() throws Exception {
+        shop.create("@", 1, "");
+        shop.write("@", IntStream.range(0, 100_000), 1);
+        service = new ShopService(shop, clusters, broker.bootstrapServers(), registry.url());
+        try (var slow = new FaultyProxy(shop.source)) {
+            slow.fault = (path, _) -> {
+                LockSupport.parkNanos(path.contains("_search") ? Duration.ofMillis(500).toNanos() : 0);
+                return 0;
+            };
+            service.startWriter(slow.url());
+
+            var progress = await().atMost(Shop.LIMIT)
+                    .until(() -> Optional.ofNullable(service.read(STANDBY).data()).map(ReplicatedData::sync),
+                            Optional::isPresent)
+                    .orElseThrow();
+            assertThat(progress.documentsPerSecond()).isPositive();
+            assertThat(progress.remainingSeconds()).isPositive();
+
+            slow.fault = FaultyProxy.NONE;
+            service.awaitCaughtUp(STANDBY);
+            assertThat(service.read(STANDBY).data().sync()).isNull();
+            var served = Pattern.compile("metrics are served.*port=\"?(\\d+)").matcher(shop.log());
+            assertThat(served.find()).as(shop.log()).isTrue();
+            int port = Integer.parseInt(served.group(1));
+            assertThat(ShopCommands.readMetric(port, "documents_total")).isEqualTo(100_000);
+            assertThat(ShopCommands.readMetric(port, "write_lag_seconds")).isNotNegative();
+            assertThat(ShopCommands.readMetric(port, "delete_lag_seconds")).isNotNegative();
+        }
+    }
 
     @Test
     void aWriterThatLosesAClusterGivesWayButADeadClusterMovesNothing() throws Exception {

@@ -1,4 +1,6 @@
 package io.evenkeel.integration.replication;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.net.URI;
 
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
@@ -68,5 +70,17 @@ record ShopCommands(Shop shop, TwoClusters clusters) {
         var file = Files.writeString(Files.createTempFile(clusters.processes().folder(), shop.name, ".key"), key.get());
         return List.of(prefix + "api-key-file", file.toString(), prefix + "ca-certificate",
                 clusters.certificate(cluster).orElseThrow().toString());
+    }
+
+    /** The sum of a metric of replication over all targets. A target that is not being copied to has no lag. */
+    static double readMetric(int port, String name) throws IOException {
+        try (var body = URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
+            return new String(body.readAllBytes(), UTF_8).lines()
+                    .filter(line -> line.startsWith("evenkeel_replication_" + name + "{"))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                    .filter(value -> !Double.isNaN(value))
+                    .reduce(Double::sum)
+                    .orElse(Double.NaN);
+        }
     }
 }
