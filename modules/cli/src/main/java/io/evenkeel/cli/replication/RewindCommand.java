@@ -68,7 +68,7 @@ public final class RewindCommand implements Callable<Integer> {
         }
         var rewind = new Rewind(service.from(active, InstantSource.system()), service.id(), service.selection(),
                 options::print);
-        var plan = rewind.plan(refill, showScan(), () -> {});
+        var plan = rewind.plan(refill, showProgress(), () -> {});
         requirePlanned(plan);
         // After a crash, only the old links may be left to remove.
         boolean hasWork = rewind.isTurning() || !plan.indices().isEmpty();
@@ -96,7 +96,7 @@ public final class RewindCommand implements Callable<Integer> {
         return stop.isPresent() ? 1 : 0;
     }
 
-    private Progress showScan() {
+    private Progress showProgress() {
         var bar = options.progress();
         var meter = new SyncMeter();
         return (task, done, total) -> bar.report(task, done, total,

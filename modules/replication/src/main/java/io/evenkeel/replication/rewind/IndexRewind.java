@@ -240,25 +240,24 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
     }
 
     /**
-     * Returns how many writes it has saved. {@link RewindRules} explain the order of the links.
+     * Adds the writes that it saves to the counter. {@link RewindRules} explain the order of the links.
      *
      * @param proceed throws if the rewind must end
      */
-    long run(Scans scans, Limits.Work proceed) throws ClusterException, InterruptedException {
+    void run(AtomicLong saved, Scans scans, Limits.Work proceed) throws ClusterException, InterruptedException {
         if (back == null) {
-            long saved = rewindShards(own, scans, proceed);
+            rewindShards(own, saved, scans, proceed);
             replaceLink(clusters.store(), own, requireNonNull(own).turned(false));
-            return saved;
+            return;
         }
         replaceLink(clusters.store(), own, null);
         replaceLink(sourceStore(), back, back.turned(true));
         stopFormerDirection(back);
 
-        long saved = rewindShards(null, scans, proceed);
+        rewindShards(null, saved, scans, proceed);
         reverseClosure();
         replaceLink(clusters.store(), null, back.reversed(clusters.source().readCatalog(target.name())));
         replaceLink(sourceStore(), back.turned(true), null);
-        return saved;
     }
 
     /** An index that was closed while it was the source becomes a copy that opens when its new source is open. */
@@ -290,9 +289,8 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
     }
 
     /** @param expected the link of the target until the end */
-    private long rewindShards(@Nullable Link expected, Scans scans, Limits.Work proceed)
+    private void rewindShards(@Nullable Link expected, AtomicLong saved, Scans scans, Limits.Work proceed)
             throws ClusterException, InterruptedException {
-        var saved = new AtomicLong();
         var replaced = new ArrayList<StateStore.@Nullable Stored<Position>>();
         for (int shard = 0; shard < target.shards(); shard++) {
             replaced.add(clusters.store().readPosition(target.uuid(), shard, null));
@@ -320,7 +318,6 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
             // Without positions, the old copy of a deleted index never expires.
             clusters.store().deletePositions(target);
         }
-        return saved.get();
     }
 
     private ClusterException taken() {

@@ -68,6 +68,7 @@ public final class Rewind {
     private final Map<HiddenIndex, String> uncopied = new LinkedHashMap<>();
     private final List<Planned> rewinds = new ArrayList<>();
     private final Scans scans = new Scans();
+    private Progress progress = Progress.NONE;
 
     /**
      * Reads the indices and the links of both clusters.
@@ -152,10 +153,12 @@ public final class Rewind {
      * Changes nothing. If the target has unreplicated deletes, it reads all ids of their shards.
      *
      * @param refill the indices to fill again even if they could be rewound
+     * @param listener gets the progress of the plan, and later that of {@link #run}
      * @param proceed runs after each page of documents, and throws if the rewind must end
      */
-    public RewindPlan plan(Collection<String> refill, Progress progress, Limits.Work proceed)
+    public RewindPlan plan(Collection<String> refill, Progress listener, Limits.Work proceed)
             throws ClusterException, InterruptedException {
+        progress = listener;
         var steps = decide();
         int done = 0;
         for (var each : steps.entrySet()) {
@@ -168,11 +171,11 @@ public final class Rewind {
                             : each.getValue());
         }
         progress.report("comparing indices", done, steps.size());
-        countUnreplicated(progress, oneAtATime(proceed));
+        countUnreplicated(oneAtATime(proceed));
         return new RewindPlan(entries.stream().sorted(Comparator.comparing(RewindPlan.Entry::index)).toList());
     }
 
-    private void countUnreplicated(Progress progress, Limits.Work proceed)
+    private void countUnreplicated(Limits.Work proceed)
             throws ClusterException, InterruptedException {
         var tasks = new ArrayList<Limits.Work>();
         var scanned = new ArrayList<IndexMetadata>();
@@ -342,13 +345,27 @@ public final class Rewind {
             new Creation(clusters, events).refill(name, rules.forward());
             forgetBack(name);
         }
-        for (var planned : rewinds) {
-            proceed.run();
-            long saved = planned.rewind().run(scans, oneAtATime(proceed));
-            events.accept(planned.rewind().target().name() + ": saved " + Counts.exact(saved, "unreplicated write"));
-        }
+        saveUnreplicated(proceed);
         for (String name : rules.decide().keySet()) {
             forgetBack(name);
+        }
+    }
+
+    private void saveUnreplicated(Limits.Work proceed) throws ClusterException, InterruptedException {
+        long total = rewinds.stream().mapToLong(planned -> planned.unreplicated().get()).sum();
+        var saved = new AtomicLong();
+        var reporting = oneAtATime(() -> {
+            proceed.run();
+            if (total > 0) {
+                progress.report("saving writes", Math.min(saved.get(), total), total);
+            }
+        });
+        for (var planned : rewinds) {
+            proceed.run();
+            long before = saved.get();
+            planned.rewind().run(saved, scans, reporting);
+            events.accept(planned.rewind().target().name() + ": saved "
+                    + Counts.exact(saved.get() - before, "unreplicated write"));
         }
     }
 

@@ -59,8 +59,8 @@ final class Reversal {
     private Deadline nextReport = Deadline.after(Duration.ZERO);
     /** An attempt that follows a failed one is no progress, or a rewind that always fails would never page. */
     private boolean hasAttempted;
-    /** Of the scan that is running; otherwise null. The threads of the scan write it. */
-    private volatile @Nullable SyncProgress scan;
+    /** How far the current step is; null if that is not known. The threads of the shards write it. */
+    private volatile @Nullable SyncProgress progress;
 
     /** @param quiet for how long the old cluster must have got no write before it is rewound */
     Reversal(Supplier<RewindPermit> permit, @Nullable ReplicatedData verified, Duration quiet, InstantSource clock,
@@ -109,6 +109,7 @@ final class Reversal {
     private Report rewind(Rewind rewind) throws ClusterException, InterruptedException {
         boolean isProgress = !hasAttempted;
         hasAttempted = true;
+        progress = null;
         var counting = waiting(State.REWINDING, "the unreplicated writes are being counted");
         reports.store(counting);
         doubt = plan(rewind, () -> proceed(counting, isProgress));
@@ -118,6 +119,7 @@ final class Reversal {
         if (!rewind.readWrites().equals(writes)) {
             return stillWritten();
         }
+        progress = null;
         var saving = Rewind.saving(clock.instant());
         rewind.run(saving, () -> proceed(saving, isProgress));
         return Report.waiting(clock.instant(), State.REWINDING, "the unreplicated writes are saved")
@@ -127,17 +129,15 @@ final class Reversal {
     /** Null if it may run by itself. */
     private @Nullable Doubt plan(Rewind rewind, Limits.Work proceed) throws ClusterException, InterruptedException {
         var meter = new SyncMeter();
-        Progress progress =
-                (task, done, total) -> scan = meter.measure(task, done, total, clock.instant()).orElse(null);
+        Progress listener =
+                (task, done, total) -> progress = meter.measure(task, done, total, clock.instant()).orElse(null);
         try {
-            return rewind.plan(List.of(), progress, proceed).findDoubt().map(Reversal::needsOperator).orElse(null);
+            return rewind.plan(List.of(), listener, proceed).findDoubt().map(Reversal::needsOperator).orElse(null);
         } catch (ClusterException failed) {
             if (Failure.of(failed).effect() != Effect.REFUSE) {
                 throw failed;
             }
             return new Doubt(State.REFUSED, "the rewind is impossible: " + failed.getMessage());
-        } finally {
-            scan = null;
         }
     }
 
@@ -152,7 +152,7 @@ final class Reversal {
             nextReport = Deadline.after(REPORT_EVERY);
             var now = clock.instant();
             reports.store(Report.waiting(now, step.state(), requireNonNull(step.problem()))
-                    .with(requireNonNull(step.data()).withProgressAt(isProgress ? now : null).withSync(scan)));
+                    .with(requireNonNull(step.data()).withProgressAt(isProgress ? now : null).withSync(progress)));
         }
     }
 
