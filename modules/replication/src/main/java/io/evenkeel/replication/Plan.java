@@ -1,4 +1,5 @@
 package io.evenkeel.replication;
+import io.evenkeel.replication.definition.Closing;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.index.ShardStats;
@@ -64,10 +65,11 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
                             .stream()
                             .mapToLong(ShardStats::documents)
                             .sum();
+            var step = rules.next(name, _ -> true);
             Action action;
             Failure failure = null;
             try {
-                action = check(clusters, rules, rules.next(name, _ -> true));
+                action = check(clusters, rules, step);
             } catch (ClusterException failed) {
                 failure = Failure.of(failed);
                 action = switch (failure.effect()) {
@@ -77,16 +79,13 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
                 };
             }
             entries.put(Selection.label(name), new Entry(Selection.label(name), action, documents,
-                    action == Action.CONTINUE ? findChangedSettings(clusters, rules.next(name, _ -> true)) : List.of(),
+                    action == Action.CONTINUE ? findChangedSettings(clusters, step) : List.of(),
                     failure));
             if (List.of(Action.CREATE, Action.CONTINUE, Action.CLOSED, Action.REFILL).contains(action)) {
                 copied.add(name);
             }
         }
-        boolean hasSourceLostData = entries.values()
-                .stream()
-                .map(Entry::failure)
-                .anyMatch(failure -> failure != null && failure.code().isLossOfSource());
+        boolean hasSourceLostData = Failure.hasSourceLostData(entries.values().stream().map(Entry::failure));
         var templates = new TemplateCopy(clusters, rules.selection()).copy(copied, hasSourceLostData, true);
         var excluded = new Selection(rules.selection().patterns(), Set.of()).findNames(rules.source());
         excluded.removeAll(rules.names());
@@ -102,11 +101,8 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
             case Step.AwaitSuccessor _,
                     Step.Retire _,
                     Step.FinishRetiring _ -> Action.RETIRE;
-            case Step.Close(var source, var copy) -> {
-                var missing = clusters.findMissingDocuments(source, copy);
-                if (missing.isPresent()) {
-                    throw FailureCode.INDEX_CLOSED.exception("it is closed in the source, and " + missing.get());
-                }
+            case Step.Close close -> {
+                Closing.requireComplete(clusters, close);
                 yield Action.CLOSED;
             }
             case Step.Open _ -> Action.CONTINUE;

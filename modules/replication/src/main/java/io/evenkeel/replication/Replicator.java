@@ -42,16 +42,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps copies of some indices current. One thread polls the state and the statistics of both clusters, and starts work
  * in the background for the indices that have changed. Decision 0097 has the design.
  */
 public final class Replicator implements AutoCloseable {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
 
     private static final Duration RETRY_FIRST_POLL_AFTER = Duration.ofMillis(400);
     /**
@@ -145,23 +141,12 @@ public final class Replicator implements AutoCloseable {
     /** It comes before the first poll, which fails if the source is dead. The pipeline has its own. */
     private void startReopening() {
         var reopening = new Reopening(clusters.target(), settings.selection(), events);
-        reopen(reopening);
+        reopening.tryToFinishAbandoned(false);
         threads.execute(() -> {
             while (waitFor(Deadline.after(Reopening.INTERVAL))) {
-                reopen(reopening);
+                reopening.tryToFinishAbandoned(false);
             }
         });
-    }
-
-    private static void reopen(Reopening reopening) {
-        try {
-            reopening.finishAbandoned(false);
-        } catch (ClusterException failed) {
-            // The poll reports a target that is down, and a copy that stays closed.
-            LOG.atDebug().addKeyValue("error", failed.getMessage()).log("failed to reopen the copies");
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** Empty until the first check of the retired copies. Any thread may call it. */

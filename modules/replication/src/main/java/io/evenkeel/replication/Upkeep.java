@@ -73,10 +73,7 @@ final class Upkeep {
         blockedAliases = decisions.stream().flatMap(each -> describeBlocked(each, aliases, statuses).stream()).toList();
         boolean isDone = moveAliases(rules, decisions);
         // While the source has lost data, or cannot read some, an operator may need the retired copies.
-        boolean hasSourceLostData = statuses.values()
-                .stream()
-                .map(IndexStatus::failure)
-                .anyMatch(failure -> failure != null && failure.code().isLossOfSource());
+        boolean hasSourceLostData = Failure.hasSourceLostData(statuses.values().stream().map(IndexStatus::failure));
         boolean mayExpire = settings.permit().allowsExpiry() && isSourceWhole && !hasSourceLostData;
         isDone &= copyAndExpireIfDue(rules, aliases, hasSourceLostData, mayExpire, isUrgent && isDone);
         if (isDone || problems().isEmpty()) {

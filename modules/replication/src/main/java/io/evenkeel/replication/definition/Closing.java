@@ -55,11 +55,7 @@ public final class Closing {
     /** Returns when the copy is complete and closed. An incomplete copy stays open. */
     public void close(Step.Close step) throws ClusterException {
         var copy = step.target();
-        var missing = clusters.findMissingDocuments(step.source(), copy);
-        if (missing.isPresent()) {
-            throw FailureCode.INDEX_CLOSED.exception("it is closed in the source, and " + missing.get()
-                    + ". Open it there until the copy has caught up");
-        }
+        requireComplete(clusters, step);
         if (copy.isOpen()) {
             requireMayOpen(copy);
         }
@@ -72,6 +68,15 @@ public final class Closing {
             requirePermit("it is closed in the source");
             Reopening.close(clusters.target(), copy);
             events.accept(copy.name() + ": closed, as in the source");
+        }
+    }
+
+    /** A closed source cannot be read, so a copy that lacks documents cannot catch up until the source is opened. */
+    public static void requireComplete(Clusters clusters, Step.Close step) throws ClusterException {
+        var missing = clusters.findMissingDocuments(step.source(), step.target());
+        if (missing.isPresent()) {
+            throw FailureCode.INDEX_CLOSED.exception("it is closed in the source, and " + missing.get()
+                    + ". Open it there until the copy has caught up");
         }
     }
 

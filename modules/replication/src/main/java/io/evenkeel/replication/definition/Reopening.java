@@ -1,4 +1,6 @@
 package io.evenkeel.replication.definition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import static java.util.Objects.requireNonNull;
 
@@ -28,7 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Reopening {
 
-    /** How often a long-running process should call {@link #finishAbandoned}. */
+    private static final Logger LOG = LoggerFactory.getLogger(Reopening.class);
+
+    /** How often a long-running process should call {@link #tryToFinishAbandoned}. */
     public static final Duration INTERVAL = Duration.ofSeconds(2);
 
     /** Longer than a close may take. Otherwise each attempt in a slow cluster would be ended before its change. */
@@ -85,6 +89,20 @@ public final class Reopening {
                     events.accept(each.getKey() + ": not reopened yet. " + failure.getMessage());
                 }
             }
+        }
+    }
+
+    /**
+     * As {@link #finishAbandoned(boolean)}, for a caller that repeats it. A failure is only logged, because the polls of
+     * replication report a cluster that is down and a copy that stays closed.
+     */
+    public void tryToFinishAbandoned(boolean isUrgent) {
+        try {
+            finishAbandoned(isUrgent);
+        } catch (ClusterException unavailable) {
+            LOG.atDebug().addKeyValue("error", unavailable.getMessage()).log("failed to reopen the copies");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 

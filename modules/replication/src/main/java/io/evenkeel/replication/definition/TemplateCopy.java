@@ -136,7 +136,7 @@ public final class TemplateCopy {
     /** The digest covers only what replication writes, so it misses a setting that an operator has added. */
     private boolean isUnchanged(String path, Registry registry) {
         var own = clusters.target().ownSettings().find(target.findScope(path));
-        return registry.definitions().getOrDefault(path, List.of()).contains(digest(path, findInTarget(path)))
+        return registry.hasWritten(path, digest(path, findInTarget(path)))
                 && content(findInTarget(path)).settings()
                         .keySet()
                         .stream()
@@ -170,7 +170,7 @@ public final class TemplateCopy {
     private void reportOutside(String template, Set<String> handled) {
         var differing = source.withDependencies(Stream.of(template))
                 .stream()
-                .filter(path -> !handled.contains(path) && differs(path))
+                .filter(path -> !handled.contains(path) && differs(path, findWanted(path)))
                 .toList();
         var outside = source.patternsOf(template).stream().filter(pattern -> !selection.includes(pattern)).toList();
         if (!differing.isEmpty()) {
@@ -181,8 +181,7 @@ public final class TemplateCopy {
         }
     }
 
-    private boolean differs(String path) {
-        var wanted = findWanted(path);
+    private boolean differs(String path, JsonNode wanted) {
         var actual = findInTarget(path);
         // Each engine installs its own version of a built-in one. But if the target has none, a copy cannot work.
         boolean isBuiltIn = Canonical.isBuiltIn(wanted) && !actual.isMissingNode();
@@ -193,7 +192,7 @@ public final class TemplateCopy {
     private void copy(String path, Collection<String> indices, boolean isDryRun) throws ClusterException {
         var wanted = findWanted(path);
         var actual = findInTarget(path);
-        if (differs(path) || lacksOwnSettings(path)) {
+        if (differs(path, wanted) || lacksOwnSettings(path, wanted)) {
             var digests = Stream.of(actual, wanted)
                     .filter(definition -> !definition.isMissingNode())
                     .map(definition -> digest(path, definition))
@@ -217,22 +216,17 @@ public final class TemplateCopy {
     }
 
     /** Own settings such as replicas are no part of the digest. A template of the target's own may lack them. */
-    private boolean lacksOwnSettings(String path) throws ClusterException {
-        var wanted = content(findWanted(path)).settings();
+    private boolean lacksOwnSettings(String path, JsonNode wanted) throws ClusterException {
+        var settings = content(wanted).settings();
         var actual = findInTarget(path);
         return findOwnOfTarget(path).keySet()
                 .stream()
-                .anyMatch(name -> !Objects.equals(wanted.get(name), content(actual).settings().get(name)))
-                && clusters.store()
-                        .readRegistry()
-                        .definitions()
-                        .getOrDefault(path, List.of())
-                        .contains(digest(path, actual));
+                .anyMatch(name -> !Objects.equals(settings.get(name), content(actual).settings().get(name)))
+                && clusters.store().readRegistry().hasWritten(path, digest(path, actual));
     }
 
     private void requireOwn(String path, long digest) throws ClusterException {
-        var written = clusters.store().readRegistry().definitions().getOrDefault(path, List.of());
-        if (!written.contains(digest) || !isInside(target, path)) {
+        if (!clusters.store().readRegistry().hasWritten(path, digest) || !isInside(target, path)) {
             throw FailureCode.BLOCKED.exception(
                     "the target has its own, which differs. Change it there. If nothing uses it there, you can also delete it to get the copy");
         }

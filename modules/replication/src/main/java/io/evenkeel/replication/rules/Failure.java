@@ -1,4 +1,6 @@
 package io.evenkeel.replication.rules;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 import static java.util.Objects.requireNonNull;
 
@@ -27,6 +29,11 @@ public record Failure(FailureCode code, String message) {
             case REFUSED -> FailureCode.BLOCKED;
         };
         return code.because(failed.getMessage());
+    }
+
+    /** Whether one of these failures means that the source was restored or replaced. Null stands for no failure. */
+    public static boolean hasSourceLostData(Stream<@Nullable Failure> failures) {
+        return failures.anyMatch(failure -> failure != null && failure.code().isLossOfSource());
     }
 
     public FailureCode.Effect effect() {

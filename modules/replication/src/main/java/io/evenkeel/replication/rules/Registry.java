@@ -74,6 +74,11 @@ public record Registry(Map<String, Link> links, List<RetiredCopy> retired, Map<S
         return retired.stream().filter(copy -> copy.uuid().equals(uuid)).findFirst();
     }
 
+    /** Whether replication has written this version of a template or a pipeline. */
+    public boolean hasWritten(String path, long digest) {
+        return definitions.getOrDefault(path, List.of()).contains(digest);
+    }
+
     /** @param digests null if replication has deleted it */
     public Registry withDefinition(String path, @Nullable List<Long> digests) {
         var changed = new TreeMap<>(definitions);

@@ -84,19 +84,12 @@ public final class ServiceReplication implements AutoCloseable {
                         .addKeyValue("event", event)
                         .log("replication has found a copy that was left closed"));
         var worker = RestartingWorker.repeating("reopening-" + service.id() + "-" + cluster, Reopening.INTERVAL, () -> {
-            try {
-                // While no copy may be closed, a failover may be waiting for this one.
-                boolean mayBeClosed = findCurrent().filter(status -> !status.active().equals(cluster))
-                        .map(ServiceStatus::rewind)
-                        .filter(permit -> permit.closeBlocker() == null)
-                        .isPresent();
-                reopening.finishAbandoned(!mayBeClosed);
-            } catch (ClusterException failed) {
-                // Alerts report a cluster that is down, and a copy that stays closed.
-                LOG.atDebug().addKeyValue("error", failed.getMessage()).log("failed to reopen the copies");
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
+            // While no copy may be closed, a failover may be waiting for this one.
+            boolean mayBeClosed = findCurrent().filter(status -> !status.active().equals(cluster))
+                    .map(ServiceStatus::rewind)
+                    .filter(permit -> permit.closeBlocker() == null)
+                    .isPresent();
+            reopening.tryToFinishAbandoned(!mayBeClosed);
         });
         worker.start();
         return worker;
