@@ -1,4 +1,5 @@
 package io.evenkeel.replication.rules;
+import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import java.util.ArrayList;
@@ -18,7 +19,11 @@ import java.util.stream.Stream;
  * Finds the documents that the source has deleted, which no search shows. Both shards have the same documents in the
  * same order, and the target has the deleted ones too. So it counts both between common documents, and descends where
  * the target has more. If the whole shards have equal counts, nothing was deleted, and it reads no old document. The
- * order only saves time: if that does not explain the difference, it reads all ids. For one use.
+ * order only saves time: if that does not explain the difference, it reads all ids. Not reusable.
+ *
+ * <p>
+ * A document that was copied again, as after a rewind, is <em>displaced</em>: it is in another section of the target
+ * than of the source, and would hide a delete in the latter. The search leaves such documents out once it has met them.
  */
 public final class DeleteSearch {
 
@@ -33,8 +38,12 @@ public final class DeleteSearch {
     /** Reading so many ids costs about as much as further levels of counting. */
     private static final int IDS_PER_DELETE = 30;
 
+    /** Each search looks them up in both shards. A rewind displaces at most 10,000 documents. */
+    private static final int MAX_DISPLACED = 50_000;
+
     private final Listing source;
     private final Listing target;
+    private final Set<String> displaced;
     private final Listing.Visitor deleted;
     private final Ignored ignoredInSource = new Ignored();
     private final Ignored ignoredInTarget = new Ignored();
@@ -65,6 +74,10 @@ public final class DeleteSearch {
             return documents > IDS_PER_DELETE * surplus;
         }
 
+        boolean contains(long seqNoInSource, long seqNoInTarget) {
+            return inSource.contains(seqNoInSource) && inTarget.contains(seqNoInTarget);
+        }
+
         boolean isLarge() {
             return documents > LARGE_SECTION;
         }
@@ -72,9 +85,11 @@ public final class DeleteSearch {
 
     /**
      * @param source opened after {@code target}, so that it knows each document that has been copied again meanwhile
+     * @param displaced the ids that earlier searches of this shard have found displaced. This search updates the set
      * @param deleted gets the documents as the target has them, some perhaps twice
      */
-    public DeleteSearch(Listing source, Listing target, Listing.Visitor deleted) {
+    public DeleteSearch(Listing source, Listing target, Set<String> displaced, Listing.Visitor deleted) {
+        this.displaced = displaced;
         this.source = source;
         this.target = target;
         this.deleted = deleted;
@@ -91,11 +106,35 @@ public final class DeleteSearch {
         ignoredInTarget.add(target.lookUp(rejected));
         source.list(List.of(SeqNoRange.above(position.source().copiedUpTo())),
                 newer -> ignoredInTarget.add(target.lookUp(ids(newer))));
+        ignoreKnownDisplaced();
         long copiedUpTo = position.source().copiedUpTo();
         long ownUpTo = position.target().ownUpTo();
         var whole = compare(SeqNoRange.upTo(copiedUpTo), source.countUpTo(copiedUpTo), SeqNoRange.upTo(ownUpTo),
                 target.countUpTo(ownUpTo));
-        return descend(List.of(whole)) == whole.surplus() || scan(List.of(whole)) == whole.surplus();
+        int known;
+        do {
+            known = displaced.size();
+            if (descend(List.of(whole)) == whole.surplus()) {
+                return true;
+            }
+        } while (displaced.size() > known);
+        return scan(List.of(whole)) == whole.surplus();
+    }
+
+    /** Only a document that both shards still have may be ignored, because it is neither deleted nor lost. */
+    private void ignoreKnownDisplaced() throws ClusterException, InterruptedException {
+        var inSource = source.lookUp(List.copyOf(displaced));
+        var inTarget = target.lookUp(List.copyOf(inSource.keySet()));
+        displaced.clear();
+        inTarget.forEach((id, seqNo) -> ignoreDisplaced(id, requireNonNull(inSource.get(id)), seqNo));
+    }
+
+    private void ignoreDisplaced(String id, long seqNoInSource, long seqNoInTarget) {
+        if (displaced.size() < MAX_DISPLACED && !ignoredInTarget.ids.contains(id)) {
+            displaced.add(id);
+            ignoredInSource.add(Map.of(id, seqNoInSource));
+            ignoredInTarget.add(Map.of(id, seqNoInTarget));
+        }
     }
 
     /** Returns how many it has found. */
@@ -126,6 +165,7 @@ public final class DeleteSearch {
                 .sample(sections.stream().map(Section::inTarget).toList(),
                         sections.stream().mapToLong(Section::documents).sum(), wanted)
                 .stream()
+                .filter(hit -> !displaced.contains(hit.id()))
                 .sorted(Comparator.comparingLong(Hit::seqNo))
                 .toList();
         var originals = source.lookUp(ids(pivots));
@@ -173,6 +213,12 @@ public final class DeleteSearch {
             var gone = page.stream()
                     .filter(hit -> !existing.containsKey(hit.id()) && !ignoredInTarget.ids.contains(hit.id()))
                     .toList();
+            for (var hit : page) {
+                var original = existing.get(hit.id());
+                if (original != null && sections.stream().noneMatch(each -> each.contains(original, hit.seqNo()))) {
+                    ignoreDisplaced(hit.id(), original, hit.seqNo());
+                }
+            }
             found.addAndGet(gone.size());
             deleted.visit(gone);
         });

@@ -1,4 +1,6 @@
 package io.evenkeel.replication.shard;
+import java.util.Set;
+import java.util.HashSet;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
@@ -68,6 +70,8 @@ public final class ShardCopy {
     private final Pager pager;
     /** The numbers above the position whose documents this process has copied. It only avoids repeated writes. */
     private final NavigableSet<Long> copiedAhead = new TreeSet<>();
+    /** See {@link DeleteSearch}. Only the thread that searches uses it. */
+    private final Set<String> displaced = new HashSet<>();
     /** The last search for deletes, until it {@linkplain Position#searchedForDeletes counts}. */
     private volatile @Nullable FinishedSearch search;
     private volatile boolean hasExternalVersions;
@@ -321,7 +325,7 @@ public final class ShardCopy {
         var gone = new LinkedHashSet<DocumentId>();
         try (var inTarget = new PointInTime(target, maxHits, clusters.limits());
                 var inSource = new PointInTime(source, maxHits, clusters.limits())) {
-            boolean isExplained = new DeleteSearch(inSource, inTarget, hits -> {
+            boolean isExplained = new DeleteSearch(inSource, inTarget, displaced, hits -> {
                 hits.forEach(hit -> gone.add(hit.documentId()));
                 if (gone.size() >= IDS_AT_ONCE) {
                     deleteIfGone(source, target, List.copyOf(gone));

@@ -1,4 +1,5 @@
 package io.evenkeel.replication.rules;
+import java.util.HashSet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -89,6 +90,7 @@ final class DeleteSearchTest {
     private final Shard target = new Shard(random);
     private final Map<String, Position.Rejected> rejected = new HashMap<>();
     private final Set<String> found = new TreeSet<>();
+    private final Set<String> displaced = new HashSet<>();
     private long copiedUpTo = -1;
 
     private Position copy() {
@@ -103,7 +105,7 @@ final class DeleteSearchTest {
     }
 
     private boolean search(Position position) throws Exception {
-        return new DeleteSearch(source, target, hits -> hits.forEach(hit -> found.add(hit.id()))).run(position);
+        return new DeleteSearch(source, target, displaced, hits -> hits.forEach(hit -> found.add(hit.id()))).run(position);
     }
 
     private void fill(int documents) {
@@ -162,6 +164,36 @@ final class DeleteSearchTest {
         assertThat(found).containsExactly("101");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void documentsThatARewindHasCopiedAgainCauseNoFullScan(boolean hasReversedSince) throws Exception {
+        fill(100_000);
+        random.ints(100, 0, 100_000).forEach(id -> (hasReversedSince ? source : target).write("" + id));
+        copiedUpTo = source.maxSeqNo;
+        for (String id : List.of("777", "50000", "99999")) {
+            target.listed = 0;
+            found.clear();
+            source.delete(id);
+
+            assertThat(search(copy())).isTrue();
+
+            assertThat(found).containsExactly(id);
+            assertThat(target.listed).as("only the first search learns of them")
+                    .isLessThan(id.equals("777") ? 20_000 : 500);
+            target.delete(id);
+        }
+    }
+
+    @Test
+    void aDocumentThatWasOutOfOrderCanBeDeletedToo() throws Exception {
+        aDocumentOutOfOrderHidesNoDelete();
+        source.delete("100");
+
+        assertThat(search(copy())).isTrue();
+
+        assertThat(found).containsExactly("100", "101");
+    }
+
     @Test
     void aDocumentThatTheTargetLacksIsReported() throws Exception {
         fill(10);
@@ -177,6 +209,7 @@ final class DeleteSearchTest {
         fill(4_000);
         random.ints(5, 0, 5_000).forEach(id -> rejected.put("" + id, new Position.Rejected(null, null)));
         rejected.keySet().forEach(source::write);
+        random.ints(1L << random.nextInt(8), 0, 4_000).forEach(id -> target.write("" + id));
         random.ints(2_000, 0, 5_000).forEach(id -> source.write("" + id));
         random.ints(1L << random.nextInt(8), 0, 4_000).forEach(id -> source.delete("" + id));
         var position = copy();
