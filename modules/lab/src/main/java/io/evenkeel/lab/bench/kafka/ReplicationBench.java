@@ -1,4 +1,5 @@
 package io.evenkeel.lab.bench.kafka;
+import java.util.Optional;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.text.Counts;
@@ -61,6 +62,9 @@ public final class ReplicationBench implements Bench {
     /** @param cpuSeconds of the process, until shortly before its end */
     private record Timing(double seconds, double cpuSeconds) {}
 
+    /** In documents. */
+    private record Rate(double perSecond, double perCpuSecond) {}
+
     private record Run(KafkaWorld world, BenchOptions options, URI source, URI target, Duration length) {
 
         List<Figure> measureDistance(BenchIndex index) throws Exception {
@@ -71,13 +75,13 @@ public final class ReplicationBench implements Bench {
             options.log("an initial sync, near and far");
             var near = measureSync(index, source);
             try (var relay = new DelayRelay(source, ROUND_TRIP)) {
-                double nearRate = index.documents() / near.seconds();
-                double farRate = index.documents() / measureSync(index, relay.url()).seconds();
+                double nearRate = near.perSecond();
+                double farRate = measureSync(index, relay.url()).perSecond();
                 var figures = new ArrayList<>(List.of(
                         Figure.beside("initial sync of 1 KB documents, 70 ms from the source, beside no delay",
                                 "documents/s", farRate, nearRate, new Goal(Goal.Bound.AT_LEAST, 0.8 * nearRate)),
                         Figure.of("the rate at which one core of replicate would be the limit", "documents/s",
-                                index.documents() / near.cpuSeconds())));
+                                near.perCpuSecond())));
                 if (isInstalled("elasticdump")) {
                     double dumped = measureElasticdump(index, relay.url());
                     figures.add(Figure.beside("the same sync, beside elasticdump at that distance", "documents/s",
@@ -94,25 +98,34 @@ public final class ReplicationBench implements Bench {
                     .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
         }
 
-        /** It leaves the target empty. */
-        private Timing measureSync(BenchIndex index, URI from) throws IOException {
-            var timing = awaitSuccess(replicate(from, target, index.name(), "--once"));
-            requireEqualCounts(index);
-            index.delete(target);
+        private Rate measureSync(BenchIndex index, URI from) throws IOException {
+            var rate = measureSecondHalf(index, replicate(from, target, index.name(), "--once"));
             Indices.call(target, "DELETE", "/" + Registry.INDEX, "");
-            return timing;
+            return rate;
         }
 
         private double measureElasticdump(BenchIndex index, URI from) throws IOException {
             options.log("elasticdump");
             index.create(target);
-            var timing = awaitSuccess(world.program("elasticdump",
+            return measureSecondHalf(index, world.program("elasticdump",
                     List.of("elasticdump", "--input=" + from + "/" + index.name(),
                             "--output=" + target + "/" + index.name(), "--limit=" + BenchIndex.BULK,
-                            "--throttleInterval=0", "--noRefresh", "--quiet")));
+                            "--throttleInterval=0", "--noRefresh", "--quiet"))).perSecond();
+        }
+
+        /** The first half of the documents warms the process up. Afterwards it deletes the copy. */
+        private Rate measureSecondHalf(BenchIndex index, ChildProcess process) throws IOException {
+            long written = 0;
+            while (written < index.documents() / 2 && !process.await(Duration.ofMillis(250))) {
+                written = Json.tree(Indices.send(target, "GET", "/" + index.name() + "/_stats/indexing", "").body())
+                        .at("/_all/primaries/indexing/index_total")
+                        .asLong();
+            }
+            var timing = awaitSuccess(process, readCpu(process).orElse(Duration.ZERO));
             requireEqualCounts(index);
             index.delete(target);
-            return index.documents() / timing.seconds();
+            long measured = index.documents() - written;
+            return new Rate(measured / timing.seconds(), measured / timing.cpuSeconds());
         }
 
         private void requireEqualCounts(BenchIndex index) {
@@ -127,18 +140,26 @@ public final class ReplicationBench implements Bench {
                     .toList());
         }
 
-        /** Waits until a process that has just started has succeeded. */
+        private static Optional<Duration> readCpu(ChildProcess process) {
+            return ProcessHandle.of(process.pid()).flatMap(handle -> handle.info().totalCpuDuration());
+        }
+
         private static Timing awaitSuccess(ChildProcess process) throws IOException {
+            return awaitSuccess(process, Duration.ZERO);
+        }
+
+        /** Measures from now until the process has succeeded. */
+        private static Timing awaitSuccess(ChildProcess process, Duration cpuSoFar) throws IOException {
             long began = System.nanoTime();
             var limit = Deadline.after(LIMIT);
-            var cpu = Duration.ZERO;
+            var cpu = cpuSoFar;
             while (!process.await(Duration.ofMillis(100)) && !limit.hasPassed()) {
-                cpu = ProcessHandle.of(process.pid()).flatMap(handle -> handle.info().totalCpuDuration()).orElse(cpu);
+                cpu = readCpu(process).orElse(cpu);
             }
             if (process.isAlive() || process.onExit().join() != 0) {
                 throw new IllegalStateException(process.name() + " has failed: " + Files.readString(process.log()));
             }
-            return new Timing(secondsSince(began), cpu.toMillis() / 1e3);
+            return new Timing(secondsSince(began), cpu.minus(cpuSoFar).toMillis() / 1e3);
         }
 
         List<Figure> measureLargeShard(BenchIndex index) throws Exception {
