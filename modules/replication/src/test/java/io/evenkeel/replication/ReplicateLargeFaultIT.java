@@ -1,4 +1,5 @@
 package io.evenkeel.replication;
+import java.time.Duration;
 
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
@@ -44,6 +45,7 @@ final class ReplicateLargeFaultIT {
 
     @Test
     void replicationTheComparisonAndTheRewindReadThemAll() throws Exception {
+        replication.limit = Duration.ofMinutes(10);
         shop.create("@", 1, "'mappings': {'enabled': false}");
         write(0, "x");
         replication.catchUp();

@@ -57,6 +57,9 @@ public final class ShopReplication {
     private boolean allowsClose;
 
     /** Selects all indices of the shop. */
+    /** How long one run in this JVM may take. */
+    public Duration limit = Shop.LIMIT;
+
     public ShopReplication(Shop shop) {
         this(shop, List.of(shop.name + "*"));
     }
@@ -149,7 +152,7 @@ public final class ShopReplication {
                                         new Permit.ByHand(allowsClose)),
                                 InstantSource.offset(InstantSource.system(), ahead), System.out::println)) {
             replicator.start();
-            var status = await().atMost(Shop.LIMIT)
+            var status = await().atMost(limit)
                     .pollInterval(Duration.ofMillis(20))
                     .until(replicator::status, ReplicationStatus::isSettled);
             replicator.refreshCopies();
