@@ -1,4 +1,5 @@
 package io.evenkeel.replication;
+import io.evenkeel.replication.rules.FailureCode;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.evenkeel.replication.rules.Failure;
@@ -48,9 +49,12 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
         return isSettled ? Outcome.CAUGHT_UP : Outcome.SYNCING;
     }
 
-    /** The indices that have a lag: those that follow their source, and those that are waiting. */
+    /** The indices that have a lag: those that follow their source, and those that are waiting but not closed. */
     public List<IndexStatus> findFollowing() {
-        return indices.stream().filter(index -> index.follows() || index.state() == IndexStatus.State.WAITING).toList();
+        return indices.stream()
+                .filter(index -> index.follows() || index.state() == IndexStatus.State.WAITING)
+                .filter(index -> index.failure() == null || index.failure().code() != FailureCode.INDEX_CLOSED)
+                .toList();
     }
 
     /**

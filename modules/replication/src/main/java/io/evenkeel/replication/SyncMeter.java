@@ -44,7 +44,8 @@ public final class SyncMeter {
                 .filter(index -> !NOT_COPYING.contains(index.state()))
                 .map(IndexStatus::progress)
                 .toList();
-        return measure("copying",
+        // An index that joins adds its whole backlog at once, so the measurement starts again.
+        return measure("copying " + copying.stream().filter(each -> each.writes() > 0).count(),
                 copying.stream().mapToLong(each -> Math.min(each.copiedWrites(), each.writes())).sum(),
                 copying.stream().mapToLong(IndexStatus.Progress::writes).sum(), documents, now);
     }

@@ -1,4 +1,6 @@
 package io.evenkeel.replication;
+import java.util.Random;
+import java.math.BigInteger;
 
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
@@ -138,11 +140,12 @@ final class ReplicateCostFaultIT extends ShopFixture {
         assertThat(target.sentBytes).hasValueLessThan(100 * 10_000 / 10);
     }
 
-    @Test
-    void anInitialSyncThatFillsItsLaneDelaysNoIndexThatFollows() {
+    @ParameterizedTest
+    @ValueSource(ints = {2_500, 60_000})
+    void anInitialSyncThatFillsItsLaneDelaysNoIndexThatFollows(int documents) {
         replication.createAndCatchUp(10);
         shop.create("@-large", 5, "");
-        shop.write("@-large", IntStream.range(0, 60_000), 1);
+        shop.write("@-large", IntStream.range(0, documents), 1);
         var held = new AtomicInteger();
         target.fault = (path, _) -> {
             if (path.contains("-large/_bulk")) {
@@ -184,6 +187,31 @@ final class ReplicateCostFaultIT extends ShopFixture {
             assertThat(status.indices().getFirst().progress().shards().getFirst().deletesAsOf()).isNull();
             released.countDown();
         }
+    }
+
+    @Test
+    void aBatchThatTimesOutOnASlowLinkIsSentInSmallerParts() {
+        shop.create("@", 1, "");
+        var random = new Random(0);
+        shop.bulk(PRIMARY, "@", IntStream.range(0, 600)
+                .mapToObj(_ -> "{'index': {}}\n{'text': '" + new BigInteger(4_000, random).toString(36) + "'}"));
+        target.largestRequest = 150_000;
+
+        replication.catchUp();
+
+        shop.assertEqual("@");
+    }
+
+    @Test
+    void deletesAreFoundInAnIndexThatAllowsFewTerms() {
+        shop.call(PRIMARY, "PUT", "/@", "{'settings': {'max_terms_count': 50}}");
+        shop.write("@", IntStream.range(0, 1_500), 1);
+        replication.catchUp();
+        shop.delete("@", IntStream.of(7));
+
+        replication.catchUp();
+
+        shop.assertEqual("@");
     }
 
     /** Guessed sequence numbers rarely meet a document here. */

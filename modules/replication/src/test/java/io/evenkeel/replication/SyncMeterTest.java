@@ -67,6 +67,18 @@ final class SyncMeterTest {
     }
 
     @Test
+    void aNewIndexThatHasNoStatisticsYetDoesNotLookLikeAGrowingBacklog() {
+        var following = index(IndexStatus.State.FOLLOWING, 100, 100);
+        measure(0, 0, following, index(IndexStatus.State.FILLING, 0, 0));
+        measure(1, 1, following, index(IndexStatus.State.FILLING, 0, 0));
+        measure(2, 2, following, index(IndexStatus.State.FILLING, 0, 900));
+        measure(3, 102, following, index(IndexStatus.State.FILLING, 100, 900));
+
+        assertThat(measure(6, 402, following, index(IndexStatus.State.FILLING, 400, 900)))
+                .contains("50 %, 100 documents/s, about 5.0 s left");
+    }
+
+    @Test
     void eachTaskOfAScanHasItsOwnRate() {
         meter.measure("a", 0, 1_000, Instant.EPOCH);
         meter.measure("a", 100, 1_000, Instant.EPOCH.plusSeconds(1));

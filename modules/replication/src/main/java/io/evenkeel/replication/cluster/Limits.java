@@ -25,7 +25,7 @@ public final class Limits {
     public enum Lane {
         /** The new documents of shards that have caught up before, and the checks and changes of indices. */
         FOLLOW(Duration.ofSeconds(1)),
-        /** The initial sync or the rewind of a large shard. */
+        /** The initial sync or the rewind of a shard. */
         SYNC(Duration.ofSeconds(5)),
         /** The search for deletes in a shard. */
         SEARCH(Duration.ZERO),

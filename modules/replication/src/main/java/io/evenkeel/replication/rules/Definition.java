@@ -119,11 +119,13 @@ public record Definition(JsonNode tree, JsonNode mapping, Set<String> own) {
         return value != null && value.asText().toLowerCase(Locale.ROOT).matches(pattern);
     }
 
-    /** Of one search. */
+    /** The most hits, and the most terms, of one search. */
     public int maxHits() {
-        return Optional.ofNullable(settings().get("max_result_window"))
+        var settings = settings();
+        int hits = Optional.ofNullable(settings.get("max_result_window"))
                 .map(JsonNode::asInt)
                 .orElse(Storage.DEFAULT_MAX_HITS);
+        return Math.min(hits, Optional.ofNullable(settings.get("max_terms_count")).map(JsonNode::asInt).orElse(hits));
     }
 
     /** Whether its writes become searchable without a request. */

@@ -1,4 +1,5 @@
 package io.evenkeel.replication.shard;
+import java.io.IOException;
 import java.util.Set;
 import java.util.HashSet;
 
@@ -54,8 +55,11 @@ public final class ShardCopy {
      */
     private static final int MAX_ABOVE_CHECKPOINT = 50_000;
 
-    /** A shard that has never caught up counts as an initial sync if it is so many numbers behind. */
-    private static final int SYNC_BACKLOG = 10_000;
+    /**
+     * A shard that has never caught up counts as an initial sync if it is so many numbers behind. A nearly empty one
+     * need not wait behind the large ones.
+     */
+    private static final int SYNC_BACKLOG = 100;
 
     /** No page is read ahead beside a larger one, which has unusually large documents. */
     private static final int MAX_BYTES_FOR_READ_AHEAD = 4 << 20;
@@ -198,7 +202,8 @@ public final class ShardCopy {
                     clusters.limits().run(lane, this::takeTurn);
                 }
             } catch (ClusterException failed) {
-                if (Failure.of(failed).code() == FailureCode.BATCH_DEFERRED) {
+                // On a slow link, the same batch would time out again.
+                if (Failure.of(failed).code() == FailureCode.BATCH_DEFERRED || failed.getCause() instanceof IOException) {
                     pager.shrink();
                 }
                 throw failed;

@@ -51,6 +51,8 @@ public final class FaultyProxy implements AutoCloseable {
 
     /** Changes the body of each response of the cluster. The text has one character per byte. */
     public volatile UnaryOperator<String> rewrite = UnaryOperator.identity();
+    /** A request with a larger body gets no response, as if it had timed out. */
+    public volatile int largestRequest = Integer.MAX_VALUE;
     /** The size of all request bodies as they were sent. */
     public final AtomicLong sentBytes = new AtomicLong();
 
@@ -79,7 +81,7 @@ public final class FaultyProxy implements AutoCloseable {
         Supplier<HttpResponse<byte[]>> forward = () -> send(exchange.getRequestMethod(), path, body,
                 exchange.getRequestHeaders().getFirst("Content-Encoding"));
         sentBytes.addAndGet(body.length);
-        int status = fault.apply(path, forward::get);
+        int status = body.length > largestRequest ? DROP : fault.apply(path, forward::get);
         if (status == DROP) {
             return;
         }

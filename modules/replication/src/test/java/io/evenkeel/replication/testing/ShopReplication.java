@@ -56,10 +56,10 @@ public final class ShopReplication {
     private Map<String, Duration> retention = Map.of();
     private boolean allowsClose;
 
-    /** Selects all indices of the shop. */
     /** How long one run in this JVM may take. */
     public Duration limit = Shop.LIMIT;
 
+    /** Selects all indices of the shop. */
     public ShopReplication(Shop shop) {
         this(shop, List.of(shop.name + "*"));
     }

@@ -1,0 +1,28 @@
+package io.evenkeel.replication;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import java.time.Instant;
+import java.util.Optional;
+import io.evenkeel.replication.rules.FailureCode;
+import java.util.List;
+
+final class ReplicationStatusTest {
+
+    private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
+
+    private static Optional<Instant> oldestBeside(FailureCode waitsFor) {
+        var following = new IndexStatus("open", IndexStatus.State.FOLLOWING,
+                new IndexStatus.Progress(1, 1, 1, List.of(new IndexStatus.ShardLag(0, NOW, NOW)), 0, List.of()), null,
+                List.of(), false);
+        var waiting = new IndexStatus("waiting", IndexStatus.State.WAITING, IndexStatus.Progress.NONE,
+                waitsFor.because("test"), List.of(), false);
+        return new ReplicationStatus(NOW, List.of(following, waiting), List.of(), List.of(), List.of(), null, true)
+                .findOldest(IndexStatus.Progress::writesAsOf);
+    }
+
+    @Test
+    void aClosedIndexHasNoLagButAnUnavailableOneMakesItUnknown() {
+        assertThat(oldestBeside(FailureCode.INDEX_CLOSED)).contains(NOW);
+        assertThat(oldestBeside(FailureCode.SHARD_UNAVAILABLE)).isEmpty();
+    }
+}
