@@ -7,7 +7,6 @@ import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.definition.Creation;
 import io.evenkeel.replication.definition.TemplateCopy;
 import io.evenkeel.replication.rules.Failure;
-import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Selection;
@@ -79,8 +78,7 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
                 };
             }
             entries.put(Selection.label(name), new Entry(Selection.label(name), action, documents,
-                    action == Action.CONTINUE ? findChangedSettings(clusters, step) : List.of(),
-                    failure));
+                    action == Action.CONTINUE ? findChangedSettings(clusters, step) : List.of(), failure));
             if (List.of(Action.CREATE, Action.CONTINUE, Action.CLOSED, Action.REFILL).contains(action)) {
                 copied.add(name);
             }

@@ -13,7 +13,6 @@ import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopFixture;
 import io.evenkeel.testkit.process.FreePorts;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.stream.IntStream;

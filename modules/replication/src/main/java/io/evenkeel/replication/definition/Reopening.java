@@ -93,8 +93,8 @@ public final class Reopening {
     }
 
     /**
-     * As {@link #finishAbandoned(boolean)}, for a caller that repeats it. A failure is only logged, because the polls of
-     * replication report a cluster that is down and a copy that stays closed.
+     * As {@link #finishAbandoned(boolean)}, for a caller that repeats it. A failure is only logged, because the polls
+     * of replication report a cluster that is down and a copy that stays closed.
      */
     public void tryToFinishAbandoned(boolean isUrgent) {
         try {

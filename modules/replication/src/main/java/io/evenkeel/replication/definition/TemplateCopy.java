@@ -136,11 +136,10 @@ public final class TemplateCopy {
     /** The digest covers only what replication writes, so it misses a setting that an operator has added. */
     private boolean isUnchanged(String path, Registry registry) {
         var own = clusters.target().ownSettings().find(target.findScope(path));
-        return registry.hasWritten(path, digest(path, findInTarget(path)))
-                && content(findInTarget(path)).settings()
-                        .keySet()
-                        .stream()
-                        .allMatch(name -> IndexSettings.isCopied(name) || own.containsKey(name));
+        return registry.hasWritten(path, digest(path, findInTarget(path))) && content(findInTarget(path)).settings()
+                .keySet()
+                .stream()
+                .allMatch(name -> IndexSettings.isCopied(name) || own.containsKey(name));
     }
 
     /** Templates for logs would bring their lifecycle and their data stream, which replication leaves out. */

@@ -175,8 +175,7 @@ public final class Rewind {
         return new RewindPlan(entries.stream().sorted(Comparator.comparing(RewindPlan.Entry::index)).toList());
     }
 
-    private void countUnreplicated(Limits.Work proceed)
-            throws ClusterException, InterruptedException {
+    private void countUnreplicated(Limits.Work proceed) throws ClusterException, InterruptedException {
         var tasks = new ArrayList<Limits.Work>();
         var scanned = new ArrayList<IndexMetadata>();
         for (var planned : rewinds) {

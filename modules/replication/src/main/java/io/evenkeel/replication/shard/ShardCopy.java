@@ -203,7 +203,8 @@ public final class ShardCopy {
                 }
             } catch (ClusterException failed) {
                 // On a slow link, the same batch would time out again.
-                if (Failure.of(failed).code() == FailureCode.BATCH_DEFERRED || failed.getCause() instanceof IOException) {
+                if (Failure.of(failed).code() == FailureCode.BATCH_DEFERRED
+                        || failed.getCause() instanceof IOException) {
                     pager.shrink();
                 }
                 throw failed;

@@ -105,7 +105,8 @@ final class DeleteSearchTest {
     }
 
     private boolean search(Position position) throws Exception {
-        return new DeleteSearch(source, target, displaced, hits -> hits.forEach(hit -> found.add(hit.id()))).run(position);
+        return new DeleteSearch(source, target, displaced, hits -> hits.forEach(hit -> found.add(hit.id())))
+                .run(position);
     }
 
     private void fill(int documents) {

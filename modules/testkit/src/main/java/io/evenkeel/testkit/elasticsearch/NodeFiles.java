@@ -112,7 +112,8 @@ record NodeFiles(Path folder, Engine engine) {
                 -XX:ErrorFile=%s/hs_err_pid%%p.log
                 -Djava.io.tmpdir=%s
                 %s
-                """.formatted(spec.heapMb(), spec.isOptimized() ? 4 : 1, folder.resolve("logs"), temporary(), sandboxOption());
+                """.formatted(spec.heapMb(), spec.isOptimized() ? 4 : 1, folder.resolve("logs"), temporary(),
+                sandboxOption());
     }
 
     /** From the engine's own jvm.options. */

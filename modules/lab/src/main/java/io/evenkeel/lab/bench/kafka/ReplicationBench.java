@@ -47,8 +47,7 @@ public final class ReplicationBench implements Bench {
         try (var world = KafkaWorld.start(options)) {
             options.log("starting two clusters");
             var run = new Run(world, options, world.startOptimizedElasticsearch("source"),
-                    world.startOptimizedElasticsearch("target"),
-                    Duration.ofSeconds(options.quick() ? 10 : 60));
+                    world.startOptimizedElasticsearch("target"), Duration.ofSeconds(options.quick() ? 10 : 60));
             return Stream
                     .of(run.measureDistance(new BenchIndex("articles", 8, options.quick() ? 10_000 : 300_000, 140)),
                             run.measureLargeShard(
@@ -107,10 +106,12 @@ public final class ReplicationBench implements Bench {
         private double measureElasticdump(BenchIndex index, URI from) throws IOException {
             options.log("elasticdump");
             index.create(target);
-            return measureSecondHalf(index, world.program("elasticdump",
-                    List.of("elasticdump", "--input=" + from + "/" + index.name(),
-                            "--output=" + target + "/" + index.name(), "--limit=" + BenchIndex.BULK,
-                            "--throttleInterval=0", "--noRefresh", "--quiet"))).perSecond();
+            return measureSecondHalf(index,
+                    world.program("elasticdump",
+                            List.of("elasticdump", "--input=" + from + "/" + index.name(),
+                                    "--output=" + target + "/" + index.name(), "--limit=" + BenchIndex.BULK,
+                                    "--throttleInterval=0", "--noRefresh", "--quiet")))
+                    .perSecond();
         }
 
         /** The first half of the documents warms the process up. Afterwards it deletes the copy. */
