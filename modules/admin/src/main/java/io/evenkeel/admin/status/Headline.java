@@ -43,6 +43,9 @@ public record Headline(Verdict verdict, String text) {
                 + name(status, service -> service.failover().readiness() == ServiceRow.Readiness.AT_RISK)
                         .map(" The failover of %s is at risk."::formatted)
                         .orElse("")
+                + name(status, service -> service.failover().readiness() == ServiceRow.Readiness.NEEDS_APPROVAL)
+                        .map(" A failover of %s would need your approval."::formatted)
+                        .orElse("")
                 + missingShards(status).orElse("");
         return gaps.isEmpty() ? "" : "." + gaps;
     }

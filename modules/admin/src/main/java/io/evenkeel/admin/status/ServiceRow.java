@@ -24,6 +24,8 @@ public record ServiceRow(String name, String active, String other, boolean onPri
 
     public enum Readiness {
         READY,
+        /** It would fail over once an operator approves, as the policy requires. */
+        NEEDS_APPROVAL,
         /** All gates pass now, but an alert says that the other cluster may not be able to take over. */
         AT_RISK,
         /** It would fail over, but nothing checks that the other cluster has the data. */
@@ -39,7 +41,10 @@ public record ServiceRow(String name, String active, String other, boolean onPri
     public record Failover(Readiness readiness, String reason, @Nullable Instant notBefore) {
 
         private boolean isPossible() {
-            return readiness == Readiness.READY || readiness == Readiness.AT_RISK || readiness == Readiness.UNCHECKED;
+            return switch (readiness) {
+                case READY, NEEDS_APPROVAL, AT_RISK, UNCHECKED -> true;
+                case DRY_RUN, WAITING, BLOCKED -> false;
+            };
         }
     }
 
@@ -78,8 +83,11 @@ public record ServiceRow(String name, String active, String other, boolean onPri
 
     private static Failover failover(FailoverCheck check, List<String> obstacles) {
         var decision = check.decision();
+        if (check.needsOnlyApproval()) {
+            return new Failover(Readiness.NEEDS_APPROVAL, "all other gates pass"
+                    + check.service().describeUnchecked(check.other()).map(", but "::concat).orElse(""), null);
+        }
         if (decision.verdict() != Verdict.ACT && decision.verdict() != Verdict.DRY_RUN) {
-
             return obstacles.isEmpty()
                     ? stopped(check)
                     : new Failover(Readiness.BLOCKED, obstacles.getFirst() + ". Also: " + decision.reason(), null);

@@ -146,6 +146,7 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
         var notBefore = failover.notBefore();
         return switch (failover.readiness()) {
             case READY -> "yes";
+            case NEEDS_APPROVAL -> "after your approval: " + failover.reason();
             case UNCHECKED -> "yes, data not checked";
             case DRY_RUN -> "no, dry run";
             case AT_RISK -> "yes, but: " + failover.reason();

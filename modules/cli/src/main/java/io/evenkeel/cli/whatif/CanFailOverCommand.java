@@ -19,8 +19,8 @@ import picocli.CommandLine.Spec;
 
 @Command(name = "can-failover", header = "Check whether services could fail over now", description = """
         Shows what each gate would answer if the active cluster failed now.""", exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {" 0:every service could fail over now", " 1:one could not, or the answer is not known",
-                " 2:wrong command line or configuration"},
+        exitCodeList = {" 0:every service could fail over now, or after an approval",
+                " 1:one could not, or the answer is not known", " 2:wrong command line or configuration"},
         footer = """
                 evenkeel can-failover
                 evenkeel can-failover search && echo possible""")
@@ -47,7 +47,7 @@ public final class CanFailOverCommand implements Callable<Integer> {
             } else {
                 new FailoverReport(spec.commandLine().getOut(), asOf).print(checks);
             }
-            return checks.stream().allMatch(FailoverCheck::isYes) ? 0 : 1;
+            return checks.stream().allMatch(check -> check.isYes() || check.needsOnlyApproval()) ? 0 : 1;
         }
     }
 

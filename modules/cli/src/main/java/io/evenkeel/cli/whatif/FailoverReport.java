@@ -41,7 +41,9 @@ record FailoverReport(PrintWriter out, AsOf asOf) {
         return switch (decision.verdict()) {
             case ACT -> check.isYes() ? yes : "no";
             case DRY_RUN -> "no, dry run";
-            case WAIT -> decision.nextCheckAt() != null ? "not before " + decision.nextCheckAt() : "not yet";
+            case WAIT -> check.needsOnlyApproval()
+                    ? "after your approval"
+                    : decision.nextCheckAt() != null ? "not before " + decision.nextCheckAt() : "not yet";
             case REFUSE, CLOSED -> "no";
         };
     }

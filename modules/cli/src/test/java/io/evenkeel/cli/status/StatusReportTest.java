@@ -103,6 +103,7 @@ class StatusReportTest {
 
         assertThat(status().headline().text()).startsWith("OK: ").endsWith(switch (readiness) {
             case UNCHECKED -> "The data of shop is not checked.";
+            case NEEDS_APPROVAL -> "A failover of shop would need your approval.";
             case AT_RISK -> "The failover of shop is at risk.";
             default -> "But shop would not fail over now.";
         });

@@ -97,6 +97,16 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
         return decision.verdict() == Verdict.ACT && problems.isEmpty();
     }
 
+    /**
+     * Whether the service would fail over as soon as an operator approves, which the policy requires. The same approval
+     * overrides the gate witness.
+     */
+    public boolean needsOnlyApproval() {
+        var blocking = decision.gates().stream().filter(gate -> !gate.isYes()).map(GateAnswer::gate).toList();
+        return problems.isEmpty() && blocking.contains(GateName.APPROVAL)
+                && List.of(GateName.APPROVAL, GateName.WITNESS).containsAll(blocking);
+    }
+
     private static ActionVerdict assumed(ActionVerdict decided, ClusterSituation cluster) {
         var gates = decided.gates()
                 .stream()

@@ -1,4 +1,5 @@
 package io.evenkeel.core.decision;
+import io.evenkeel.core.cluster.Vantage;
 
 import static io.evenkeel.core.decision.RegionWorld.Layout.THREE_REGIONS;
 import static io.evenkeel.core.decision.RegionWorld.Layout.TWO_REGIONS;
@@ -93,6 +94,17 @@ class RegionScenariosTest {
         assertThat(world.pages()).isNotEmpty();
         assertMoved(world.end(LINK_CUT).minutes(15), 0);
         assertThat(steering(world)).isEqualTo(Steering.ACTIVE);
+    }
+
+    @Test
+    void withOneObserverAPendingApprovalKeepsTheTrafficAndOneApprovalSatisfiesBothGates() {
+        var world = new RegionWorld(List.of(new Vantage("this-host", "us-west-2a")), 1, true, true).requireApproval();
+        assertThat(world.minutes(5).checkFailover().needsOnlyApproval()).isTrue();
+
+        assertMoved(world.begin(PRIMARY_DEAD).minutes(20), 0);
+        assertThat(steering(world).mode()).isEqualTo(Steering.Mode.PINNED);
+
+        assertMoved(world.approve().minutes(4), 1);
     }
 
     @Test

@@ -1,4 +1,5 @@
 package io.evenkeel.core.decision;
+import io.evenkeel.core.action.Action;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
@@ -140,7 +141,11 @@ final class RegionWorld {
     }
 
     RegionWorld(Layout layout, int count, boolean armed, boolean route53Checks) {
-        vantages = layout.vantages();
+        this(layout.vantages(), count, armed, route53Checks);
+    }
+
+    RegionWorld(List<Vantage> vantages, int count, boolean armed, boolean route53Checks) {
+        this.vantages = vantages;
         var services = IntStream.range(0, count)
                 .mapToObj(i -> new Service(new ServiceId("search" + i), new ClusterId("primary" + i),
                         new ClusterId("standby" + i), null, new Placement(EAST, WEST, WEST),
@@ -200,6 +205,15 @@ final class RegionWorld {
                         Duration.ofMinutes(2)),
                 Author.verified("ann"), "test", now)));
         return this;
+    }
+
+    RegionWorld requireApproval() {
+        policy = policy.with(policy.safety().withApproval(Set.of(Action.FAIL_OVER)));
+        return this;
+    }
+
+    FailoverCheck checkFailover() {
+        return FailoverCheck.of(state, policy, search().service, now);
     }
 
     RegionWorld approve() {

@@ -72,7 +72,7 @@ export function services() {
   const isCalm = (each) => each.status.onPrimary && each.status.state === 'HEALTHY' && !isUnprotected(each);
   const calm = every.length > FEW ? every.filter(isCalm) : [];
   const shown = every.filter((each) => !calm.includes(each));
-  const ready = every.filter(({ status }) => ['READY', 'AT_RISK', 'UNCHECKED'].includes(status.failover.readiness)).length;
+  const ready = every.filter(({ status }) => ['READY', 'NEEDS_APPROVAL', 'AT_RISK', 'UNCHECKED'].includes(status.failover.readiness)).length;
   const line = ({ status }) => html`<li class="row">${link('service', status.name)}
     <span>${forecast(status.fallback.availability, `fallback ${status.fallback.availability}`)} ${forecast(status.failover.readiness)}</span>
     ${availability(status.name)}</li>`;

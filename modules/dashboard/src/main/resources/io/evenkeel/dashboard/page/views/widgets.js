@@ -3,7 +3,7 @@ import { isStale, now, state } from '../state.js';
 
 const TONES = {
   good: ['OK', 'HEALTHY', 'UP', 'READY', 'YES', 'DONE', 'CLOSED', 'ENDED', 'RESOLVED', 'PASSED', 'AVAILABLE', 'GREEN',
-    'passes'],
+    'NEEDS_APPROVAL', 'passes'],
   warn: ['UNCHECKED', 'WARN', 'DEGRADED', 'SUSPECT', 'RECOVERING', 'FLAPPING', 'UNREACHABLE', 'HOLD', 'FAILING',
     'UNAVAILABLE', 'WAIT', 'AT_RISK', 'YELLOW', 'INCIDENT'],
   bad: ['PAGE', 'FAILED', 'OVERLOADED', 'QUORUM_LOST', 'DOWN', 'CONFIRMED_DOWN', 'NO', 'REFUSE', 'OVERDUE',
