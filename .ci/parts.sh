@@ -24,7 +24,8 @@ part release replication 'all kinds of documents and indices, random faults, and
 part release queue '20 kills of the writer, comparisons, repairs and restores' 'tagged queue'
 part release lab-failover 'failovers, a hold, a switch, a killed pipeline, and the way back' 'tagged lab-failover'
 part release lab-regions 'the loss of a node, a Region, Evenkeel and Kafka, and a drill' 'tagged lab-regions'
-part release protect 'evenkeel prepare and docs/start/protect.md, on both secured engines' 'tagged protect'
+part release protect 'evenkeel prepare, docs/start/protect.md and the move to three hosts, on both secured engines' 'tagged protect'
+part release standalone 'one process with kills, a cut network, and a damaged or empty data directory; needs root' 'tagged standalone'
 part release three-brokers 'Kafka as on MSK: a zone or the registry is lost while the primary dies' 'on_msk tagged three-brokers'
 part release terraform 'the Terraform modules on moto' '.ci/terraform.sh check'
 # Last, because it builds the files of a release twice to check that they are reproducible.

@@ -10,7 +10,7 @@
   <!-- A drill reports what its clients saw. Their warnings about its own fault would break into that report. -->
   <logger name="io.evenkeel.client.Probe" level="ERROR"/>
   <logger name="org.apache.kafka" level="${EVENKEEL_KAFKA_LOG_LEVEL:-ERROR}"/>
-  <!-- The broker inside evenkeel watch. -->
+  <!-- The broker inside evenkeel standalone and evenkeel watch. -->
   <logger name="kafka" level="${EVENKEEL_KAFKA_LOG_LEVEL:-ERROR}"/>
   <!-- Any caller can cause its warnings, and so fill the disk. -->
   <logger name="org.eclipse.jetty" level="ERROR"/>

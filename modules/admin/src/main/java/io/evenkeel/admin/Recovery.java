@@ -77,6 +77,11 @@ public final class Recovery {
         publish(topics.standingOrders(), StandingOrder.afterLoss(evidence, fleet.now()));
     }
 
+    /** See {@link StandingOrder#untilDirectionIsKnown}. */
+    public void holdUntilDirectionIsKnown() {
+        publish(topics.standingOrders(), StandingOrder.untilDirectionIsKnown(fleet.now()));
+    }
+
     /** Disarms if DECISION follows orders that their topic lacks, and publishes those again that stop something. */
     public void checkOrders() {
         var followed = decisionState().standingOrders().values();

@@ -1,4 +1,5 @@
 package io.evenkeel.cli;
+import io.evenkeel.cli.run.StandaloneCommand;
 
 import io.evenkeel.cli.agent.AgentCommand;
 import io.evenkeel.cli.agent.NodeHealthCommand;
@@ -41,7 +42,8 @@ enum CommandGroup {
     DECIDE("Decide", "switch", "replace", "approve", "resume", "arm", "disarm", "target", "restore", "rewind",
             "writes"),
     STOP("Stop", "hold", "release"),
-    RUN("Run", "run", "agent", "node-health", "writer", "replicate", "serve", "config", "prepare", "doctor", "kafka"),
+    RUN("Run", "standalone", "run", "agent", "node-health", "writer", "replicate", "serve", "config", "prepare",
+            "doctor", "kafka"),
     TRY("Try out", "watch", "drill", "replay");
 
     private final String title;
@@ -85,6 +87,7 @@ enum CommandGroup {
             case "hold" -> HoldCommand.class;
 
             case "release" -> ReleaseCommand.class;
+            case "standalone" -> StandaloneCommand.class;
             case "run" -> RunCommand.class;
             case "agent" -> AgentCommand.class;
             case "node-health" -> NodeHealthCommand.class;

@@ -1,4 +1,6 @@
 package io.evenkeel.cli;
+import java.util.List;
+import io.evenkeel.server.config.ConfigException;
 
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.core.cluster.Vantage;
@@ -28,11 +30,21 @@ public final class ConfigOption {
     /**
      * Reads the file.
      *
-     * @throws io.evenkeel.server.config.ConfigException with every complaint
+     * @throws ConfigException with every complaint
      */
     public EvenkeelConfig read() {
         var config = ConfigFile.read(file());
         config.drills().useSimulatedAws();
+        return config;
+    }
+
+    /** For a process of a distributed installation. */
+    public EvenkeelConfig readDistributed() {
+        var config = read();
+        if (config.standalone().isPresent()) {
+            throw new ConfigException(List.of(file() + " has no kafka, schemaRegistry and vantages. Add them for '"
+                    + spec.qualifiedName() + "', or run all parts in one process with 'evenkeel standalone'"));
+        }
         return config;
     }
 

@@ -181,8 +181,7 @@ class CommandsTest {
     @CsvSource({"--user ann, --user needs", "--login-file a --login-secret b, not both",
             "--login-file a, a login needs --local-node", "--cloudwatch i-0abc, must be CLUSTER/ID",
             "--health-listen 8080, must be HOST:PORT", "--health-listen a:65536, must be HOST:PORT",
-            "--local-node localhost:9200, must be an http://",
-            "--local-node http://a:65536, 65535",
+            "--local-node localhost:9200, must be an http://", "--local-node http://a:65536, 65535",
             "--local-node https://ann:hidden^@a:9200, without user and password",
             "--local-node https://ann:hidden@a:9200, without user and password"})
     void nodeHealthRefusesWrongOptions(String options, String error) {

@@ -29,7 +29,8 @@ public record TopicSpec<V>(String name, Class<V> type, int partitions, Map<Strin
         return with(Topics.MAX_RECORD_BYTES, Integer.toString(bytes));
     }
 
-    TopicSpec<V> with(String setting, String value) {
+    /** The same topic with one more setting. */
+    public TopicSpec<V> with(String setting, String value) {
         var more = new HashMap<>(configs);
         more.put(setting, value);
         return new TopicSpec<>(name, type, partitions, more);

@@ -1,4 +1,5 @@
 package io.evenkeel.lab;
+import java.util.regex.MatchResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -36,14 +37,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs the code blocks of docs/start/protect.md, in their order, against two secured clusters. It replaces the example
- * addresses, and plays the part of systemd. It needs .ci/install.sh.
+ * Runs the code blocks of docs/start/protect.md, in their order, against two secured clusters, and then those of
+ * distributed.md, which moves that installation to its own Kafka. It replaces the example addresses, and plays the part
+ * of systemd. It needs .ci/install.sh.
  */
 @Tag("long")
 @Tag("protect")
 final class ProtectGuideClientIT {
 
-    private static final Path PAGE = Path.of("../../docs/start/protect.md");
+    private static final Path PAGES = Path.of("../../docs/start");
     private static final Pattern BLOCK = Pattern.compile("^```(\\w*)\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
     private static final Duration LIMIT = Duration.ofMinutes(12);
     private static final String PYTHON = System.getProperty("user.home") + "/.cache/evenkeel/client-8/bin/python";
@@ -54,7 +56,7 @@ final class ProtectGuideClientIT {
             apt-get() { :; }
             install() { cp "${@:3}"; }
             ssh() { cat >/dev/null; }
-            systemctl() { for unit in "${@:3}"; do echo "${unit#evenkeel-}"; done >>started; }
+            systemctl() { for unit in "${@:3}"; do echo "$1 ${unit#evenkeel-}"; done >>units; }
             """;
     private static final String DJANGO = """
             import django, django.conf
@@ -91,6 +93,7 @@ final class ProtectGuideClientIT {
 
     private final Map<String, String> replacements = new LinkedHashMap<>();
     private final Map<String, String> environment = new HashMap<>();
+    private final Map<String, ChildProcess> services = new HashMap<>();
     private Path home;
     private SecuredPair clusters;
     private String application = "";
@@ -98,12 +101,12 @@ final class ProtectGuideClientIT {
 
     @ParameterizedTest
     @EnumSource(value = Engine.class, names = {"ELASTICSEARCH_8", "OPENSEARCH_2_SECURED"})
-    void thePageLeadsToAPassedDrill(Engine engine) throws IOException {
+    void thePagesLeadToAPassedDrillAndThenToThreeHosts(Engine engine) throws IOException {
         startWhatTheReaderHas(engine);
         String copy = "";
         String printed = "";
         ChildProcess writing = null;
-        for (var block : BLOCK.matcher(Files.readString(PAGE)).results().toList()) {
+        for (var block : readBlocks("protect.md")) {
             String text = adapted(block.group(2));
             // Elastic's client refuses OpenSearch.
             if (text.contains("evenkeel drill") && !engine.isOpenSearch()) {
@@ -129,6 +132,10 @@ final class ProtectGuideClientIT {
                     .as("the application's writes during the drill")
                     .isNotEmpty()
                     .allSatisfy(id -> Indices.call(clusters.primary().url(), "GET", "/shop-items/_doc/" + id, ""));
+        }
+        moveToThreeHosts();
+        assertThat(uuidOfTheCopy()).isEqualTo(copy);
+        if (writing != null) {
             assertThat(search()).contains("1 hits from primary");
             await().atMost(LIMIT)
                     .until(() -> Indices.send(clusters.standby().url(), "GET", "/evenkeel-readable-search/_count", "")
@@ -138,14 +145,54 @@ final class ProtectGuideClientIT {
         }
     }
 
-    private void startWhatTheReaderHas(Engine engine) throws IOException {
-        processes = LabProcesses.over(Files.createTempDirectory("evenkeel-protect-"));
-        processes.keepLogs();
-        home = Files.createDirectory(processes.folder().resolve("home"));
+    private static List<MatchResult> readBlocks(String page) throws IOException {
+        return BLOCK.matcher(Files.readString(PAGES.resolve(page))).results().toList();
+    }
+
+    private void moveToThreeHosts() throws IOException {
+        write("before-the-move");
+        long copied = awaitCopied("before-the-move");
         var kafka = new KafkaBroker(processes);
         kafka.start();
         registry = new SchemaRegistry(processes.folder().resolve("registry.json"));
         registry.start();
+        replacements.putAll(Map.of("kafka.example.com:9092", kafka.bootstrapServers(),
+                "http://schemas.example.com:8081", registry.url().toString()));
+        var file = home.resolve("etc/evenkeel.yaml");
+        for (var block : readBlocks("distributed.md")) {
+            String text = adapted(block.group(2));
+            if (block.group(1).equals("yaml")) {
+                write("during-the-move");
+                Files.writeString(file,
+                        Files.readString(file).replaceAll("(?m)^(standalone|agent): .*\\n", "") + text
+                                .replace("kafka: {",
+                                        "kafka: {replicationFactor: 1, stateFolder: " + home.resolve("state") + ", ")
+                                .replace("agent: {", "agent: {metrics: {port: 0}, "));
+            } else {
+                runBlock(text);
+            }
+        }
+        assertThat(awaitCopied("during-the-move")).as("no document is copied again").isEqualTo(copied + 1);
+    }
+
+    private void write(String id) {
+        Indices.call(clusters.primary().url(), "PUT", "/shop-items/_doc/" + id, "{}");
+    }
+
+    /** Returns how many writes the copy has got in total. */
+    private long awaitCopied(String id) {
+        var standby = clusters.standby().url();
+        await().atMost(LIMIT)
+                .until(() -> Indices.send(standby, "GET", "/shop-items/_doc/" + id, "").statusCode() == 200);
+        return Json.tree(Indices.call(standby, "GET", "/shop-items/_stats/indexing", ""))
+                .at("/_all/primaries/indexing/index_total")
+                .asLong();
+    }
+
+    private void startWhatTheReaderHas(Engine engine) throws IOException {
+        processes = LabProcesses.over(Files.createTempDirectory("evenkeel-protect-"));
+        processes.keepLogs();
+        home = Files.createDirectory(processes.folder().resolve("home"));
         clusters = SecuredPair.start(processes, engine, "127.79.3");
         clusters.both().forEach(this::addApplication);
         Indices.call(clusters.primary().url(), "PUT", "/shop-items/_doc/1?refresh=true", "{\"name\": \"anchor\"}");
@@ -164,10 +211,8 @@ final class ProtectGuideClientIT {
                         .replace("/hostedzone/", ""));
         replacements.putAll(Map.of("primary.example.com", clusters.primary().spec().host(), "standby.example.com",
                 clusters.standby().spec().host(), "\"CNAME\"", "\"A\"", ":9200",
-                ":" + clusters.primary().url().getPort(), "kafka.example.com:9092", kafka.bootstrapServers(),
-                "http://schemas.example.com:8081", registry.url().toString(), "-user elastic",
-                "-user " + NodeLogin.USER, "/etc/evenkeel", etc.toString(), "/etc/default/evenkeel",
-                home.resolve("default").toString()));
+                ":" + clusters.primary().url().getPort(), "-user elastic", "-user " + NodeLogin.USER, "/etc/evenkeel",
+                etc.toString(), "/etc/default/evenkeel", home.resolve("default").toString()));
     }
 
     private void addApplication(ElasticsearchNode node) {
@@ -198,15 +243,18 @@ final class ProtectGuideClientIT {
         return result;
     }
 
-    /** With one broker, free ports, and the name server of the simulated AWS. */
+    /** With free ports, its own data directory, and the name server of the simulated AWS. */
     private void writeConfig(String text) throws IOException {
         var file = home.resolve("etc/evenkeel.yaml");
         environment.put("EVENKEEL_CONFIG", file.toString());
         Files.writeString(file,
-                text.replace("kafka: {", "kafka: {replicationFactor: 1, stateFolder: " + home.resolve("state") + ", ")
-                        .replace("agent: {", "metrics: {port: 0}\nagent: {metrics: {port: 0}, ")
-                        .replace("      strategy:", "      resolver: " + resolver() + "\n      strategy:")
-                        .replace("writer:\n", "writer:\n  metrics: {port: 0}\n"));
+                text.replace("      strategy:", "      resolver: " + resolver() + "\n      strategy:") + """
+                        standalone: {directory: %s}
+                        metrics: {port: 0}
+                        agent: {metrics: {port: 0}}
+                        writer: {metrics: {port: 0}}
+                        api: {port: 0}
+                        """.formatted(home.resolve("data")));
     }
 
     private String runBlock(String text) throws IOException {
@@ -229,11 +277,17 @@ final class ProtectGuideClientIT {
     }
 
     private String runAndStartServices(String text) throws IOException {
-        var started = Files.writeString(home.resolve("started"), "");
+        var units = Files.writeString(home.resolve("units"), "");
         String printed = run(text);
-        for (String service : Files.readAllLines(started)) {
-            start(service,
-                    "set -a; EVENKEEL_LOG_LEVEL=INFO; touch default; . ./default; exec " + evenkeel() + " " + service);
+        for (String line : Files.readAllLines(units)) {
+            String service = line.substring(line.indexOf(' ') + 1);
+            if (line.startsWith("disable")) {
+                services.get(service).stop(LIMIT);
+            } else {
+                services.put(service,
+                        start(service, "set -a; EVENKEEL_LOG_LEVEL=INFO; touch default; . ./default; exec " + evenkeel()
+                                + " " + service));
+            }
         }
         return printed;
     }

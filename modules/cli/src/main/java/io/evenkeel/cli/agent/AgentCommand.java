@@ -1,4 +1,5 @@
 package io.evenkeel.cli.agent;
+import io.evenkeel.server.process.ShutdownSignal;
 
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
@@ -29,8 +30,12 @@ public final class AgentCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var read = config.read();
-        AgentProcess.run(read, config.vantage(read, vantage), healthEndpoint(read));
+        var read = config.readDistributed();
+        var own = config.vantage(read, vantage);
+        var endpoint = healthEndpoint(read);
+        try (var signal = new ShutdownSignal()) {
+            AgentProcess.run(read, own, endpoint, signal);
+        }
         return 0;
     }
 

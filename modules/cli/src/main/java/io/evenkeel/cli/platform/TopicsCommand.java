@@ -62,6 +62,9 @@ final class TopicsCommand implements Callable<Integer> {
             writeSchemas(read, topics, schemas);
         }
         var all = Stream.concat(Changelogs.withTopics(topics).stream(), read.writes().topics(topics).stream()).toList();
+        if (!offline) {
+            read.requireKafka();
+        }
         var problems =
                 offline ? Map.<String, String>of() : problems(new KafkaSettings(read.kafka().clientSettings()), all);
         int replicas = read.kafka().replicationFactor();

@@ -49,6 +49,7 @@ public final class PublishPolicyCommand implements Callable<Integer> {
         var read = config.read();
         checkDropped(read);
         var topics = new Topics(read.kafka().topicPrefix());
+        read.requireKafka();
         try (var serdes = new EventSerdes(read.registry().settings());
                 var publisher = new EventPublisher(new KafkaSettings(read.kafka().clientSettings()), "evenkeel-cli",
                         serdes.serializer())) {

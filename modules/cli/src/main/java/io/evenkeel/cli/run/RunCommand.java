@@ -3,7 +3,6 @@ package io.evenkeel.cli.run;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.server.process.ShutdownSignal;
 import io.evenkeel.server.run.Pipeline;
-import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,18 +19,9 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var read = config.read();
+        var read = config.readDistributed();
         try (var signal = new ShutdownSignal()) {
-            while (true) {
-                try (var pipeline = new Pipeline(read, config.file(), signal)) {
-                    pipeline.start();
-                    while (!pipeline.mustRestart()) {
-                        if (signal.await(Duration.ofSeconds(1))) {
-                            return pipeline.exitCode();
-                        }
-                    }
-                }
-            }
+            return Pipeline.run(read, config.file(), signal);
         }
     }
 }

@@ -1,4 +1,5 @@
 package io.evenkeel.cli.serve;
+import io.evenkeel.server.process.ShutdownSignal;
 
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.server.api.ApiProcess;
@@ -18,7 +19,10 @@ public final class ServeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        ApiProcess.run(config.read(), config.file());
+        var read = config.readDistributed();
+        try (var signal = new ShutdownSignal()) {
+            ApiProcess.run(read, read.api(), config.file(), signal);
+        }
         return 0;
     }
 }

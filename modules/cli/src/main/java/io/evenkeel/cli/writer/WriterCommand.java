@@ -1,4 +1,5 @@
 package io.evenkeel.cli.writer;
+import io.evenkeel.server.process.ShutdownSignal;
 
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.server.writer.WriterProcess;
@@ -25,13 +26,15 @@ public final class WriterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var read = config.read();
+        var read = config.readDistributed();
         var settings = WriterSetup.forWriter(read);
         if (settings.ownCopies().isEmpty() && WriterSetup.replicated(read).isEmpty()) {
             throw new ParameterException(spec.commandLine(), config.file()
                     + ": a service must list a replicated index, or a queued index without groups, such as indices: [{name: products, filledBy: replication}]");
         }
-        WriterProcess.run(read, settings);
+        try (var signal = new ShutdownSignal()) {
+            WriterProcess.run(read, settings, signal);
+        }
         return 0;
     }
 }

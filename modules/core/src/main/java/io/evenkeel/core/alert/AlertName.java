@@ -114,6 +114,8 @@ public enum AlertName {
     HOLD_FILE("HoldFile"),
     /** Orders may have been lost, so Evenkeel is in dry run. */
     ORDERS_LOST("OrdersLost"),
+    /** A standalone process has lost its data, and Route 53 does not confirm the stored direction of replication. */
+    DIRECTION_UNKNOWN("DirectionUnknown"),
     /** A topic has a clean-up policy that loses records. */
     TOPIC_WRONG("TopicWrong"),
     /** A topic was recreated or truncated, so that a stored position is void. */

@@ -1,4 +1,5 @@
 package io.evenkeel.core.alert;
+import java.util.stream.Stream;
 
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
@@ -200,5 +201,38 @@ public final class RunProblems {
                 "Evenkeel is in dry run until you release it, because orders may have been lost",
                 List.of("First set the holds and disarms again that you still need", "Reason: " + evidence),
                 Remedy.CONFIRM_ORDERS);
+    }
+
+    /** A first start looks the same, so it is only a warning. It ends after an hour, or with the first arming. */
+    public static ProblemReported emptyDirectory(String host) {
+        return ProblemReported.firing(AlertName.RECORDS_LOST, "data-directory", Severity.WARN,
+                "Evenkeel on " + host + " has started with an empty data directory, and is in dry run",
+                List.of("This is normal at the first start",
+                        "If it has run before, its holds, its arming and its history are lost. Set them again"),
+                new Remedy.Diagnose());
+    }
+
+    /** @param doubts one sentence per service; empty once the direction is confirmed */
+    public static ProblemReported unknownDirection(List<String> doubts) {
+        if (doubts.isEmpty()) {
+            return ProblemReported.resolved(AlertName.DIRECTION_UNKNOWN, "replication",
+                    "The direction of replication is confirmed");
+        }
+        return ProblemReported.firing(AlertName.DIRECTION_UNKNOWN, "replication", Severity.PAGE,
+                "Evenkeel neither replicates nor fails over: it does not know which cluster has the current data",
+                Stream.concat(doubts.stream(),
+                        Stream.of("Confirm only if the DNS name leads to the cluster with the current data")).toList(),
+                Remedy.CONFIRM_DIRECTION);
+    }
+
+    /** The page of a standalone process that cannot use its data directory. */
+    public static ProblemReported unusableDirectory(String host, String reason) {
+        return stall("data-directory", PAGED_DIRECTLY,
+                "Evenkeel on " + host + " has stopped: it neither replicates, alerts nor fails over", reason);
+    }
+
+    /** Ends {@link #emptyDirectory}, which would otherwise delay the first drill. */
+    public static ProblemReported armedAfterEmptyDirectory() {
+        return ProblemReported.resolved(AlertName.RECORDS_LOST, "data-directory", "An operator has armed Evenkeel");
     }
 }

@@ -14,6 +14,9 @@ public final class OrderKeys {
 
     public static final String AFTER_LOSS_ID = "orders-lost";
 
+    /** The id of {@link StandingOrder#untilDirectionIsKnown}. */
+    public static final String DIRECTION_UNKNOWN_ID = "direction-unknown";
+
     private static final char ID = '#';
 
     private OrderKeys() {}

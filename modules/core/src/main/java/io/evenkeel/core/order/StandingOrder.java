@@ -123,6 +123,13 @@ public sealed interface StandingOrder extends StandingOrderRecord {
                 Expiry.never()));
     }
 
+    /** Stops everything until it is certain which cluster replication must copy to the other one. */
+    static StandingOrder untilDirectionIsKnown(Instant now) {
+        return new Hold(new Terms(OrderKeys.DIRECTION_UNKNOWN_ID, Subject.everything(), Author.EVENKEEL,
+                "the data directory was empty, and the direction of replication is not confirmed yet", now,
+                Expiry.never()), false);
+    }
+
     Terms terms();
 
     default Kind kind() {

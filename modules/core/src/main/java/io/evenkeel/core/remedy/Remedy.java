@@ -17,6 +17,10 @@ public sealed interface Remedy {
     /** Ends the dry run that follows a loss of orders, and arms nothing else. */
     Order CONFIRM_ORDERS = new Release(StandingOrder.Kind.DISARM, Subject.everything(), OrderKeys.AFTER_LOSS_ID);
 
+    /** Lets replication copy from the cluster that Route 53 leads to, whatever the clusters have stored. */
+    Order CONFIRM_DIRECTION =
+            new Release(StandingOrder.Kind.HOLD, Subject.everything(), OrderKeys.DIRECTION_UNKNOWN_ID);
+
     /** An order that lets an action pass a gate. Gates return these, so they are published and stored. */
     sealed interface Order extends Remedy {}
 

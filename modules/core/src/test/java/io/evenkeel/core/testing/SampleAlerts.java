@@ -261,6 +261,8 @@ public final class SampleAlerts {
                                         DrillRun.Status.RUNNING, "stop-node", T0, null)))
                         .pass(Duration.ofMinutes(1));
             case ORDERS_LOST -> sample.report(RunProblems.ordersLost("the topics are new"));
+            case DIRECTION_UNKNOWN -> sample.report(RunProblems.unknownDirection(
+                    List.of("search: Route 53 leads to standby, but replication last copied into standby")));
             case RECORDS_LOST -> sample.report(RunProblems.recordsLost("evenkeel.standing-orders.v1"));
             case RECORDS_REFUSED -> sample.report(
                     RunProblems.refusedRecords("host-1", List.of("From vantage a: it is a result of another vantage")));

@@ -20,6 +20,18 @@ public record BrokerSettings(int id, int port, List<Integer> controllerPorts, Li
 
     static final String CONTROLLER = "CONTROLLER";
 
+    private static final String SEGMENT_BYTES = Integer.toString(8 * 1024 * 1024);
+    private static final String RETENTION_BYTES = Integer.toString(16 * 1024 * 1024);
+
+    /**
+     * For a broker that runs for years on a small disk. Each partition keeps at most 24 MiB, unless its topic is
+     * compacted or sets {@code retention.bytes}. Kafka's own logs would otherwise grow to 1 GiB before they shrink.
+     */
+    static final Map<String, String> BOUNDED = Map.of("log.segment.bytes", SEGMENT_BYTES, "log.retention.bytes",
+            RETENTION_BYTES, "log.index.size.max.bytes", "65536", "offsets.topic.segment.bytes", SEGMENT_BYTES,
+            "transaction.state.log.segment.bytes", SEGMENT_BYTES, "metadata.log.segment.bytes", SEGMENT_BYTES,
+            "metadata.max.retention.bytes", RETENTION_BYTES, "metadata.max.idle.interval.ms", "0");
+
     /** Only who it is, where it listens and where its data is. All else has Kafka's defaults. */
     public Map<String, String> identity() {
         String voters = IntStream.rangeClosed(1, controllerPorts.size())

@@ -1,4 +1,5 @@
 package io.evenkeel.embedded.kafka;
+import org.apache.kafka.common.utils.Exit;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,18 +31,24 @@ public final class EmbeddedBroker implements AutoCloseable {
         this.bootstrapServers = bootstrapServers;
     }
 
-    /** Starts the only broker of a cluster, on free ports. Each of them requires this login, with SASL/PLAIN. */
-    public static EmbeddedBroker startAlone(Path folder, String user, String password) throws IOException {
+    /**
+     * Starts the only broker of a cluster, on free ports. Each port requires these credentials, with SASL/PLAIN. The
+     * ports and the credentials may differ at each start.
+     *
+     * @param more settings that replace those of {@link BrokerSettings}
+     */
+    public static EmbeddedBroker startAlone(Path folder, String user, String password, Map<String, String> more)
+            throws IOException {
         BrokerSettings settings;
         var loopback = InetAddress.getLoopbackAddress();
         try (var clients = new ServerSocket(0, 0, loopback); var controller = new ServerSocket(0, 0, loopback)) {
             settings = new BrokerSettings(1, clients.getLocalPort(), List.of(controller.getLocalPort()), List.of(),
                     folder);
         }
-        var bounded = new HashMap<>(settings.withLogin(user, password));
-        // It may run for months in a temporary folder. Each partition keeps 8 to 12 MiB.
-        bounded.putAll(Map.of("log.retention.bytes", "8388608", "log.segment.bytes", "4194304"));
-        return start(bounded);
+        var all = new HashMap<>(settings.withLogin(user, password));
+        all.putAll(BrokerSettings.BOUNDED);
+        all.putAll(more);
+        return start(all);
     }
 
     /**
@@ -68,6 +75,15 @@ public final class EmbeddedBroker implements AutoCloseable {
         } catch (Exception failed) {
             throw new KafkaException("failed to start the Kafka broker in " + folder + ": " + failed, failed);
         }
+    }
+
+    /**
+     * Sets what happens when a broker of this process gives up, as it does after an I/O error. By default, Kafka halts
+     * the JVM without a message of ours. The handler must halt it too.
+     */
+    public static void onFatalError(Runnable handler) {
+        Exit.setHaltProcedure((_, _) -> handler.run());
+        Exit.setExitProcedure((_, _) -> handler.run());
     }
 
     /** The address of its first listener. */

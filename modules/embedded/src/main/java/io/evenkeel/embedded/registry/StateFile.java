@@ -1,4 +1,5 @@
 package io.evenkeel.embedded.registry;
+import org.apache.kafka.common.utils.Utils;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.embedded.registry.RegistryState.Version;
@@ -6,7 +7,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,11 +39,12 @@ record StateFile(Path path) {
         }
     }
 
-    /** Writes a temporary file and renames it, so that a crash leaves the old file or the new one. */
+    /** Returns when the state is on disk. A crash or a power loss leaves the old file or the new one. */
     void write(RegistryState state) throws IOException {
         var beside = path.resolveSibling(path.getFileName() + ".new");
         JSON.writeValue(beside.toFile(),
                 new Content(state.schemas, state.subjects, state.globalLevel, state.levels, state.lastVersions));
-        Files.move(beside, path, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        Utils.flushFileIfExists(beside);
+        Utils.atomicMoveWithFallback(beside, path, true);
     }
 }

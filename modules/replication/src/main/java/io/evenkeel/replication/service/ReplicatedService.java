@@ -1,4 +1,6 @@
 package io.evenkeel.replication.service;
+import io.evenkeel.replication.rules.StoredDirection;
+import io.evenkeel.replication.cluster.CatalogReader;
 
 import static java.util.Objects.requireNonNull;
 
@@ -82,6 +84,17 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, C
         } catch (ClusterException failed) {
             return new CallResult.TryLater(failed.getMessage());
         }
+    }
+
+    /** Reads both clusters, for the direction from this one to the other one. It changes nothing. */
+    public StoredDirection readDirection(ClusterId active) throws ClusterException {
+        boolean hadWriter = false;
+        for (var cluster : clusters.values()) {
+            hadWriter |= new StateStore(cluster.client()).readOwners().patterns().containsKey(id().value());
+        }
+        return new StoredDirection(
+                new CatalogReader(from(active, InstantSource.system()), selection(), Set.of()).read(),
+                new StateStore(cluster(active).client()).readRegistry(), hadWriter);
     }
 
     /** Removes the saved writes of one index from both clusters. */

@@ -32,19 +32,18 @@ public final class AgentProcess {
     private AgentProcess() {}
 
     /**
-     * Runs until the process is asked to end.
+     * Runs until the signal is raised.
      *
      * @param healthEndpoint null if this machine has no node
      */
-    public static void run(EvenkeelConfig config, Vantage own, @Nullable HealthEndpointSettings healthEndpoint)
-            throws InterruptedException {
+    public static void run(EvenkeelConfig config, Vantage own, @Nullable HealthEndpointSettings healthEndpoint,
+            ShutdownSignal signal) throws InterruptedException {
         var topics = new Topics(config.kafka().topicPrefix());
         var kafka = new KafkaSettings(config.kafka().clientSettings());
         var used = List.of(topics.targets(), topics.probeResults(), topics.dataComparisons(), topics.clusterFacts());
         Codecs.load();
         var readiness = new Readiness();
-        try (var signal = new ShutdownSignal();
-                var serdes = new EventSerdes(config.registry().settings(), config.signingKeys().ofVantage(own.name()));
+        try (var serdes = new EventSerdes(config.registry().settings(), config.signingKeys().ofVantage(own.name()));
                 var groups = Groups.of(config);
                 var agent =
                         new ProbeAgent(AgentSetup.agent(config, own, healthEndpoint), kafka, serdes, topics, groups);

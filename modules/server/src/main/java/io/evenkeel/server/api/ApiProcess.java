@@ -39,13 +39,15 @@ public final class ApiProcess {
     private ApiProcess() {}
 
     /**
-     * Runs until the process is asked to end.
+     * Runs until the signal is raised.
      *
+     * @param api replaces that section of the configuration
      * @param file of the configuration, for errors
      * @throws ConfigException if there is no usable token
      */
-    public static void run(EvenkeelConfig config, Path file) throws InterruptedException {
-        var tokens = tokens(config.api(), file);
+    public static void run(EvenkeelConfig config, Api api, Path file, ShutdownSignal signal)
+            throws InterruptedException {
+        var tokens = tokens(api, file);
         var topics = new Topics(config.kafka().topicPrefix());
         var kafka = new KafkaSettings(config.kafka().clientSettings());
 
@@ -53,12 +55,10 @@ public final class ApiProcess {
         var readiness = new Readiness();
         // It serves at once, and each answer says what is unknown.
         readiness.started();
-        try (var signal = new ShutdownSignal();
-                var session = AdminSessions.open(config, READ_TIMEOUT);
+        try (var session = AdminSessions.open(config, READ_TIMEOUT);
                 var _ = new AccessWatch(kafka, Rights.of(Role.SERVE, topics), names(topics, ResourceType.TOPIC),
                         names(topics, ResourceType.GROUP), readiness).start();
-                var _ = ApiServer.start(config.api().settings(), tokens,
-                        ports(config, session, readiness::reasons, Map::of))) {
+                var _ = ApiServer.start(api.settings(), tokens, ports(config, session, readiness::reasons, Map::of))) {
             while (!signal.await(FOLLOW_INTERVAL)) {
                 follow(session.fleet());
             }

@@ -22,12 +22,17 @@ public final class ConfigFile {
     private ConfigFile() {}
 
     /**
-     * Reads and checks the file.
+     * Reads and checks the file. For a standalone configuration, it also finds the process that is running.
      *
      * @throws ConfigException with all errors, each with file, line, column and key
      */
     public static EvenkeelConfig read(Path file) {
-        return read(file, ConfigFile::variable);
+        var config = read(file, ConfigFile::variable);
+        return config.standalone()
+                .map(Standalone::accessFile)
+                .flatMap(LocalAccess::read)
+                .map(config::with)
+                .orElse(config);
     }
 
     /**

@@ -64,51 +64,74 @@ final class ConfigReader {
     }
 
     EvenkeelConfig read(Section root) {
+        var standalone = Standalone.read(root);
         var kafkaSection = root.section("kafka");
-        var kafka = kafka(kafkaSection);
-        var registry = registry(root.section("schemaRegistry"), kafka.stateFolder());
-        var vantageSections = root.sections("vantages");
-        var signingKeys = SigningKeys.read(kafkaSection, vantageSections);
-        var vantages = vantageSections.stream().map(ConfigReader::vantage).toList();
-        if (vantages.isEmpty()) {
-            root.complain("vantages", "must list at least one vantage with name and zone");
-        }
+        var kafka = standalone.map(Standalone::kafka).orElseGet(() -> kafka(kafkaSection));
+        var registry = standalone.map(Standalone::registry)
+                .orElseGet(() -> registry(root.section("schemaRegistry"), kafka.stateFolder()));
+        var signingKeys = SigningKeys.read(kafkaSection, root.sections("vantages"));
+        var vantages = standalone.map(own -> List.of(own.vantage())).orElseGet(() -> vantages(root));
+        var users = new DefaultUsers(root.optionalDirectory("passwordDirectory"));
         var decisionSection = root.section("decision");
         var replaceAfter = decisionSection.duration("replaceAfter", DecisionPolicy.REPLACE_AFTER, Duration.ZERO, DAY);
         var failovers = new FailoverReader(decisionSection);
         var clusterSections = root.sections("clusters");
-        var clusters = clusterSections.stream().map(ConfigReader::cluster).toList();
+        var clusters = clusters(root, users);
+        var discoveryInterval = root.duration("discoveryInterval", Duration.ofSeconds(10), SECOND, HOUR);
+        String pipelineRegion = standalone.isPresent()
+                ? regionOfHost(root, standalone.get(), clusters)
+                : DnsReader.region(kafkaSection, null);
+        var services = new ArrayList<Service>();
+        var indices = new IndicesReader(new Topics(kafka.topicPrefix()), standalone.isPresent());
+        for (var section : root.sections("services")) {
+            services.add(service(section, clusters, pipelineRegion, indices));
+            failovers.read(services.getLast().id(), section);
+        }
+        var health = health(clusterSections, clusters, services, replaceAfter, failovers);
+        var writes = WritesReader.read(root.section("writer"), indices.finish(services), indices.keepDeleted(),
+                clusters, users);
+        var decision = decision(decisionSection, replaceAfter, services, writes, failovers, standalone.isPresent());
+        var actions = actions(root.section("actions"));
+        var alertsReader = new AlertsReader(decision.services(), kafka.topicPrefix());
+        var alerts = root.has("alerts") ? alertsReader.read(root.section("alerts")) : alertsReader.none();
+        var agent = agent(root.section("agent"), standalone.isPresent());
+        var metrics = metrics(root.section("metrics"), METRICS_PORT);
+        var api = new ApiReader().read(root.section("api"));
+        var drills = Drills.read(root.section("drills"), clusters, services, users);
+        root.checkKeys();
+        complaints.throwIfAny();
+        var policies =
+                PolicyJson.revised(new PolicySet(HealthPolicy.defaults(PolicySet.NO_REVISION), health, decision));
+        return new EvenkeelConfig(kafka, registry, vantages, clusters, discoveryInterval, services, policies, actions,
+                alerts, agent, metrics, api, writes, drills, signingKeys, standalone);
+    }
+
+    private static List<Vantage> vantages(Section root) {
+        var vantages = root.sections("vantages").stream().map(ConfigReader::vantage).toList();
+        if (vantages.isEmpty()) {
+            root.complain("vantages", "must list at least one vantage with name and zone");
+        }
+        return vantages;
+    }
+
+    private static List<Cluster> clusters(Section root, DefaultUsers users) {
+        var clusters = root.sections("clusters").stream().map(section -> cluster(section, users)).toList();
         if (clusters.isEmpty()) {
             root.complain("clusters", "must list at least one cluster");
         }
         if (clusters.stream().map(Cluster::id).distinct().count() != clusters.size()) {
             root.complain("clusters", "must have different ids");
         }
-        var discoveryInterval = root.duration("discoveryInterval", Duration.ofSeconds(10), SECOND, HOUR);
-        String pipelineRegion = DnsReader.region(kafkaSection, null);
-        var services = new ArrayList<Service>();
-        var indices = new IndicesReader(new Topics(kafka.topicPrefix()));
-        for (var section : root.sections("services")) {
-            services.add(service(section, clusters, pipelineRegion, indices));
-            failovers.read(services.getLast().id(), section);
+        return clusters;
+    }
+
+    /** Without it, the gate witness could not know that the host sees a cluster from another Region. */
+    private static @Nullable String regionOfHost(Section root, Standalone standalone, List<Cluster> clusters) {
+        if (standalone.region() == null && clusters.stream().anyMatch(cluster -> cluster.aws().region() != null)) {
+            root.section("standalone")
+                    .complain("zone", "must name the Availability Zone of this host, because a cluster has aws.region");
         }
-        var health = health(clusterSections, clusters, services, replaceAfter, failovers);
-        var writes =
-                WritesReader.read(root.section("writer"), indices.finish(services), indices.keepDeleted(), clusters);
-        var decision = decision(decisionSection, replaceAfter, services, writes, failovers);
-        var actions = actions(root.section("actions"));
-        var alertsReader = new AlertsReader(decision.services(), kafka.topicPrefix());
-        var alerts = root.has("alerts") ? alertsReader.read(root.section("alerts")) : alertsReader.none();
-        var agent = agent(root.section("agent"));
-        var metrics = metrics(root.section("metrics"), METRICS_PORT);
-        var api = new ApiReader().read(root.section("api"));
-        var drills = Drills.read(root.section("drills"), clusters, services);
-        root.checkKeys();
-        complaints.throwIfAny();
-        var policies =
-                PolicyJson.revised(new PolicySet(HealthPolicy.defaults(PolicySet.NO_REVISION), health, decision));
-        return new EvenkeelConfig(kafka, registry, vantages, clusters, discoveryInterval, services, policies, actions,
-                alerts, agent, metrics, api, writes, drills, signingKeys);
+        return standalone.region();
     }
 
     private static Kafka kafka(Section section) {
@@ -211,7 +234,7 @@ final class ConfigReader {
         return new OwnSettings(entries);
     }
 
-    private static Cluster cluster(Section section) {
+    private static Cluster cluster(Section section, DefaultUsers users) {
         var id = checked(section, "id", section.text("id"), ClusterId::new, new ClusterId("missing"));
         var pace = pace(section.section("probe"));
         var seeds = urls(section, "seeds");
@@ -219,7 +242,8 @@ final class ConfigReader {
         boolean endpointOnly = seeds.isEmpty() && nodes.isEmpty();
         var cluster = new Cluster(id, section.textOrNull("clusterName"), seeds, nodes, groups(section),
                 aws(section.section("aws")), section.text("canaryIndex", Mark.CANARY_INDEX), pace,
-                ClusterLogin.read(section, endpointOnly), ClusterLogin.read(section.section("admin"), endpointOnly),
+                users.read(section, endpointOnly, id, "agent"),
+                users.read(section.section("admin"), endpointOnly, id, "admin"),
                 section.optionalText("caCertificate").map(Path::of), clientCertificate(section),
                 section.optionalUrl("endpoint"), indexSettings(section));
         if (cluster.urls().isEmpty()) {
@@ -349,7 +373,7 @@ final class ConfigReader {
     }
 
     private static DecisionPolicy decision(Section section, Duration replaceAfter, List<Service> services,
-            Writes writes, FailoverReader failovers) {
+            Writes writes, FailoverReader failovers, boolean isStandalone) {
         return new DecisionPolicy(PolicySet.NO_REVISION, section.flag("armed", false), replaceAfter,
                 section.duration("standbyHealthyFor", Duration.ofSeconds(60), Duration.ZERO, DAY),
                 section.duration("failOverCoolDown", Duration.ofMinutes(30), Duration.ZERO, Duration.ofDays(7)),
@@ -360,7 +384,7 @@ final class ConfigReader {
                         .map(service -> service.policy().with(writes.queuesOf(service.id())))
                         .map(failovers::applyTo)
                         .toList(),
-                new SafetyReader(section).read());
+                new SafetyReader(section).read(isStandalone));
     }
 
     private static Actions actions(Section section) {
@@ -379,9 +403,10 @@ final class ConfigReader {
         return new ActionTimes(lease, call, usual.stopWithin());
     }
 
-    private static Agent agent(Section section) {
+    /** A standalone process rarely shares its host with a node, so it serves no {@code /health} unless asked. */
+    private static Agent agent(Section section, boolean isStandalone) {
         var health = section.section("health");
-        return new Agent(health.flag("enabled", true), health.text("host", HealthEndpointSettings.HOST),
+        return new Agent(health.flag("enabled", !isStandalone), health.text("host", HealthEndpointSettings.HOST),
                 health.integer("port", HealthEndpointSettings.PORT, 0, 65_535), health.optionalUrl("localNode"),
                 references(section), metrics(section.section("metrics"), AGENT_METRICS_PORT));
     }

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 public record Drills(Set<ClusterId> clusters, SortedMap<String, Fault> faults, Optional<ClusterLogin> login,
         Duration staleDnsWindow, Optional<URI> simulatedAws) {
 
-    static Drills read(Section section, List<Cluster> known, List<Service> services) {
+    static Drills read(Section section, List<Cluster> known, List<Service> services, DefaultUsers users) {
         var names = section.texts("clusters");
         var clusters = known.stream()
                 .map(Cluster::id)
@@ -44,7 +44,7 @@ public record Drills(Set<ClusterId> clusters, SortedMap<String, Fault> faults, O
                 section.section("faults").complain(name, "is built in. Choose another name");
             }
         });
-        var login = ClusterLogin.readWithSecret(section);
+        var login = ClusterLogin.readWithSecret(section).or(users::findForDrills);
         for (var service : services) {
             if (login.isPresent() && clusters.stream().anyMatch(service::uses)) {
                 ConfigReader.requireOneScheme(section, "clusters", clientUrls(service, known));

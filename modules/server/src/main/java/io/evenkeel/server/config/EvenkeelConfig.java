@@ -34,10 +34,26 @@ import org.jspecify.annotations.Nullable;
  * The configuration file. docs/reference/configuration.md describes its keys.
  *
  * @param policies the numbers of the rules, which are published to the topic {@code policies}
+ * @param standalone empty for a distributed installation, which has its own Kafka
  */
 public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vantages, List<Cluster> clusters,
         Duration discoveryInterval, List<Service> services, PolicySet policies, Actions actions, Alerts alerts,
-        Agent agent, Metrics metrics, Api api, Writes writes, Drills drills, SigningKeys signingKeys) {
+        Agent agent, Metrics metrics, Api api, Writes writes, Drills drills, SigningKeys signingKeys,
+        Optional<Standalone> standalone) {
+
+    /** The same standalone configuration, with the embedded broker and registry that are running now. */
+    public EvenkeelConfig with(LocalAccess access) {
+        var own = standalone.map(found -> new Standalone(found.directory(), found.zone(), access)).orElseThrow();
+        return new EvenkeelConfig(own.kafka(), own.registry(), vantages, clusters, discoveryInterval, services,
+                policies, actions, alerts, agent, metrics, api, writes, drills, signingKeys, Optional.of(own));
+    }
+
+    /** @throws IllegalStateException if this is a standalone configuration whose process cannot be reached */
+    public void requireKafka() {
+        standalone.flatMap(Standalone::findObstacle).ifPresent(obstacle -> {
+            throw new IllegalStateException(obstacle);
+        });
+    }
 
     /**
      * Which records of agents count. Reads all signing keys.

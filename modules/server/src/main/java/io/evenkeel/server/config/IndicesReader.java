@@ -30,6 +30,7 @@ final class IndicesReader {
     private static final Duration MAX_RETENTION = Duration.ofDays(28);
 
     private final Topics topics;
+    private final boolean isStandalone;
     private final Map<Section, QueuedIndex> queues = new LinkedHashMap<>();
     private final Map<Section, Replicated> replicated = new LinkedHashMap<>();
     private final Set<String> copies = new HashSet<>();
@@ -37,8 +38,9 @@ final class IndicesReader {
 
     private record Replicated(DirectIndex index, ServiceId service, List<ClusterId> clusters) {}
 
-    IndicesReader(Topics topics) {
+    IndicesReader(Topics topics, boolean isStandalone) {
         this.topics = topics;
+        this.isStandalone = isStandalone;
     }
 
     /**
@@ -160,6 +162,12 @@ final class IndicesReader {
     }
 
     private QueuedIndex queuedIndex(Section entry, ServiceId service, ClusterId primary, ClusterId standby) {
+        if (isStandalone) {
+            entry.complain("filledBy",
+                    "must not be queue without your own Kafka. Applications cannot reach the embedded"
+                            + " broker, and its one disk would have the only copy of their writes. Use filledBy: replication,"
+                            + " or add kafka, schemaRegistry and vantages");
+        }
         String name = entry.text("name");
         if (!QueuedIndex.NAME.matcher(name).matches()) {
             entry.complain("name",

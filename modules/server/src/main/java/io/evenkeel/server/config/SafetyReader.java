@@ -23,11 +23,16 @@ final class SafetyReader {
         this.section = decision;
     }
 
-    SafetyPolicy read() {
+    /**
+     * @param hasOneObserver one observer cannot distinguish a dead cluster from its own broken network, so all actions
+     *     then need an approval by default
+     */
+    SafetyPolicy read(boolean hasOneObserver) {
+        var approval = hasOneObserver && !section.has("approval") ? EnumSet.allOf(Action.class) : approval();
         return new SafetyPolicy(limits(section.section("limits")), storm(section.section("storm")),
                 brake(section.section("brake")), facts(section.section("facts")),
                 section.duration("replaceCoolDown", usual.replaceCoolDown(), Duration.ZERO, Duration.ofDays(7)),
-                usual.approval()).withApproval(approval());
+                usual.approval()).withApproval(approval);
     }
 
     private SafetyPolicy.Limits limits(Section limits) {

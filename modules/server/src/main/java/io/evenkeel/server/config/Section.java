@@ -1,4 +1,5 @@
 package io.evenkeel.server.config;
+import java.nio.file.Path;
 
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.events.url.HttpUrl;
@@ -165,6 +166,12 @@ final class Section {
     String choice(String key, String defaultValue, String... allowed) {
         return parsed(key, defaultValue, "must be one of " + String.join(", ", allowed),
                 text -> Arrays.asList(allowed).contains(text) ? Optional.of(text) : Optional.empty());
+    }
+
+    /** Processes and commands have different working directories, so the path must be absolute. */
+    Optional<Path> optionalDirectory(String key) {
+        return parsed(key, Optional.empty(), "must be an absolute path",
+                text -> text.matches("/[^\\x00]*") ? Optional.of(Optional.of(Path.of(text))) : Optional.empty());
     }
 
     Optional<URI> optionalUrl(String key) {

@@ -19,10 +19,10 @@ final class WritesReader {
     private WritesReader() {}
 
     static Writes read(Section section, List<QueuedIndex> indices, Map<ServiceId, Map<String, Duration>> keepDeleted,
-            List<Cluster> clusters) {
+            List<Cluster> clusters, DefaultUsers users) {
         var targets = new HashMap<ClusterId, Writes.Target>();
         clusters.forEach(cluster -> targets.put(cluster.id(),
-                target(section.section("clusters").section(cluster.id().value()), cluster)));
+                target(section.section("clusters").section(cluster.id().value()), cluster, users)));
         int batchSize = section.integer("batchSize", ClusterAccess.DEFAULT_BATCH_SIZE, 1, ClusterAccess.MAX_BATCH_SIZE);
         var pace = new Pace(section.integer("parallel", Pace.DEFAULT.parallel(), 1, Pace.MAX_PARALLEL),
                 section.duration("pollInterval", Pace.DEFAULT.pollInterval(), Pace.SHORTEST_POLL, Pace.LONGEST_POLL));
@@ -30,7 +30,7 @@ final class WritesReader {
                 ConfigReader.metrics(section.section("metrics"), METRICS_PORT));
     }
 
-    private static Writes.Target target(Section section, Cluster cluster) {
+    private static Writes.Target target(Section section, Cluster cluster, DefaultUsers users) {
         var urls = ConfigReader.urls(section, "urls");
         if (urls.stream().map(url -> url.getPath().replaceFirst("/+$", "")).distinct().count() > 1) {
             section.complain("urls", "must all have the same path, was " + urls);
@@ -39,9 +39,9 @@ final class WritesReader {
         if (urls.isEmpty()) {
             urls = cluster.urls();
         }
-        var login = ClusterLogin.read(section, urls.size() == 1);
-        return new Writes.Target(urls, login,
-                section.has("manage") ? ClusterLogin.read(section.section("manage"), urls.size() == 1) : login,
+        var login = users.read(section, urls.size() == 1, cluster.id(), "writer");
+        var manage = users.read(section.section("manage"), urls.size() == 1, cluster.id(), "manage");
+        return new Writes.Target(urls, login, section.has("manage") || users.directory().isPresent() ? manage : login,
                 cluster.caCertificate(), cluster.clientCertificate(),
                 section.has("compress") ? section.flag("compress", true) : null);
     }

@@ -1,4 +1,5 @@
 package io.evenkeel.server.doctor;
+import io.evenkeel.server.config.Standalone;
 
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaFailures;
@@ -49,11 +50,18 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
         var outside = new ClusterChecks(config, timeout.multipliedBy(4).dividedBy(9));
         var groups = new LinkedHashMap<String, Callable<List<Finding>>>();
         groups.put("configuration", () -> Finding.of(SecretCheck.ofApi(config.api())));
-        groups.put("authentication", () -> List.of(KafkaAuthentication.check(config)));
-        groups.put("signatures", platform::signatures);
-        groups.put(KAFKA, platform::brokers);
-        groups.put("schema registry", platform::registry);
-        if (!isBeforeStart) {
+        boolean hasKafka = config.standalone().flatMap(Standalone::findObstacle).isEmpty();
+        config.standalone()
+                .ifPresentOrElse(
+                        own -> groups.put("standalone", () -> new StandaloneChecks(config, own).check(isBeforeStart)),
+                        () -> {
+                            groups.put("authentication", () -> List.of(KafkaAuthentication.check(config)));
+                            groups.put("signatures", platform::signatures);
+                            groups.put(KAFKA, platform::brokers);
+                            groups.put("schema registry", platform::registry);
+                        });
+        boolean checksProcesses = !isBeforeStart && hasKafka;
+        if (checksProcesses) {
             groups.put("pipeline", () -> pipeline.pipeline(InstantSource.system()));
             groups.put("vantages", pipeline::vantages);
             groups.put("failovers", pipeline::failovers);
@@ -66,7 +74,7 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
         if (!config.services().isEmpty()) {
             var coverage = new CoverageChecks(config);
             groups.put("protection", coverage::gaps);
-            groups.put("indices", isBeforeStart ? coverage::beforeStart : () -> coverage.whileRunning(kafka));
+            groups.put("indices", checksProcesses ? () -> coverage.whileRunning(kafka) : coverage::beforeStart);
         }
         if (!WriterSetup.replicated(config).isEmpty()) {
             groups.put("replication", new ReplicationChecks(config)::apis);

@@ -48,10 +48,11 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
             // Each process has one stream thread, and so one member.
             var members = members(admin, topics.prefix() + "health");
             var hosts = members.stream().map(member -> member.host().replaceFirst("^/", "")).distinct().toList();
-            findings.add(Finding.failed("no 'evenkeel run' is running", START).when(members.isEmpty()));
-            findings.add(Finding.warning(
-                    "only one 'evenkeel run' is running, on " + String.join("", hosts) + ": if it dies, nothing acts",
-                    "on another host: " + START).when(members.size() == 1));
+            findings.add(Finding.failed("no 'evenkeel run' is running", orRestart(START)).when(members.isEmpty()));
+            findings.add(Finding
+                    .warning("only one 'evenkeel run' is running, on " + String.join("", hosts)
+                            + ": if it dies, nothing acts", "on another host: " + START)
+                    .when(members.size() == 1 && config.standalone().isEmpty()));
             var ahead = ahead(session.fleet(), clock);
             findings.add(Finding
                     .warning("the clocks of this machine and of Kafka differ by " + ahead.abs().toSeconds() + " s",
@@ -70,10 +71,17 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
                             .add(Finding.failed(obstacle, CommandLine.of(new Remedy.ListAlerts()))));
             findings.add(Finding
                     .failed("no 'evenkeel run' has written to Kafka for " + NEXT_TICK_WITHIN.toSeconds()
-                            + " s: it is dead or frozen", START)
+                            + " s: it is dead or frozen", orRestart(START))
                     .when(!members.isEmpty() && !ticksAfter(firstTick, session.fleet())));
         }
         return findings;
+    }
+
+    /** The parts of a standalone process cannot be started separately. */
+    private String orRestart(String fix) {
+        return config.standalone().isEmpty()
+                ? fix
+                : "wait a minute if it has just started. Otherwise: sudo systemctl restart evenkeel-standalone";
     }
 
     /** Kafka lists a killed process as a member until its session expires. Only a new record shows that one lives. */
@@ -122,6 +130,9 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
     /** Lists every reason, so that one repair does not only uncover the next. A dry run is a choice. */
     private static List<Finding> failover(FailoverCheck check) {
         String service = check.service().id().value();
+        if (check.needsOnlyApproval()) {
+            return List.of(Finding.ok(service + " fails over after your approval"));
+        }
         String no = service + " could not fail over now: ";
         String fix = CommandLine.of(new Remedy.CheckFailover(new ServiceId(service)));
         var gates = check.decision()
@@ -216,8 +227,9 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
         try (var admin = kafka.openAdmin()) {
             for (var vantage : config.vantages()) {
                 boolean silent = members(admin, topics.agentGroup(vantage.name())).isEmpty();
-                findings.add(Finding.failed("no agent of vantage " + vantage.name() + " is running",
-                        "in zone " + vantage.zone() + ": evenkeel agent --config FILE --vantage " + vantage.name())
+                findings.add(Finding
+                        .failed("no agent of vantage " + vantage.name() + " is running", orRestart("in zone "
+                                + vantage.zone() + ": evenkeel agent --config FILE --vantage " + vantage.name()))
                         .when(silent));
             }
         }
@@ -225,7 +237,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
         findings.add(Finding
                 .warning("the vantages are in " + Plural.of(zones, "zone") + ": one broken zone can mislead them",
                         "use three vantages in three zones")
-                .when(zones < 3));
+                .when(zones < 3 && config.standalone().isEmpty()));
         return findings;
     }
 

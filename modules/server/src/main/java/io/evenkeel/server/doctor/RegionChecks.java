@@ -19,8 +19,9 @@ record RegionChecks(EvenkeelConfig config) {
     private Finding service(Service service) {
         var placement = service.placement();
         if (placement.pipeline() == null) {
-            return Finding
-                    .skipped(service.id() + ": set kafka.region, and aws.region of each cluster in another Region");
+            return Finding.skipped(
+                    service.id() + ": set " + (config.standalone().isPresent() ? "standalone.zone" : "kafka.region")
+                            + ", and aws.region of each cluster in another Region");
         }
         var loss = RegionLoss.ofActive(service, service.primary(), config.vantages());
         var verdict = loss.verdict();

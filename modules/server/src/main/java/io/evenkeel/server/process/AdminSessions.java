@@ -27,6 +27,7 @@ public final class AdminSessions {
 
     /** @param kafka is used instead of the settings in the configuration */
     public static AdminSession open(EvenkeelConfig config, KafkaSettings kafka, Duration timeout) {
+        config.requireKafka();
         return new AdminSession(fleet(config), kafka, config.registry().settings(), config.policies(),
                 () -> admission(config), timeout);
     }

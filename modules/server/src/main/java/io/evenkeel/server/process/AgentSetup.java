@@ -24,6 +24,16 @@ public final class AgentSetup {
                 read.agent().references());
     }
 
+    /** The health endpoint as the file alone describes it; null if it is turned off. */
+    public static @Nullable HealthEndpointSettings healthEndpoint(EvenkeelConfig read) {
+        var agent = read.agent();
+        return agent.servesHealth()
+                ? new HealthEndpointSettings(agent.healthHost(), agent.healthPort(),
+                        agent.localNode().map(URI::toString).orElse(HealthEndpointSettings.NODE_URL),
+                        HealthEndpointSettings.DEADLINE, accessToLocalNode(agent.localNode(), read))
+                : null;
+    }
+
     public static List<ClusterSettings> clusters(EvenkeelConfig read) {
         return read.clusters().stream().map(cluster -> cluster(cluster, read)).toList();
     }

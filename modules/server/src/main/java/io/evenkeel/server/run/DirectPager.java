@@ -1,4 +1,8 @@
 package io.evenkeel.server.run;
+import java.util.concurrent.locks.LockSupport;
+import io.evenkeel.elasticsearch.Deadline;
+import java.time.Duration;
+import io.evenkeel.server.config.EvenkeelConfig;
 
 import io.evenkeel.channels.Channel;
 import io.evenkeel.core.alert.ProblemReported;
@@ -17,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends pages to all channels from this process, without ALERT and without Kafka. */
-final class DirectPager {
+public final class DirectPager {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectPager.class);
 
@@ -42,6 +46,16 @@ final class DirectPager {
             }
         });
         return new DirectPager(channels, alerts.policy(), topicPrefix);
+    }
+
+    /** Sends one page, and retries it for a minute, because no later process will. */
+    public static void sendBeforeExit(EvenkeelConfig config, ProblemReported problem) {
+        var pager = of(config.alerts(), config.kafka().topicPrefix());
+        pager.add(problem, Instant.now());
+        var deadline = Deadline.after(Duration.ofMinutes(1));
+        for (pager.flush(); !pager.pending.isEmpty() && !deadline.hasPassed(); pager.flush()) {
+            LockSupport.parkNanos(Duration.ofSeconds(5).toNanos());
+        }
     }
 
     /** Queues the page or its end. It replaces what is still pending about the same problem. */

@@ -107,12 +107,30 @@ public final class Pipeline implements AutoCloseable {
         serdes = started(new EventSerdes(config.registry().settings(), config.signingKeys().ofRun()));
     }
 
+    /**
+     * Runs a pipeline until the signal is raised, and starts a new one whenever its topics or schemas were replaced.
+     *
+     * @return 1 after a failure, otherwise 0
+     */
+    public static int run(EvenkeelConfig config, Path file, ShutdownSignal signal) throws InterruptedException {
+        while (true) {
+            try (var pipeline = new Pipeline(config, file, signal)) {
+                pipeline.start();
+                while (!pipeline.mustRestart()) {
+                    if (signal.await(Duration.ofSeconds(1))) {
+                        return pipeline.exitCode();
+                    }
+                }
+            }
+        }
+    }
+
     private <T extends AutoCloseable> T started(T part) {
         started.push(part);
         return part;
     }
 
-    public void start() throws InterruptedException {
+    private void start() throws InterruptedException {
         var timeout = config.actions().times().callTimeout();
         var aws = ActionSetup.openAws(timeout);
         serveMetrics();
@@ -331,7 +349,7 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /** Whether topics or schema ids have changed under its clients. A new pipeline then restores what was lost. */
-    public boolean mustRestart() {
+    private boolean mustRestart() {
         var watching = watchdog;
         return serdes.registry().wasRebuilt() || (watching != null && watching.isOutdated());
     }

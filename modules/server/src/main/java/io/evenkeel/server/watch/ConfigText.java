@@ -2,7 +2,6 @@ package io.evenkeel.server.watch;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.evenkeel.server.watch.NamedCluster.Login;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,11 +11,6 @@ import java.util.stream.Collectors;
 /** Writes configurations. They name where each secret is, and contain none. */
 public final class ConfigText {
 
-    /** The login to the broker and the registry of {@code watch}. */
-    static final String USER = "watch";
-    /** Stands for its password, and is never set in the real environment. */
-    static final String PASSWORD_VARIABLE = "EVENKEEL_WATCH_PASSWORD";
-
     /** A pattern that matches no index is no error. So the nodes are still asked, and the cluster is not DEGRADED. */
     private static final String NO_INDEX = NamedCluster.CANARY + "*";
     private static final List<String> EXAMPLE_ZONES = List.of("us-east-1a", "us-east-1b", "us-east-1c");
@@ -24,16 +18,11 @@ public final class ConfigText {
     private ConfigText() {}
 
     static String forOneRequest(NamedCluster cluster) {
-        return """
-                kafka: {bootstrapServers: "127.0.0.1:1"}
-                schemaRegistry: {url: "http://127.0.0.1:1"}
-                vantages: [{name: this-machine, zone: this-machine}]
-                clusters:
-                """ + cluster(cluster, false);
+        return "clusters:\n" + cluster(cluster, false);
     }
 
-    /** With one vantage and short times, because a person waits. */
-    static String forWatch(List<NamedCluster> clusters, String kafka, URI registry, Path folder) {
+    /** A standalone configuration with short times, because a person waits. */
+    static String forWatch(List<NamedCluster> clusters, Path folder) {
         String items = clusters.stream()
                 .map(cluster -> cluster(cluster, false) + """
                         canaryIndex: %s
@@ -42,25 +31,11 @@ public final class ConfigText {
                         """.formatted(quoted(Objects.requireNonNullElse(cluster.index(), NO_INDEX))).indent(4))
                 .collect(Collectors.joining());
         return """
-                kafka:
-                  bootstrapServers: "%1$s"
-                  replicationFactor: 1
-                  stateFolder: %2$s
-                  properties:
-                    security.protocol: SASL_PLAINTEXT
-                    sasl.mechanism: PLAIN
-                    sasl.jaas.config: >-
-                      org.apache.kafka.common.security.plain.PlainLoginModule required
-                      username="%4$s" password="${%5$s}";
-                schemaRegistry:
-                  url: "%3$s"
-                  autoRegister: true
-                  properties: {basic.auth.credentials.source: USER_INFO, basic.auth.user.info: "%4$s:${%5$s}"}
-                vantages: [{name: this-machine, zone: this-machine}]
+                standalone: {directory: %s}
+                decision: {approval: []}
                 metrics: {enabled: false}
                 clusters:
-                %6$s%7$s""".formatted(kafka, quoted(folder.resolve("state")), registry, USER, PASSWORD_VARIABLE, items,
-                service(clusters));
+                %s%s""".formatted(quoted(folder), items, service(clusters));
     }
 
     /** @param findings in the order of the clusters */

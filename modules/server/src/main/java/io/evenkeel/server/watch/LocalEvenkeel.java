@@ -1,4 +1,6 @@
 package io.evenkeel.server.watch;
+import io.evenkeel.server.process.EmbeddedServers;
+import org.apache.kafka.common.utils.Utils;
 
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.FleetView;
@@ -13,8 +15,6 @@ import io.evenkeel.dashboard.api.ApiSettings;
 import io.evenkeel.dashboard.api.Permission;
 import io.evenkeel.dashboard.api.Token;
 import io.evenkeel.dashboard.api.Tokens;
-import io.evenkeel.embedded.kafka.EmbeddedBroker;
-import io.evenkeel.embedded.registry.SchemaRegistry;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.events.kafka.EventPublisher;
@@ -37,9 +37,7 @@ import io.evenkeel.server.run.Pipeline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -83,19 +81,14 @@ public final class LocalEvenkeel implements AutoCloseable {
     public void start(List<NamedCluster> clusters, Optional<NotifyUrl> notify,
             Function<String, Optional<String>> environment) throws IOException, InterruptedException {
         var folder = Files.createTempDirectory("evenkeel-watch-");
-        started.push(() -> delete(folder));
-        String password = UUID.randomUUID().toString();
-        var broker = started(EmbeddedBroker.startAlone(folder.resolve("kafka"), ConfigText.USER, password));
-        var registry =
-                started(new SchemaRegistry(folder.resolve("schemas.json"), null, ConfigText.USER + ":" + password));
-        registry.start();
-        String text = ConfigText.forWatch(clusters, broker.bootstrapServers(), registry.url(), folder)
-                + notify.map(NotifyUrl::section).orElse("");
+        started.push(() -> Utils.delete(folder.toFile()));
+        var servers = started(new EmbeddedServers(folder, Map.of()));
+        String text = ConfigText.forWatch(clusters, folder) + notify.map(NotifyUrl::section).orElse("");
         var file = Files.writeString(folder.resolve("evenkeel.yaml"), text);
-        var config = ConfigFile.parse(file.toString(), text,
-                name -> name.equals(ConfigText.PASSWORD_VARIABLE)
-                        ? Optional.of(password)
-                        : notify.flatMap(url -> url.variable(name)).or(() -> environment.apply(name)));
+        var config = ConfigFile
+                .parse(file.toString(), text,
+                        name -> notify.flatMap(url -> url.variable(name)).or(() -> environment.apply(name)))
+                .with(servers.access());
         var pipeline = started(new Pipeline(config, file, signal));
         pipeline.startWithoutActions();
         var kafka = new KafkaSettings(config.kafka().clientSettings());
@@ -196,14 +189,6 @@ public final class LocalEvenkeel implements AutoCloseable {
                 started.pop().close();
             } catch (Exception failed) {
                 LOG.atError().setCause(failed).log("failed to stop a part");
-            }
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
             }
         }
     }

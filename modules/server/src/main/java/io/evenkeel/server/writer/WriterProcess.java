@@ -30,8 +30,9 @@ public final class WriterProcess {
 
     private WriterProcess() {}
 
-    /** Runs until the process is asked to end. */
-    public static void run(EvenkeelConfig config, WriterSettings settings) throws InterruptedException {
+    /** Runs until the signal is raised. */
+    public static void run(EvenkeelConfig config, WriterSettings settings, ShutdownSignal signal)
+            throws InterruptedException {
         var topics = new ArrayList<>(config.writes().topics(settings.topics()));
         topics.addAll(List.of(settings.topics().deadLetters(), settings.topics().problems()));
         var replicated = WriterSetup.replicated(config);
@@ -46,8 +47,7 @@ public final class WriterProcess {
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         copies.forEach(status -> WriterMeters.register(registry, status));
         copies.forEach(status -> readiness.check(status.copy().id(), status::whyNotReady));
-        try (var signal = new ShutdownSignal();
-                var _ = serveMetrics(config, registry, readiness);
+        try (var _ = serveMetrics(config, registry, readiness);
                 var _ = watchAccess(settings, topics, groups, readiness)) {
             awaitTopics(settings, topics, (short) config.kafka().replicationFactor(), readiness);
 

@@ -1,0 +1,45 @@
+package io.evenkeel.cli.run;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import io.evenkeel.server.standalone.UnusableDirectoryException;
+import io.evenkeel.server.config.ConfigException;
+import java.util.concurrent.Callable;
+import io.evenkeel.cli.ConfigOption;
+import picocli.CommandLine.Spec;
+import java.io.IOException;
+import io.evenkeel.server.standalone.StandaloneProcess;
+import io.evenkeel.server.process.ShutdownSignal;
+import picocli.CommandLine.Command;
+
+@Command(name = "standalone", header = "Run all of Evenkeel in one process, without your own Kafka", description = """
+        Runs the pipeline, one agent, replication and the dashboard on an embedded Kafka. It reads a configuration \
+        without kafka, schemaRegistry and vantages, and keeps its data in standalone.directory, by default \
+        /var/lib/evenkeel/standalone. One host cannot distinguish a dead cluster from its own broken network, so \
+        failovers and replacements wait for your approval by default.""", exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {" 1:a part has failed, or another process uses the data directory",
+                " 2:wrong command line or configuration", "74:the data directory is damaged, or its disk is full"},
+        footer = """
+                evenkeel standalone --config evenkeel.yaml""")
+public final class StandaloneCommand implements Callable<Integer> {
+
+    @Mixin
+    private ConfigOption config = new ConfigOption();
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws InterruptedException, IOException {
+        var read = config.read();
+        if (read.standalone().isEmpty()) {
+            throw new ConfigException(List.of(config.file() + " names your own Kafka. Remove kafka, schemaRegistry and"
+                    + " vantages, or start 'evenkeel run' and the other processes separately"));
+        }
+        try (var signal = new ShutdownSignal()) {
+            return StandaloneProcess.run(read, config.file(), signal);
+        } catch (UnusableDirectoryException unusable) {
+            spec.commandLine().getErr().println(unusable.getMessage());
+            return UnusableDirectoryException.EXIT_CODE;
+        }
+    }
+}

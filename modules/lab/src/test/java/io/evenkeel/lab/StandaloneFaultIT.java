@@ -1,0 +1,299 @@
+package io.evenkeel.lab;
+import io.evenkeel.admin.status.Headline;
+import io.evenkeel.admin.status.OrderRow;
+import org.apache.kafka.common.utils.Utils;
+import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.evenkeel.events.json.Json;
+import java.util.Arrays;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import io.evenkeel.admin.status.ServiceRow;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
+import io.evenkeel.testkit.process.Firewall;
+import io.evenkeel.admin.status.AlertRow;
+import java.util.concurrent.Executors;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import java.util.UUID;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import java.io.IOException;
+import java.util.concurrent.ConcurrentHashMap;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.testkit.process.LabException;
+import io.evenkeel.core.health.event.ClusterState;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+import io.evenkeel.testkit.process.ChildProcess;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.nio.channels.FileChannel;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import static io.evenkeel.lab.StandaloneSite.patiently;
+import static io.evenkeel.lab.StandaloneSite.ids;
+
+/**
+ * Breaks {@code evenkeel standalone}, its data directory and its network. The tests share one site. Each leaves the
+ * service armed and on its primary, except for the last one. They need root or sudo, for nftables and for a small disk.
+ */
+@Tag("long")
+@Tag("standalone")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class StandaloneFaultIT {
+
+    private static final Pattern ORDERS = Pattern.compile(".*(orders|policies|action-outcomes|__cluster_metadata).*");
+    private static final long SEED = Long.getLong("seed", 1);
+
+    @AutoClose
+    private static StandaloneSite site;
+
+    private final Random random = new Random(SEED);
+
+    @BeforeAll
+    static void protect() throws IOException {
+        site = new StandaloneSite();
+        site.start();
+        site.awaitAlert(AlertName.RECORDS_LOST, _ -> true);
+        site.succeed("arm search failover --reason test");
+        site.awaitProtected("primary");
+        site.awaitStatus(status -> status.headline().verdict() == Headline.Verdict.OK);
+    }
+
+    @Test
+    @Order(1)
+    void aSecondProcessIsRefusedAndOnlyTheOwnerCanReadTheSecrets() throws IOException {
+        assertExits(site.launch(List.of()), 1, "another 'evenkeel standalone' is using the data directory");
+        Files.delete(site.directory.resolve("lock"));
+        assertExits(site.launch(List.of()), 1, "another 'evenkeel standalone' is using the data directory");
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(site.directory))).isEqualTo("rwx------");
+        assertThat(site.run("status").output()).contains("after your approval");
+        assertThat(site.run("can-failover").exitCode()).isZero();
+    }
+
+    private static void assertExits(ChildProcess process, int exitCode, String message) throws IOException {
+        assertThat(process.await(StandaloneSite.LIMIT)).isTrue();
+        assertThat(Files.readString(process.log())).contains(message);
+        assertThat(process.onExit().join()).isEqualTo(exitCode);
+    }
+
+    @Test
+    @Order(2)
+    void aCutNetworkPagesAndMovesNothingWithoutAnApproval() {
+        var cut = Firewall.drop(site.processes, site.primary.spec().host(), List.of(site.primary.url().getPort()));
+        var page = awaitRequestForApproval();
+        site.awaitPage("evenkeel approve " + page.incident());
+
+        await().during(Duration.ofSeconds(15))
+                .atMost(StandaloneSite.LIMIT)
+                .until(() -> site.routed().equals(site.primary));
+        Indices.call(site.standby.url(), "GET", "/evenkeel-readable-search/_count", "");
+        cut.kill9Group();
+
+        site.awaitStatus(status -> status.services().getFirst().state() == ClusterState.HEALTHY);
+        site.awaitProtected("primary");
+        assertThat(site.aws.journal().calls("UpdateHealthCheck")).isEmpty();
+    }
+
+    private static AlertRow awaitRequestForApproval() {
+        return site.awaitAlert(AlertName.CLUSTER_FAILED, alert -> alert.command().startsWith("evenkeel approve"));
+    }
+
+    /** Worse than a power loss, because the broker fsyncs most of these logs too. */
+    @Test
+    @Order(3)
+    void itContinuesWithItsOrdersAfterAllOtherLogsHaveLostTheirTails() throws IOException {
+        site.succeed("hold standby --reason survives");
+        var before = site.status().orders().stream().map(OrderRow::id).toList();
+        site.kill();
+        for (var log : listLogs(name -> !ORDERS.matcher(name).matches())) {
+            truncate(log, random.nextInt(400));
+        }
+
+        site.start();
+        Indices.call(site.primary.url(), "PUT", "/shop/_doc/after-truncation", "{}");
+
+        assertThat(site.awaitStatus(_ -> true).orders()).extracting(OrderRow::id).hasSize(2).isEqualTo(before);
+        site.succeed("release standby");
+        site.awaitProtected("primary");
+        patiently().until(() -> ids(site.standby).contains("after-truncation"));
+        assertThat(site.routed()).isEqualTo(site.primary);
+    }
+
+    /** The newest segment of each partition. */
+    private static List<Path> listLogs(Predicate<String> partition) throws IOException {
+        try (var files = Files.walk(site.directory.resolve("kafka"))) {
+            return List.copyOf(files.filter(file -> file.toString().endsWith(".log"))
+                    .filter(file -> partition.test(file.getParent().getFileName().toString()))
+                    .sorted()
+                    .collect(Collectors.toMap(Path::getParent, file -> file, (_, newer) -> newer, TreeMap::new))
+                    .values());
+        }
+    }
+
+    private static void truncate(Path log, int bytes) throws IOException {
+        try (var channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
+            channel.truncate(Math.max(0, channel.size() - bytes));
+        }
+    }
+
+    @Test
+    @Order(4)
+    void aDamagedDirectoryOrAFullDiskStopsItWithAPage() throws IOException {
+        site.kill();
+        var schemas = site.directory.resolve("schemas.json");
+        byte[] content = Files.readAllBytes(schemas);
+        Files.delete(schemas);
+        assertExits(site.start(), 74, "is damaged: it has lost schemas.json");
+        site.awaitPage("it has lost schemas.json");
+        assertThat(site.run("status").output()).contains("'evenkeel standalone' is not running");
+        Files.write(schemas, Arrays.copyOf(content, 100));
+        assertExits(site.start(), 74, "is damaged");
+        Files.write(schemas, content);
+
+        var intact = site.processes.folder().resolve("intact");
+        assertThat(new ProcessBuilder("cp", "-a", site.directory.toString(), intact.toString()).start()
+                .onExit()
+                .join()
+                .exitValue()).isZero();
+        truncate(listLogs(name -> name.startsWith("__cluster_metadata")).getFirst(), Integer.MAX_VALUE);
+        assertExits(site.start(), 74, "is damaged");
+        Utils.delete(site.directory.toFile());
+        Files.move(intact, site.directory);
+
+        // Only this process sees the small disk. It fills up once the process has started.
+        assertExits(site.launch(List.of("unshare", "--map-root-user", "--mount", "sh", "-c", """
+                mount -t tmpfs -o size=200m tmpfs "$0" || exit
+                (until [ -e "$0/access.properties" ]; do sleep 1; done; cat /dev/zero >"$0/filler") &
+                exec "$@"
+                """, site.directory.toString())), 74, "is full");
+        site.awaitPage("is full");
+
+        site.start();
+        site.awaitProtected("primary");
+        assertThat(site.routed()).isEqualTo(site.primary);
+    }
+
+    @Test
+    @Order(5)
+    void thereAndBackWithTenKillsLosesNoAcknowledgedWrite() throws InterruptedException {
+        var orders = site.status().orders();
+        var ledger = ConcurrentHashMap.<String>newKeySet();
+        try (var application = Executors.newSingleThreadScheduledExecutor()) {
+            var _ = application.scheduleWithFixedDelay(() -> write(ledger), 0, 250, TimeUnit.MILLISECONDS);
+            killTwice();
+            site.awaitProtected("primary");
+
+            site.primary.kill9();
+            killTwice();
+            site.succeed("approve " + awaitRequestForApproval().incident() + " search --reason dead");
+            killTwice();
+            patiently().until(() -> site.routed().equals(site.standby));
+
+            site.primary.start();
+            StandaloneSite.awaitStarted(site.primary);
+            killTwice();
+            site.awaitStatus(status -> status.services().getFirst().active().equals("standby"));
+            site.succeed("rewind search --yes");
+            site.succeed("switch search --to primary --reason repaired --dry-run");
+
+            // The operation continues without its command, which loses its connection.
+            Thread.ofVirtual().start(() -> site.run("switch search --to primary --reason repaired"));
+            site.awaitStatus(status -> !status.inProgress().isEmpty() || status.services().getFirst().onPrimary());
+            killTwice();
+            site.awaitStatus(status -> status.services().getFirst().onPrimary());
+            site.succeed("switch search --unblock --reason moved");
+            assertThat(site.routed()).isEqualTo(site.primary);
+        }
+        site.succeed("writes unreplicated search --apply --create");
+
+        site.awaitProtected("primary");
+        assertThat(ledger).hasSizeGreaterThan(100);
+        assertThat(ids(site.primary)).as("seed %d", SEED).containsAll(ledger);
+        patiently().until(() -> ids(site.standby).equals(ids(site.primary)));
+        assertThat(site.status().orders()).isEqualTo(orders);
+        assertThat(site.aws.journal().calls("UpdateHealthCheck")).as("one move in each direction").hasSize(2);
+    }
+
+    /** An application that follows the DNS name. */
+    private static void write(Set<String> ledger) {
+        String id = UUID.randomUUID().toString();
+        try {
+            if (Indices.send(site.routed().url(), "PUT", "/shop/_doc/" + id, "{}").statusCode() == 201) {
+                ledger.add(id);
+            }
+        } catch (LabException _) {
+            // The cluster is dead, and has acknowledged nothing.
+        }
+    }
+
+    /** Once right after the last step, and once at any point of the restart or shortly after it. */
+    private void killTwice() throws InterruptedException {
+        for (int bound : List.of(2_000, 25_000)) {
+            Thread.sleep(random.nextInt(bound));
+            site.kill();
+            site.start();
+        }
+    }
+
+    @Test
+    @Order(6)
+    void anEmptyDirectoryResumesOnlyIfRoute53AgreesWithTheClusters() throws IOException {
+        long copied = countWrites(site.standby);
+        site.loseDirectory();
+        site.start();
+        Indices.call(site.primary.url(), "PUT", "/shop/_doc/after-loss", "{}");
+        patiently().until(() -> ids(site.standby).contains("after-loss"));
+        assertThat(countWrites(site.standby)).as("nothing is copied again").isEqualTo(copied + 1);
+        site.awaitAlert(AlertName.ORDERS_LOST, _ -> true);
+        assertThat(site.status().services().getFirst().failover().readiness()).isEqualTo(ServiceRow.Readiness.DRY_RUN);
+
+        site.loseDirectory();
+        site.route(site.standby);
+        Indices.call(site.standby.url(), "PUT", "/shop/_doc/after-failover", "{}");
+        Indices.call(site.primary.url(), "PUT", "/shop/_doc/stale", "{}");
+        var current = ids(site.standby);
+        site.aws.faults().makeUnreachable(LabPlan.REGION);
+        site.start();
+        site.awaitPage("cannot read from Route 53");
+        site.aws.faults().makeReachable(LabPlan.REGION);
+        site.awaitLine("Route 53 leads to standby, but replication last copied into standby");
+        assertThat(ids(site.standby)).isEqualTo(current);
+        assertThat(ids(site.primary)).contains("stale").doesNotContain("after-failover");
+
+        site.loseDirectory();
+        site.primary.loseDisk();
+        site.primary.start();
+        StandaloneSite.awaitStarted(site.primary);
+        site.succeed("prepare --yes");
+        site.route(site.primary);
+        site.start();
+        site.awaitLine("Route 53 leads to primary, but standby was copied from a cluster with another UUID");
+        assertThat(ids(site.standby)).isEqualTo(current);
+
+        site.route(site.standby);
+        site.kill();
+        site.start();
+        site.awaitStatus(status -> status.services().getFirst().active().equals("standby"));
+        site.succeed("release * --id direction-unknown --by ann --reason checked");
+        patiently().until(() -> ids(site.primary).equals(current));
+        assertThat(ids(site.standby)).isEqualTo(current);
+    }
+
+    private static long countWrites(ElasticsearchNode node) {
+        return Json.tree(Indices.call(node.url(), "GET", "/shop/_stats/indexing", ""))
+                .at("/_all/primaries/indexing/index_total")
+                .asLong();
+    }
+}

@@ -1,0 +1,57 @@
+package io.evenkeel.replication.rules;
+import java.util.SortedMap;
+import io.evenkeel.core.cluster.ClusterId;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Compares the direction of replication that two clusters have stored with the direction that Route 53 implies. A
+ * process that has lost its own state uses it to find out whether it may resume without an operator.
+ *
+ * @param forward the rules for copying from the cluster that Route 53 leads to
+ * @param back the registry of that cluster
+ * @param hadWriter whether a writer of the service has ever copied into either cluster
+ */
+public record StoredDirection(IndexRules forward, Registry back, boolean hadWriter) {
+
+    /** Whether replication has ever run between the clusters, by hand or in a pipeline. */
+    public boolean exists() {
+        return hadWriter || !selected(forward.registry()).isEmpty() || !selected(back).isEmpty();
+    }
+
+    /** Why the stored state does not confirm the direction. Empty if it does, or if there is no stored state. */
+    public Optional<String> findConflict(ClusterId source, ClusterId target) {
+        if (!selected(back).isEmpty()) {
+            return Optional.of("replication last copied into " + source);
+        }
+        var links = selected(forward.registry());
+        if (links.isEmpty() && hadWriter) {
+            return Optional.of("neither cluster has a record of its source. One of them may have been replaced");
+        }
+        return links.entrySet()
+                .stream()
+                .flatMap(link -> findConflict(link.getKey(), link.getValue(), source, target).stream())
+                .findFirst();
+    }
+
+    private Optional<String> findConflict(String index, Link link, ClusterId source, ClusterId target) {
+        if (!link.sourceCluster().equals(forward.source().clusterUuid())) {
+            return Optional.of(target + " was copied from a cluster with another UUID than " + source + " has now");
+        }
+        if (link.isTurned()) {
+            return Optional.of("a rewind of " + index + " in the other direction had begun");
+        }
+        if (forward.source().find(index, link.sourceUuid()) == null) {
+            return Optional.of(source + " has deleted or replaced " + index + " since it was copied");
+        }
+        return link.targetUuid() != null && forward.target().find(index, link.targetUuid()) == null
+                ? Optional.of(target + " has deleted or replaced its copy of " + index)
+                : Optional.empty();
+    }
+
+    private SortedMap<String, Link> selected(Registry registry) {
+        var links = new TreeMap<>(registry.links());
+        links.entrySet().removeIf(link -> !forward.selection().claims(link.getKey(), link.getValue()));
+        return links;
+    }
+}

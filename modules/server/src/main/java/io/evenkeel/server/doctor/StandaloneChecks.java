@@ -1,0 +1,53 @@
+package io.evenkeel.server.doctor;
+import java.util.List;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.config.Standalone;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import java.util.ArrayList;
+import io.evenkeel.core.action.Action;
+
+/** What a standalone process adds to the checks, and what it means to have only one. */
+record StandaloneChecks(EvenkeelConfig config, Standalone standalone) {
+
+    private static final long MIB = 1024 * 1024;
+    /** The embedded broker usually needs less than this, and the process stops shortly before the disk is full. */
+    private static final long ADVISED_FREE_BYTES = 1024 * MIB;
+
+    List<Finding> check(boolean isBeforeStart) {
+        var findings = new ArrayList<Finding>();
+        findings.add(standalone.findObstacle()
+                .map(obstacle -> isBeforeStart
+                        ? Finding.skipped("the process is not checked before its start")
+                        : Finding.failed(obstacle, "sudo systemctl start evenkeel-standalone"))
+                .orElseGet(this::disk));
+        config.policies().decision().services().forEach(service -> findings.addAll(routing(service)));
+        return findings;
+    }
+
+    private Finding disk() {
+        long free = standalone.directory().toFile().getUsableSpace();
+        return Finding
+                .warning("only " + free / MIB + " MiB are free for " + standalone.directory(),
+                        "free some space. Evenkeel stops when the disk is full")
+                .when(free < ADVISED_FREE_BYTES);
+    }
+
+    /** With the strategy cloudwatch-alarm, Route 53 decides by itself whenever the process publishes no metric. */
+    private List<Finding> routing(DecisionPolicy.Service service) {
+        if (service.metric() == null) {
+            return List.of();
+        }
+        return List.of(
+                Finding.warning(
+                        "while a failover of " + service.id()
+                                + " waits for your approval, Evenkeel keeps the traffic on " + service.primary()
+                                + ", even if that cluster is dead",
+                        "make sure that pages reach a person, or accept the risk of decision.approval: []")
+                        .when(config.policies().decision().safety().approval().contains(Action.FAIL_OVER)),
+                Finding.warning(
+                        "in dry run, and while this process is down, Route 53 moves the traffic of " + service.id()
+                                + " by its own checks, without asking you",
+                        "to prevent that, use records without Route 53's own checks, and set dns.route53Checks: false")
+                        .when(service.hasRoute53Checks()));
+    }
+}

@@ -1,0 +1,45 @@
+package io.evenkeel.server.process;
+import java.util.Map;
+import io.evenkeel.server.config.LocalAccess;
+import io.evenkeel.embedded.registry.SchemaRegistry;
+import io.evenkeel.embedded.kafka.EmbeddedBroker;
+import java.nio.file.Path;
+import java.io.IOException;
+import java.util.UUID;
+
+/** The Kafka broker and the schema registry inside {@code evenkeel standalone} and {@code evenkeel watch}. */
+public final class EmbeddedServers implements AutoCloseable {
+
+    /** The directory of the broker, below the data directory. */
+    public static final String KAFKA = "kafka";
+    /** The file of the registry, in the data directory. */
+    public static final String SCHEMAS = "schemas.json";
+
+    private final SchemaRegistry registry;
+    private final EmbeddedBroker broker;
+    private final LocalAccess access;
+
+    /**
+     * Returns when both accept clients. They continue with the data that the directory has.
+     *
+     * @param brokerSettings in addition to those of a small broker
+     */
+    public EmbeddedServers(Path directory, Map<String, String> brokerSettings) throws IOException {
+        String password = UUID.randomUUID().toString();
+        registry = new SchemaRegistry(directory.resolve(SCHEMAS), null, LocalAccess.USER + ":" + password);
+        registry.start();
+        broker = EmbeddedBroker.startAlone(directory.resolve(KAFKA), LocalAccess.USER, password, brokerSettings);
+        access = new LocalAccess(broker.bootstrapServers(), registry.url(), password);
+    }
+
+    public LocalAccess access() {
+        return access;
+    }
+
+    @Override
+    public void close() {
+        try (broker) {
+            registry.close();
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package io.evenkeel.server.standalone;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import io.evenkeel.server.config.LocalAccess;
+import java.util.List;
+import io.evenkeel.server.process.EmbeddedServers;
+import java.util.Set;
+import java.util.UUID;
+import java.nio.file.attribute.PosixFilePermissions;
+import io.evenkeel.server.config.Standalone;
+import org.jspecify.annotations.Nullable;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import org.apache.kafka.common.utils.Utils;
+
+/**
+ * The data directory of a standalone process, locked for as long as this object is open. Only the account of the
+ * process can enter it, because it has the secrets of the broker and the dashboard.
+ *
+ * <p>
+ * The file {@value #INITIALIZED} is written last at the first start. Without it, the directory counts as empty, so a
+ * first start that was killed is repeated. The file lists the parts that the directory had then. A missing one is
+ * damage, because the broker would silently create it again, without its holds and claims.
+ */
+final class DataDirectory implements AutoCloseable {
+
+    /** The broker may need a few new segments of 8 MiB before the next check. */
+    static final long MIN_FREE_BYTES = 64L * 1024 * 1024;
+
+    private static final String INITIALIZED = "initialized";
+    private static final String LOCK = "lock";
+    private static final String TOKEN = "dashboard.token";
+
+    private final Standalone settings;
+    private final Path path;
+    private final FileChannel lock;
+
+    private DataDirectory(Standalone settings, FileChannel lock) {
+        this.settings = settings;
+        this.lock = lock;
+        path = settings.directory();
+    }
+
+    /**
+     * Creates the directory if necessary, and locks it. The operating system releases the lock of a killed process.
+     *
+     * @throws IllegalStateException if another process or another account uses the directory
+     */
+    static DataDirectory lock(Standalone settings) {
+        var path = settings.directory();
+        try {
+            Files.createDirectories(path);
+            requireOwn(path);
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+            var channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (channel.tryLock() == null || isBrokerRunning(path)) {
+                channel.close();
+                throw new IllegalStateException("another 'evenkeel standalone' is using the data directory " + path
+                        + ". Only one may run: stop the other one first");
+            }
+            return new DataDirectory(settings, channel);
+        } catch (AccessDeniedException denied) {
+            throw new UnusableDirectoryException(
+                    "this account may not write to " + denied.getFile()
+                            + ". Start the service evenkeel-standalone, correct the owner, or set standalone.directory",
+                    denied);
+        } catch (IOException failed) {
+            throw new UnusableDirectoryException("failed to open the data directory " + path + ": " + failed
+                    + ". Check its disk, and start Evenkeel again", failed);
+        }
+    }
+
+    /** An operator may have deleted our lock file, taking it for a stale one. The broker has its own. */
+    private static boolean isBrokerRunning(Path path) throws IOException {
+        try (var channel = FileChannel.open(path.resolve(EmbeddedServers.KAFKA + "/.lock"), StandardOpenOption.WRITE)) {
+            return channel.tryLock() == null;
+        } catch (NoSuchFileException _) {
+            return false;
+        }
+    }
+
+    /** Root could use the directory of the service, and would leave files that the service cannot open. */
+    private static void requireOwn(Path path) throws IOException {
+        var owner = Files.getOwner(path);
+        if (!owner.equals(Files.getOwner(Path.of("/proc/self")))) {
+            String advice = "the data directory " + path + " belongs to " + owner.getName()
+                    + ". Run Evenkeel as that account, or change the owner";
+            // A directory of root keeps the service from starting, which must page. The reverse is a mistyped command.
+            throw owner.getName().equals("root")
+                    ? new UnusableDirectoryException(advice, null)
+                    : new IllegalStateException(advice);
+        }
+        try (var entries = Files.list(path)) {
+            var names = entries.map(entry -> String.valueOf(entry.getFileName())).toList();
+            if (!names.contains(LOCK) && !names.contains(INITIALIZED) && !Set.of("lost+found").containsAll(names)) {
+                throw new IllegalStateException("the data directory " + path
+                        + " has files of another program. Set standalone.directory to an empty directory");
+            }
+        }
+    }
+
+    boolean isEmpty() {
+        return Files.notExists(path.resolve(INITIALIZED));
+    }
+
+    /** Checks the directory, and removes what only the previous process needed. */
+    void prepare(Path streamsDirectory) throws IOException {
+        requireSpace();
+        requireComplete();
+        Files.deleteIfExists(settings.accessFile());
+        Utils.delete(streamsDirectory.toFile());
+    }
+
+    /**
+     * Call it before and after the start of the broker. The broker renames the partitions that its damaged metadata no
+     * longer lists.
+     */
+    void requireComplete() throws IOException {
+        if (isEmpty()) {
+            return;
+        }
+        for (String part : Files.readAllLines(path.resolve(INITIALIZED))) {
+            if (Files.notExists(path.resolve(part))) {
+                throw explain("it has lost " + part, null);
+            }
+        }
+        for (String partition : listPartitions()) {
+            if (partition.endsWith("-stray")) {
+                throw explain("the broker does not recognize " + partition, null);
+            }
+        }
+    }
+
+    /** Relative to the data directory. */
+    private List<String> listPartitions() throws IOException {
+        try (var entries = Files.list(path.resolve(EmbeddedServers.KAFKA))) {
+            return entries.filter(Files::isDirectory).map(entry -> path.relativize(entry).toString()).sorted().toList();
+        }
+    }
+
+    /** Lets the process stop with a clear error before the broker fails in the middle of a write. */
+    void requireSpace() {
+        if (isFull()) {
+            throw explain("its disk is full", null);
+        }
+    }
+
+    private boolean isFull() {
+        return path.toFile().getUsableSpace() < MIN_FREE_BYTES && Files.exists(path);
+    }
+
+    /** The error for a failure of the broker or the registry. */
+    UnusableDirectoryException explain(String failure, @Nullable Throwable cause) {
+        return new UnusableDirectoryException(isFull()
+                ? "the disk of the data directory " + path + " is full. Free at least 1 GiB, and start Evenkeel again."
+                        + " Delete nothing in that directory"
+                : "the data directory " + path + " is damaged: " + failure + ". Check its disk, and start Evenkeel"
+                        + " again. If that fails, move the directory away: Evenkeel then starts in dry run, without its holds",
+                cause);
+    }
+
+    void markInitialized() throws IOException {
+        var parts = new ArrayList<>(List.of(EmbeddedServers.SCHEMAS, EmbeddedServers.KAFKA + "/meta.properties"));
+        parts.addAll(listPartitions());
+        write(path.resolve(INITIALIZED), String.join("\n", parts) + "\n");
+    }
+
+    /** Lets commands connect. */
+    void publish(LocalAccess access) throws IOException {
+        write(settings.accessFile(), access.toFileContent());
+    }
+
+    /** The file with the token of the dashboard. It is created once, so that a restart signs nobody out. */
+    Path dashboardToken() throws IOException {
+        var file = path.resolve(TOKEN);
+        if (Files.notExists(file) || Files.size(file) == 0) {
+            write(file, UUID.randomUUID() + "\n");
+        }
+        return file;
+    }
+
+    /** Returns when the whole content is on disk, under its name. */
+    private void write(Path file, String content) throws IOException {
+        // Only its owner can read a temporary file.
+        var draft = Files.createTempFile(path, "draft", null);
+        Files.writeString(draft, content, StandardOpenOption.SYNC);
+        Utils.atomicMoveWithFallback(draft, file, true);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (lock) {
+            Files.deleteIfExists(settings.accessFile());
+        }
+    }
+}

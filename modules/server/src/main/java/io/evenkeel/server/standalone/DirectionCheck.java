@@ -1,0 +1,142 @@
+package io.evenkeel.server.standalone;
+import java.util.ArrayList;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.server.run.Rehearsals;
+import io.evenkeel.replication.service.ReplicatedService;
+import org.slf4j.Logger;
+import io.evenkeel.core.order.OrderKeys;
+import io.evenkeel.admin.AdminSession;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.server.process.ShutdownSignal;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.events.kafka.NotAcknowledgedException;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+import io.evenkeel.core.cluster.ServiceId;
+import java.time.Duration;
+import io.evenkeel.core.action.Author;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.core.alert.RunProblems;
+import java.util.Optional;
+import io.evenkeel.core.remedy.CommandLine;
+
+/**
+ * Delays replication after a start with an empty data directory. The process then has no record of earlier failovers,
+ * and Route 53 alone might make it copy a stale or empty cluster over the current one.
+ *
+ * <p>
+ * So such a start sets a hold of everything. This check releases the hold when Route 53 agrees with what the clusters
+ * have stored, or when they have stored nothing. Otherwise it pages, and an operator releases the hold. The hold is an
+ * ordinary order, so it survives a restart.
+ */
+final class DirectionCheck {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DirectionCheck.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(3);
+    /** The pipeline needs some seconds to start and to read Route 53. */
+    private static final Duration PAGE_AFTER = Duration.ofSeconds(45);
+
+    private final EvenkeelConfig config;
+    private final AdminSession session;
+    private final EventPublisher publisher;
+    private final List<ReplicatedService> services;
+    private final Deadline pageAt = Deadline.after(PAGE_AFTER);
+    private List<String> reported = List.of();
+    private boolean hasDisarmed;
+
+    /** The caller closes the session, the publisher and the services. */
+    DirectionCheck(EvenkeelConfig config, AdminSession session, EventPublisher publisher,
+            List<ReplicatedService> services) {
+        this.config = config;
+        this.session = session;
+        this.publisher = publisher;
+        this.services = services;
+    }
+
+    /** Returns true as soon as there is no such hold, and false if the signal is raised first. */
+    boolean awaitConfirmed(ShutdownSignal signal) throws InterruptedException {
+        while (!isConfirmed()) {
+            if (signal.await(INTERVAL)) {
+                return false;
+            }
+        }
+        report(List.of());
+        return true;
+    }
+
+    private boolean isConfirmed() throws InterruptedException {
+        try {
+            var holds = session.fleet()
+                    .orders()
+                    .of(StandingOrder.Kind.HOLD)
+                    .stream()
+                    .filter(hold -> OrderKeys.DIRECTION_UNKNOWN_ID.equals(hold.id()))
+                    .toList();
+            if (holds.isEmpty()) {
+                return true;
+            }
+            var doubts = new ArrayList<String>();
+            for (var service : services) {
+                findDoubt(service).ifPresent(doubt -> doubts.add(service.id() + ": " + doubt));
+            }
+            if (doubts.isEmpty()) {
+                session.orders().end(holds, Author.EVENKEEL, "nothing in the clusters contradicts Route 53");
+            } else if (pageAt.hasPassed() && !doubts.equals(reported)) {
+                report(doubts);
+            }
+            return doubts.isEmpty();
+        } catch (ReadFailedException | NotAcknowledgedException failed) {
+            LOG.atWarn().addKeyValue("error", failed.getMessage()).log("failed to check the direction, will try again");
+            return false;
+        }
+    }
+
+    private Optional<String> findDoubt(ReplicatedService service) throws InterruptedException {
+        // DECISION has no state of a service until it has read Route 53.
+        var routed = session.fleet().service(service.id()).map(ServiceStatus::active);
+        var source = routed.orElse(service.service().primary());
+        try {
+            var stored = service.readDirection(source);
+            if (stored.hadWriter() && !hasDisarmed) {
+                session.recovery(publisher).disarm("the data directory was empty, but Evenkeel has run before");
+                hasDisarmed = true;
+            }
+            if (!stored.exists()) {
+                return Optional.empty();
+            }
+            var conflict = stored.findConflict(source, service.service().other(source));
+            if (routed.isEmpty() || (conflict.isEmpty() && !leadsTo(service.id(), source))) {
+                return Optional
+                        .of("Evenkeel cannot read from Route 53 where the DNS name leads, or that has just changed");
+            }
+            return conflict.map(text -> "Route 53 leads to " + source + ", but " + text);
+        } catch (ClusterException failed) {
+            return Optional.of(routed.map(active -> "Route 53 leads to " + active + ", but ").orElse("")
+                    + "the stored direction cannot be read: " + failed.getMessage());
+        }
+    }
+
+    /** Reads Route 53 now. What DECISION has stored may be from before a restart, or minutes old. */
+    private boolean leadsTo(ServiceId id, ClusterId cluster) throws InterruptedException {
+        var service = config.services().stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
+        try (var rehearsals = new Rehearsals(config)) {
+            return cluster.value().equals(rehearsals.of(service).run(() -> {}).check().record());
+        }
+    }
+
+    private void report(List<String> doubts) {
+        reported = doubts;
+        if (!doubts.isEmpty()) {
+            LOG.atWarn()
+                    .addKeyValue("doubts", doubts)
+                    .addKeyValue("next", CommandLine.of(Remedy.CONFIRM_DIRECTION))
+                    .log("replication waits until an operator confirms its direction");
+        }
+        var _ = publisher.send(session.fleet().config().topics().problems(), RunProblems.unknownDirection(doubts));
+    }
+}

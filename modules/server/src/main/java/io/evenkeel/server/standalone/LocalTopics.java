@@ -1,0 +1,93 @@
+package io.evenkeel.server.standalone;
+import org.slf4j.Logger;
+import io.evenkeel.events.TopicSpec;
+import org.apache.kafka.clients.admin.Admin;
+import java.util.List;
+import io.evenkeel.topology.run.Changelogs;
+import java.util.Map;
+import java.time.Duration;
+import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.events.Topics;
+import io.evenkeel.elasticsearch.Deadline;
+import org.apache.kafka.common.TopicPartition;
+import org.slf4j.LoggerFactory;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.AbortTransactionSpec;
+import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.clients.admin.ListTransactionsOptions;
+
+/** Prepares the topics of the embedded broker, before any part of Evenkeel has connected to it. */
+record LocalTopics(Admin admin, Topics topics) {
+
+    /**
+     * A single broker has no replica that could make up for a power loss, so it fsyncs each batch before it
+     * acknowledges it. That includes Kafka's own logs, because a claim is only as durable as its transaction.
+     */
+    static final Map<String, String> BROKER_SETTINGS = Map.of("log.flush.interval.messages", "1");
+
+    private static final Logger LOG = LoggerFactory.getLogger(LocalTopics.class);
+    private static final Duration POLL = Duration.ofMillis(250);
+    /** The transactions of Evenkeel time out after 10 s. */
+    private static final Duration TRANSACTIONS_END_WITHIN = Duration.ofSeconds(30);
+
+    /** Creates the missing topics. */
+    void create() throws InterruptedException {
+        TopicBootstrap.ensure(admin, Changelogs.withTopics(topics).stream().<TopicSpec<?>>map(this::adapt).toList(),
+                (short) 1);
+    }
+
+    private TopicSpec<?> adapt(TopicSpec<?> topic) {
+        // The size limit of the broker must drop only history.
+        if (List.of(topics.oneTimeOrders(), topics.actionRequests(), topics.drills()).contains(topic)) {
+            return topic.with("retention.bytes", "-1");
+        }
+        // Each of their 12 partitions is written every second, and the next probes replace what a power loss takes.
+        if (List.of(topics.probeResults(), topics.clusterFacts(), topics.healthProgress(), Changelogs.health(topics),
+                Changelogs.copy(topics)).contains(topic)) {
+            return topic.with("flush.messages", Long.toString(Long.MAX_VALUE));
+        }
+        return topic;
+    }
+
+    /**
+     * Aborts the transactions that the broker will never end. A power loss can drop the marker that ends a transaction
+     * in a topic that is not fsynced, and readers of that partition would then wait for ever. No producer is alive at
+     * this point.
+     */
+    void abortHangingTransactions() throws InterruptedException {
+        var deadline = Deadline.after(TRANSACTIONS_END_WITHIN);
+        var unfinished = new ListTransactionsOptions().filterStates(
+                List.of(TransactionState.ONGOING, TransactionState.PREPARE_COMMIT, TransactionState.PREPARE_ABORT));
+        // The broker itself ends those that it knows, and it may have to commit them.
+        while (!KafkaFailures.await(admin.listTransactions(unfinished).all()).isEmpty()) {
+            if (deadline.hasPassed()) {
+                return;
+            }
+            Thread.sleep(POLL);
+        }
+        for (var partition : KafkaFailures.await(admin.describeProducers(listPartitions()).all()).entrySet()) {
+            for (var producer : partition.getValue().activeProducers()) {
+                if (producer.currentTransactionStartOffset().isPresent()) {
+                    LOG.atWarn()
+                            .addKeyValue("partition", partition.getKey())
+                            .log("aborting a transaction whose end was lost");
+                    KafkaFailures.await(admin.abortTransaction(new AbortTransactionSpec(partition.getKey(),
+                            producer.producerId(), (short) producer.producerEpoch(),
+                            Math.max(0, producer.coordinatorEpoch().orElse(0)))).all());
+                }
+            }
+        }
+    }
+
+    private List<TopicPartition> listPartitions() throws InterruptedException {
+        var names = KafkaFailures.await(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
+        return KafkaFailures.await(admin.describeTopics(names).allTopicNames())
+                .values()
+                .stream()
+                .flatMap(topic -> topic.partitions()
+                        .stream()
+                        .map(each -> new TopicPartition(topic.name(), each.partition())))
+                .toList();
+    }
+}

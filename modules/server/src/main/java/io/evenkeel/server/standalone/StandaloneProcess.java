@@ -1,0 +1,252 @@
+package io.evenkeel.server.standalone;
+import io.evenkeel.admin.log.ReadFailedException;
+import java.net.BindException;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.writer.WriterProcess;
+import io.evenkeel.replication.service.ReplicatedService;
+import io.evenkeel.server.run.DirectPager;
+import java.util.concurrent.Future;
+import io.evenkeel.server.process.AdminSessions;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.channels.secret.Secrets;
+import org.slf4j.Logger;
+import io.evenkeel.server.api.ApiProcess;
+import org.apache.kafka.clients.admin.Admin;
+import io.evenkeel.admin.AdminSession;
+import io.evenkeel.server.process.EmbeddedServers;
+import io.evenkeel.server.process.ShutdownSignal;
+import io.evenkeel.events.Topics;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executors;
+import io.evenkeel.server.agent.AgentProcess;
+import io.evenkeel.server.run.Pipeline;
+import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.server.process.AgentSetup;
+import io.evenkeel.events.kafka.EventPublisher;
+import io.evenkeel.events.kafka.Codecs;
+import io.evenkeel.embedded.kafka.EmbeddedBroker;
+import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.server.writer.WriterSetup;
+import java.nio.file.Path;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.apache.kafka.common.KafkaException;
+import io.evenkeel.dashboard.api.Permission;
+import io.evenkeel.server.run.Host;
+import io.evenkeel.server.config.Api;
+
+/**
+ * Runs what {@code run}, {@code agent}, {@code writer} and {@code serve} would run, as threads of one process. They
+ * communicate only through the embedded broker, as they would through any other Kafka. Decision 0118 has the design.
+ */
+public final class StandaloneProcess {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StandaloneProcess.class);
+    private static final Duration CHECK_DISK_EVERY = Duration.ofSeconds(1);
+    private static final Duration CHECK_ARMING_EVERY = Duration.ofSeconds(3);
+    private static final Duration RETRY_DASHBOARD_AFTER = Duration.ofMinutes(1);
+    /** Leaves the broker time to stop before {@link ShutdownSignal} gives up. */
+    private static final Duration PARTS_STOP_WITHIN = Duration.ofSeconds(25);
+
+    /** Runs until the signal is raised. */
+    @FunctionalInterface
+    private interface Part {
+        void run() throws InterruptedException;
+    }
+
+    private final Path file;
+    private final DataDirectory directory;
+    private final ShutdownSignal signal;
+    private volatile int exitCode;
+
+    private StandaloneProcess(Path file, DataDirectory directory, ShutdownSignal signal) {
+        this.file = file;
+        this.directory = directory;
+        this.signal = signal;
+    }
+
+    /**
+     * Runs until the signal is raised, or a part fails.
+     *
+     * @param config a standalone configuration
+     * @param file that it was read from
+     * @return 1 after a failure of the pipeline, otherwise 0
+     * @throws UnusableDirectoryException after it has sent a page about it
+     */
+    public static int run(EvenkeelConfig config, Path file, ShutdownSignal signal)
+            throws InterruptedException, IOException {
+        try (var directory = DataDirectory.lock(config.standalone().orElseThrow())) {
+            EmbeddedBroker.onFatalError(
+                    () -> halt(config, directory.explain("the broker has failed, as its log shows", null)));
+            return new StandaloneProcess(file, directory, signal).run(config);
+        } catch (UnusableDirectoryException unusable) {
+            page(config, unusable);
+            throw unusable;
+        }
+    }
+
+    /** Synchronized, because several threads of the broker may fail together. */
+    private static synchronized void halt(EvenkeelConfig config, UnusableDirectoryException failure) {
+        try {
+            LOG.atError().addKeyValue("error", failure.getMessage()).log("standalone process exits");
+            page(config, failure);
+        } finally {
+            Runtime.getRuntime().halt(UnusableDirectoryException.EXIT_CODE);
+        }
+    }
+
+    private static void page(EvenkeelConfig config, UnusableDirectoryException failure) {
+        DirectPager.sendBeforeExit(config,
+                RunProblems.unusableDirectory(Host.name(), "Reason: " + failure.getMessage()));
+    }
+
+    private int run(EvenkeelConfig configured) throws InterruptedException, IOException {
+        Codecs.load();
+        LOG.atInfo()
+                .addKeyValue("directory", configured.standalone().orElseThrow().directory())
+                .log("starting the embedded broker");
+        try (var servers = startServers(configured)) {
+            var config = configured.with(servers.access());
+            try (var serdes = new EventSerdes(config.registry().settings());
+                    var publisher = new EventPublisher(new KafkaSettings(config.kafka().clientSettings()),
+                            "evenkeel-standalone", serdes.serializer());
+                    var session = AdminSessions.open(config)) {
+                if (directory.isEmpty()) {
+                    initialize(config, session, publisher);
+                }
+                directory.publish(servers.access());
+                runAll(List.of(() -> exitCode = Pipeline.run(config, file, signal),
+                        () -> AgentProcess.run(config, config.vantages().getFirst(), AgentSetup.healthEndpoint(config),
+                                signal),
+                        () -> replicate(config, session, publisher), () -> keepServing(config),
+                        () -> awaitArming(session, publisher)));
+            }
+        }
+        return exitCode;
+    }
+
+    private EmbeddedServers startServers(EvenkeelConfig config) throws InterruptedException {
+        try {
+            directory.prepare(config.kafka().stateFolder());
+            var servers =
+                    new EmbeddedServers(config.standalone().orElseThrow().directory(), LocalTopics.BROKER_SETTINGS);
+            var kafka = new KafkaSettings(config.with(servers.access()).kafka().clientSettings());
+            try (var admin = Admin.create(kafka.admin("evenkeel-standalone"))) {
+                var topics = new LocalTopics(admin, new Topics());
+                directory.requireComplete();
+                topics.create();
+                topics.abortHangingTransactions();
+            }
+            return servers;
+        } catch (IOException | UncheckedIOException | KafkaException failed) {
+            Throwable cause = failed;
+            while (cause.getCause() != null) {
+                cause = cause.getCause();
+            }
+            if (cause instanceof BindException) {
+                throw new IllegalStateException("another program has just taken a port of the broker. Start it again",
+                        failed);
+            }
+            throw directory.explain(cause.toString().lines().findFirst().orElse(""), failed);
+        }
+    }
+
+    /** Without orders nothing is armed. If the file says {@code armed: true}, the pipeline disarms itself. */
+    private void initialize(EvenkeelConfig config, AdminSession session, EventPublisher publisher) throws IOException {
+        LOG.warn("the data directory is empty, so Evenkeel starts in dry run. Any earlier holds are lost");
+        if (hasArming(session)) {
+            session.recovery(publisher).disarm("the data directory has orders, but has lost other files");
+        }
+        if (!WriterSetup.replicated(config).isEmpty()) {
+            session.recovery(publisher).holdUntilDirectionIsKnown();
+        }
+        publisher.send(new Topics().problems(), RunProblems.emptyDirectory(Host.name())).toCompletableFuture().join();
+        directory.markInitialized();
+    }
+
+    private static boolean hasArming(AdminSession session) {
+        return !session.fleet().orders().of(StandingOrder.Kind.ARM).isEmpty();
+    }
+
+    /** An operator who arms Evenkeel has seen the warning about the empty directory. */
+    private void awaitArming(AdminSession session, EventPublisher publisher) throws InterruptedException {
+        while (!signal.await(CHECK_ARMING_EVERY)) {
+            try {
+                if (hasArming(session)) {
+                    var _ = publisher.send(new Topics().problems(), RunProblems.armedAfterEmptyDirectory());
+                    return;
+                }
+            } catch (ReadFailedException _) {
+                // The pipeline reports a broker that does not respond.
+            }
+        }
+    }
+
+    private void replicate(EvenkeelConfig config, AdminSession session, EventPublisher publisher)
+            throws InterruptedException {
+        var services =
+                WriterSetup.replicated(config).stream().map(each -> WriterSetup.forReading(config, each)).toList();
+        boolean isConfirmed;
+        try {
+            isConfirmed = new DirectionCheck(config, session, publisher, services).awaitConfirmed(signal);
+        } finally {
+            services.forEach(ReplicatedService::close);
+        }
+        if (isConfirmed && !services.isEmpty()) {
+            WriterProcess.run(config, WriterSetup.forWriter(config), signal);
+        }
+    }
+
+    /** Pages and commands work without the dashboard, so its failure stops nothing else. */
+    private void keepServing(EvenkeelConfig config) throws InterruptedException {
+        do {
+            try {
+                serve(config);
+            } catch (IOException | RuntimeException failed) {
+                LOG.atError()
+                        .addKeyValue("error", failed.getMessage())
+                        .log("failed to start the dashboard, will try again. Check the section api of the configuration");
+            }
+        } while (!signal.await(RETRY_DASHBOARD_AFTER));
+    }
+
+    /** Unless the configuration says who may sign in, there is one token, which may also approve actions. */
+    private void serve(EvenkeelConfig config) throws InterruptedException, IOException {
+        var api = config.api();
+        if (api.tokens().isEmpty() && api.settings().proxy().isEmpty()) {
+            var token = directory.dashboardToken();
+            LOG.atInfo().addKeyValue("file", token).log("sign in to the dashboard with the token in this file");
+            api = new Api(api.settings(), List.of(new Api.Token("operator", Secrets.ofFile(token), Permission.ACT)));
+        }
+        ApiProcess.run(config, api, file, signal);
+    }
+
+    /** If one part fails, all stop, so that systemd restarts the process instead of leaving it half alive. */
+    private void runAll(List<Part> parts) throws InterruptedException {
+        var threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().name("part-", 0).factory());
+        var running = parts.stream().map(part -> threads.submit(() -> {
+            part.run();
+            return null;
+        })).toList();
+        try {
+            while (!signal.await(CHECK_DISK_EVERY)) {
+                directory.requireSpace();
+                for (var part : running) {
+                    if (part.state() == Future.State.FAILED) {
+                        throw part.exceptionNow() instanceof RuntimeException failure
+                                ? failure
+                                : new IllegalStateException(part.exceptionNow().toString(), part.exceptionNow());
+                    }
+                }
+            }
+        } finally {
+            signal.raise();
+            threads.shutdown();
+            var _ = threads.awaitTermination(PARTS_STOP_WITHIN.toSeconds(), TimeUnit.SECONDS);
+        }
+    }
+}
