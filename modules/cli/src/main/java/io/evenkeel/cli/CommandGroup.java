@@ -1,5 +1,4 @@
 package io.evenkeel.cli;
-import io.evenkeel.cli.run.StandaloneCommand;
 
 import io.evenkeel.cli.agent.AgentCommand;
 import io.evenkeel.cli.agent.NodeHealthCommand;
@@ -24,6 +23,7 @@ import io.evenkeel.cli.platform.PrepareCommand;
 import io.evenkeel.cli.replication.ReplicateCommand;
 import io.evenkeel.cli.replication.RewindCommand;
 import io.evenkeel.cli.run.RunCommand;
+import io.evenkeel.cli.run.StandaloneCommand;
 import io.evenkeel.cli.serve.ServeCommand;
 import io.evenkeel.cli.status.StatusCommand;
 import io.evenkeel.cli.watch.WatchCommand;

@@ -1,13 +1,13 @@
 package io.evenkeel.cli;
-import java.util.List;
-import io.evenkeel.server.config.ConfigException;
 
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.config.EvenkeelConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,7 +43,8 @@ public final class ConfigOption {
         var config = read();
         if (config.standalone().isPresent()) {
             throw new ConfigException(List.of(file() + " has no kafka, schemaRegistry and vantages. Add them for '"
-                    + spec.qualifiedName() + "', or run all parts in one process with 'evenkeel standalone'"));
+                    + spec.commandLine().getCommandSpec().qualifiedName()
+                    + "', or run all parts in one process with 'evenkeel standalone'"));
         }
         return config;
     }

@@ -1,6 +1,7 @@
 package io.evenkeel.cli;
-import picocli.CommandLine.TypeConversionException;
+
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
 
 /** The value of an option that says where a server listens. */
 public record ListenAddress(String host, int port) {

@@ -100,6 +100,15 @@ class CommandsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "writer", "serve"})
+    void aProcessOfADistributedInstallationRefusesAFileWithoutKafkaAndNamesItself(String command, @TempDir Path folder)
+            throws IOException {
+        var file = Files.writeString(folder.resolve("evenkeel.yaml"), "clusters: [{id: a, endpoint: 'http://a'}]");
+
+        assertThat(call(command + " --config " + file).errors()).contains("Add them for 'evenkeel " + command + "'");
+    }
+
     @Test
     void theOverviewListsEachCommandOnceOnALineOfItsOwn() {
         var lines = Evenkeel.commandLine().getUsageMessage().lines().toList();

@@ -1,9 +1,9 @@
 package io.evenkeel.replication;
-import io.evenkeel.replication.definition.Closing;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.definition.Closing;
 import io.evenkeel.replication.definition.Creation;
 import io.evenkeel.replication.definition.TemplateCopy;
 import io.evenkeel.replication.rules.Failure;

@@ -1,8 +1,8 @@
 package io.evenkeel.replication;
-import io.evenkeel.replication.rules.FailureCode;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,5 +1,4 @@
 package io.evenkeel.replication;
-import java.time.Duration;
 
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
@@ -12,6 +11,7 @@ import io.evenkeel.replication.testing.ShopReplication;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
 import io.evenkeel.testkit.process.FreePorts;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;

@@ -1,10 +1,12 @@
 package io.evenkeel.replication;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.time.Instant;
-import java.util.Optional;
+
 import io.evenkeel.replication.rules.FailureCode;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 final class ReplicationStatusTest {
 

@@ -111,10 +111,9 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
             var committed = KafkaFailures.await(admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
                     .get(partition);
             if (committed == null) {
-                throw new ReadFailedException(
-                        "the consumer group " + group + " has not read " + partition.topic() + " yet, in Kafka at "
-                                + kafka.bootstrapServers() + ". If 'evenkeel run' has just started, try again."
-                                + " Otherwise check that it runs, and check kafka.topicPrefix");
+                throw new ReadFailedException("the consumer group " + group + " has not read " + partition.topic()
+                        + " yet, in Kafka at " + kafka.bootstrapServers() + ". If Evenkeel has just started, try again."
+                        + " Otherwise check that it runs, and check kafka.topicPrefix");
             }
             return committed.offset();
         } catch (KafkaException failed) {

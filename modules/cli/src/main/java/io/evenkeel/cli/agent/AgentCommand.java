@@ -1,11 +1,11 @@
 package io.evenkeel.cli.agent;
-import io.evenkeel.server.process.ShutdownSignal;
 
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
 import io.evenkeel.server.agent.AgentProcess;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AgentSetup;
+import io.evenkeel.server.process.ShutdownSignal;
 import java.net.URI;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

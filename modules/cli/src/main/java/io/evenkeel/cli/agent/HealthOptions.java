@@ -1,11 +1,11 @@
 package io.evenkeel.cli.agent;
-import io.evenkeel.cli.ListenAddress;
-import java.util.Objects;
 
+import io.evenkeel.cli.ListenAddress;
 import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
 import io.evenkeel.probe.http.Credentials;
 import java.net.URI;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,6 +1,6 @@
 package io.evenkeel.cli.replication;
-import io.evenkeel.cli.ListenAddress;
 
+import io.evenkeel.cli.ListenAddress;
 import io.evenkeel.server.process.MetricsEndpoint;
 import io.evenkeel.server.writer.ReplicationMeters;
 import java.io.IOException;

@@ -1,16 +1,17 @@
 package io.evenkeel.cli.run;
+
+import io.evenkeel.cli.ConfigOption;
+import io.evenkeel.server.config.ConfigException;
+import io.evenkeel.server.process.ShutdownSignal;
+import io.evenkeel.server.standalone.StandaloneProcess;
+import io.evenkeel.server.standalone.UnusableDirectoryException;
+import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import io.evenkeel.server.standalone.UnusableDirectoryException;
-import io.evenkeel.server.config.ConfigException;
-import java.util.concurrent.Callable;
-import io.evenkeel.cli.ConfigOption;
 import picocli.CommandLine.Spec;
-import java.io.IOException;
-import io.evenkeel.server.standalone.StandaloneProcess;
-import io.evenkeel.server.process.ShutdownSignal;
-import picocli.CommandLine.Command;
 
 @Command(name = "standalone", header = "Run all of Evenkeel in one process, without your own Kafka", description = """
         Runs the pipeline, one agent, replication and the dashboard on an embedded Kafka. It reads a configuration \

@@ -1,8 +1,8 @@
 package io.evenkeel.cli.serve;
-import io.evenkeel.server.process.ShutdownSignal;
 
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.server.api.ApiProcess;
+import io.evenkeel.server.process.ShutdownSignal;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

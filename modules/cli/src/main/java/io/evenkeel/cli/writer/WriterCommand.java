@@ -1,7 +1,7 @@
 package io.evenkeel.cli.writer;
-import io.evenkeel.server.process.ShutdownSignal;
 
 import io.evenkeel.cli.ConfigOption;
+import io.evenkeel.server.process.ShutdownSignal;
 import io.evenkeel.server.writer.WriterProcess;
 import io.evenkeel.server.writer.WriterSetup;
 import java.util.concurrent.Callable;

@@ -73,6 +73,8 @@ record FailoverTexts(boolean isMoving, String sentence, String shortSentence, Li
             sentence = "Evenkeel does NOT move traffic: " + first.detail();
             lines.add("If only the link is cut, clients are still served. If the Region is dead and the records have"
                     + " Route 53's own checks, these move traffic");
+        } else if (first.gate() == GateName.APPROVAL) {
+            lines.add("Before you approve, check that applications cannot reach the cluster either");
         } else if (KnownDecision.isOrder(first) && lasting.size() == 1) {
             lines.add("The command ends the " + first.gate() + ". Evenkeel then waits for the failover delay,"
                     + " and moves traffic to " + use.other());

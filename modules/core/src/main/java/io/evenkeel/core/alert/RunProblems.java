@@ -1,5 +1,4 @@
 package io.evenkeel.core.alert;
-import java.util.stream.Stream;
 
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The problems that a {@code run} process reports about itself. */

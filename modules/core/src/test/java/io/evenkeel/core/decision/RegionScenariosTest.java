@@ -1,5 +1,4 @@
 package io.evenkeel.core.decision;
-import io.evenkeel.core.cluster.Vantage;
 
 import static io.evenkeel.core.decision.RegionWorld.Layout.THREE_REGIONS;
 import static io.evenkeel.core.decision.RegionWorld.Layout.TWO_REGIONS;
@@ -19,6 +18,7 @@ import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.RegionWorld.Layout;
 import io.evenkeel.core.decision.event.Steering;
 import io.evenkeel.core.decision.policy.DecisionPolicy;

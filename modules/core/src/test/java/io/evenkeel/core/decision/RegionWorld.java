@@ -1,6 +1,6 @@
 package io.evenkeel.core.decision;
-import io.evenkeel.core.action.Action;
 
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Author;

@@ -1,5 +1,4 @@
 package io.evenkeel.embedded.registry;
-import org.apache.kafka.common.utils.Utils;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.embedded.registry.RegistryState.Version;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the registry's state over a restart of the registry. */

@@ -1,8 +1,8 @@
 package io.evenkeel.integration.replication;
-import static io.evenkeel.integration.replication.ShopCommands.readMetric;
 
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static io.evenkeel.integration.replication.ShopCommands.readMetric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

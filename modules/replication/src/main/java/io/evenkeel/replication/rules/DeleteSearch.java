@@ -1,4 +1,5 @@
 package io.evenkeel.replication.rules;
+
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.ClusterException;

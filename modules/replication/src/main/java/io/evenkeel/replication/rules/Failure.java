@@ -1,10 +1,10 @@
 package io.evenkeel.replication.rules;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.ClusterException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A reason why replication cannot continue. A {@link Position} stores the failure that has stopped its shard.

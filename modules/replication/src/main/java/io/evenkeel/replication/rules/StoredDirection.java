@@ -1,7 +1,8 @@
 package io.evenkeel.replication.rules;
-import java.util.SortedMap;
+
 import io.evenkeel.core.cluster.ClusterId;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**

@@ -1,6 +1,4 @@
 package io.evenkeel.replication.service;
-import io.evenkeel.replication.rules.StoredDirection;
-import io.evenkeel.replication.cluster.CatalogReader;
 
 import static java.util.Objects.requireNonNull;
 
@@ -12,6 +10,7 @@ import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.Replicator;
+import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Pace;
@@ -21,6 +20,7 @@ import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.definition.RetiredCopies;
 import io.evenkeel.replication.rules.Report;
 import io.evenkeel.replication.rules.Selection;
+import io.evenkeel.replication.rules.StoredDirection;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.evenkeel.replication.rules;
-import java.util.HashSet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

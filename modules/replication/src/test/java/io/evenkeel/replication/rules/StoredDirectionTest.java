@@ -1,13 +1,15 @@
 package io.evenkeel.replication.rules;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import java.time.Instant;
-import java.util.stream.Stream;
-import java.util.Set;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
-import java.util.List;
+
 import io.evenkeel.core.cluster.ClusterId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 final class StoredDirectionTest {
 

@@ -1,8 +1,9 @@
 package io.evenkeel.server.config;
-import io.evenkeel.core.cluster.ClusterId;
+
 import io.evenkeel.channels.secret.Secrets;
-import java.nio.file.Path;
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.login.Login;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**

@@ -1,13 +1,14 @@
 package io.evenkeel.server.config;
-import java.util.Map;
-import java.net.Socket;
-import java.net.URISyntaxException;
-import java.nio.file.Path;
+
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.URI;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 

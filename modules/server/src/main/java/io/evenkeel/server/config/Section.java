@@ -1,9 +1,9 @@
 package io.evenkeel.server.config;
-import java.nio.file.Path;
 
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.events.url.HttpUrl;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

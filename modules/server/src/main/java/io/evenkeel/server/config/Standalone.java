@@ -1,13 +1,14 @@
 package io.evenkeel.server.config;
-import io.evenkeel.events.Topics;
-import org.jspecify.annotations.Nullable;
+
 import io.evenkeel.core.cluster.Regions;
-import java.util.List;
-import java.nio.file.Path;
 import io.evenkeel.core.cluster.Vantage;
+import io.evenkeel.events.Topics;
 import java.nio.file.Files;
-import java.util.Optional;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The section {@code standalone}. A configuration without {@code kafka}, {@code schemaRegistry} and {@code vantages} is

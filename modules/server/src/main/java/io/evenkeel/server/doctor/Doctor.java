@@ -1,10 +1,10 @@
 package io.evenkeel.server.doctor;
-import io.evenkeel.server.config.Standalone;
 
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.SecretCheck;
+import io.evenkeel.server.config.Standalone;
 import io.evenkeel.server.writer.WriterSetup;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,11 @@
 package io.evenkeel.server.doctor;
-import java.util.List;
+
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.Standalone;
-import io.evenkeel.core.decision.policy.DecisionPolicy;
 import java.util.ArrayList;
-import io.evenkeel.core.action.Action;
+import java.util.List;
 
 /** What a standalone process adds to the checks, and what it means to have only one. */
 record StandaloneChecks(EvenkeelConfig config, Standalone standalone) {

@@ -1,10 +1,11 @@
 package io.evenkeel.server.process;
-import java.util.Map;
-import io.evenkeel.server.config.LocalAccess;
-import io.evenkeel.embedded.registry.SchemaRegistry;
+
 import io.evenkeel.embedded.kafka.EmbeddedBroker;
-import java.nio.file.Path;
+import io.evenkeel.embedded.registry.SchemaRegistry;
+import io.evenkeel.server.config.LocalAccess;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.UUID;
 
 /** The Kafka broker and the schema registry inside {@code evenkeel standalone} and {@code evenkeel watch}. */

@@ -1,14 +1,13 @@
 package io.evenkeel.server.run;
-import java.util.concurrent.locks.LockSupport;
-import io.evenkeel.elasticsearch.Deadline;
-import java.time.Duration;
-import io.evenkeel.server.config.EvenkeelConfig;
 
 import io.evenkeel.channels.Channel;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.NotificationPolicy;
+import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.server.config.Alerts;
+import io.evenkeel.server.config.EvenkeelConfig;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,21 +1,22 @@
 package io.evenkeel.server.standalone;
-import java.nio.file.NoSuchFileException;
-import java.util.ArrayList;
+
 import io.evenkeel.server.config.LocalAccess;
-import java.util.List;
-import io.evenkeel.server.process.EmbeddedServers;
-import java.util.Set;
-import java.util.UUID;
-import java.nio.file.attribute.PosixFilePermissions;
 import io.evenkeel.server.config.Standalone;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.evenkeel.server.process.EmbeddedServers;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
 import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data directory of a standalone process, locked for as long as this object is open. Only the account of the

@@ -1,29 +1,30 @@
 package io.evenkeel.server.standalone;
-import java.util.ArrayList;
-import io.evenkeel.server.config.EvenkeelConfig;
-import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.server.run.Rehearsals;
-import io.evenkeel.replication.service.ReplicatedService;
-import org.slf4j.Logger;
-import io.evenkeel.core.order.OrderKeys;
+
 import io.evenkeel.admin.AdminSession;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.server.process.ShutdownSignal;
-import io.evenkeel.core.decision.event.ServiceStatus;
-import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.admin.log.ReadFailedException;
-import io.evenkeel.events.kafka.NotAcknowledgedException;
-import java.util.List;
-import org.slf4j.LoggerFactory;
-import io.evenkeel.core.cluster.ServiceId;
-import java.time.Duration;
 import io.evenkeel.core.action.Author;
+import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.order.OrderKeys;
+import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.events.kafka.EventPublisher;
-import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.events.kafka.NotAcknowledgedException;
+import io.evenkeel.replication.service.ReplicatedService;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.process.ShutdownSignal;
+import io.evenkeel.server.run.Rehearsals;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import io.evenkeel.core.remedy.CommandLine;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Delays replication after a start with an empty data directory. The process then has no record of earlier failovers,

@@ -1,21 +1,22 @@
 package io.evenkeel.server.standalone;
-import org.slf4j.Logger;
-import io.evenkeel.events.TopicSpec;
-import org.apache.kafka.clients.admin.Admin;
-import java.util.List;
-import io.evenkeel.topology.run.Changelogs;
-import java.util.Map;
-import java.time.Duration;
-import io.evenkeel.events.kafka.TopicBootstrap;
-import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.events.Topics;
+
 import io.evenkeel.elasticsearch.Deadline;
-import org.apache.kafka.common.TopicPartition;
-import org.slf4j.LoggerFactory;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
+import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.events.kafka.TopicBootstrap;
+import io.evenkeel.topology.run.Changelogs;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
-import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
+import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Prepares the topics of the embedded broker, before any part of Evenkeel has connected to it. */
 record LocalTopics(Admin admin, Topics topics) {

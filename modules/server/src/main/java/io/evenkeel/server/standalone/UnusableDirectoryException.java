@@ -1,4 +1,5 @@
 package io.evenkeel.server.standalone;
+
 import org.jspecify.annotations.Nullable;
 
 /** The data directory is full or damaged, so a restart cannot help. The message says what an operator must do. */

@@ -1,6 +1,4 @@
 package io.evenkeel.server.watch;
-import io.evenkeel.server.process.EmbeddedServers;
-import org.apache.kafka.common.utils.Utils;
 
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.FleetView;
@@ -31,6 +29,7 @@ import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AdminSessions;
 import io.evenkeel.server.process.AgentSetup;
+import io.evenkeel.server.process.EmbeddedServers;
 import io.evenkeel.server.process.Groups;
 import io.evenkeel.server.process.ShutdownSignal;
 import io.evenkeel.server.run.Pipeline;
@@ -49,6 +48,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,24 +1,26 @@
 package io.evenkeel.server.config;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import io.evenkeel.core.decision.policy.Placement;
-import java.util.EnumSet;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Set;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.net.ServerSocket;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.evenkeel.core.action.Action;
-import io.evenkeel.server.access.ClusterRole;
+import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.elasticsearch.login.Login;
 import io.evenkeel.server.access.ClusterNeeds;
+import io.evenkeel.server.access.ClusterRole;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
-import org.junit.jupiter.params.provider.CsvSource;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class StandaloneConfigTest {
 

@@ -1,8 +1,10 @@
 package io.evenkeel.server.doctor;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.util.List;
+
 import io.evenkeel.server.config.ConfigFile;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 final class StandaloneChecksTest {
 

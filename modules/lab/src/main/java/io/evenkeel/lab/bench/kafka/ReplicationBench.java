@@ -1,5 +1,4 @@
 package io.evenkeel.lab.bench.kafka;
-import java.util.Optional;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.text.Counts;
@@ -22,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
