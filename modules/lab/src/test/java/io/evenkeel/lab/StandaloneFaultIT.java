@@ -47,7 +47,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Breaks {@code evenkeel standalone}, its data directory and its network. The tests share one site. Each leaves the
- * service armed and on its primary, except for the last one. They need root or sudo, for nftables and for a small disk.
+ * service armed and on its primary, except for the last two. They need root or sudo, for nftables and for a small disk.
  */
 @Tag("long")
 @Tag("standalone")
@@ -291,6 +291,19 @@ final class StandaloneFaultIT {
         site.succeed("release * --id direction-unknown --by ann --reason checked");
         patiently().until(() -> ids(site.primary).equals(current));
         assertThat(ids(site.standby)).isEqualTo(current);
+    }
+
+    @Test
+    @Order(7)
+    void anEmptiedLogOfOrdersCountsAsAnEmptyDirectory() throws IOException {
+        site.kill();
+        for (var log : listLogs(name -> name.contains("standing-orders") || name.contains("decision-state"))) {
+            truncate(log, Integer.MAX_VALUE);
+        }
+        site.aws.faults().makeUnreachable(LabPlan.REGION);
+        site.start();
+
+        site.awaitLine("cannot read from Route 53");
     }
 
     private static long countWrites(ElasticsearchNode node) {

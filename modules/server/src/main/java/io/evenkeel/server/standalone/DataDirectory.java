@@ -108,6 +108,13 @@ final class DataDirectory implements AutoCloseable {
         return Files.notExists(path.resolve(INITIALIZED));
     }
 
+    /** Whether the log of a topic with one partition has any record, including a tombstone. */
+    boolean hasRecords(String topic) throws IOException {
+        try (var files = Files.list(path.resolve(EmbeddedServers.KAFKA).resolve(topic + "-0"))) {
+            return files.anyMatch(file -> file.toString().endsWith(".log") && file.toFile().length() > 0);
+        }
+    }
+
     /** Checks the directory, and removes what only the previous process needed. */
     void prepare(Path streamsDirectory) throws IOException {
         requireSpace();

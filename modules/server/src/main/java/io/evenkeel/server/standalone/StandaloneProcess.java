@@ -116,7 +116,7 @@ public final class StandaloneProcess {
                     var publisher = new EventPublisher(new KafkaSettings(config.kafka().clientSettings()),
                             "evenkeel-standalone", serdes.serializer());
                     var session = AdminSessions.open(config)) {
-                if (directory.isEmpty()) {
+                if (directory.isEmpty() || hasLostOrders(config)) {
                     initialize(config, session, publisher);
                 }
                 directory.publish(servers.access());
@@ -154,6 +154,11 @@ public final class StandaloneProcess {
             }
             throw directory.explain(cause.toString().lines().findFirst().orElse(""), failed);
         }
+    }
+
+    /** With replication, the first start writes a hold. So an empty log of orders is as bad as an empty directory. */
+    private boolean hasLostOrders(EvenkeelConfig config) throws IOException {
+        return !WriterSetup.replicated(config).isEmpty() && !directory.hasRecords(new Topics().standingOrders().name());
     }
 
     /** Without orders nothing is armed. If the file says {@code armed: true}, the pipeline disarms itself. */
