@@ -87,14 +87,13 @@ public record ReportPage(Report report) {
                             "<p class=\"muted\">Evenkeel has no data on client errors or lost writes for an incident. A drill measures both.</p>")
                     : "";
         }
-        String outages = table(
-                List.of("Client", "Outage", "During failback", "Moves until recovery", "Searches", "Failed", "Fallback",
-                        "Outdated", "Longest pause"),
-                report.clients(),
+        String outages = table(List.of("Client", "Outage", "During failback", "Moves until recovery"), report.clients(),
                 client -> List.of(escape(client.name()), seconds(client.outage()), seconds(client.outageOnWayBack()),
-                        Objects.toString(client.moves(), "not measured"), client.reads().total(),
-                        client.reads().failed(), client.reads().fallback(), client.reads().outdated(),
-                        seconds(client.reads().longestPause())));
+                        Objects.toString(client.moves(), "not measured")));
+        String searches = table(List.of("Client", "Searches", "Failed", "Fallback", "Outdated", "Longest pause"),
+                report.clients(),
+                client -> List.of(escape(client.name()), client.reads().total(), client.reads().failed(),
+                        client.reads().fallback(), client.reads().outdated(), seconds(client.reads().longestPause())));
         String writes = table(List.of("Client", "Writes", "Acknowledged", "Failed", "Lost", "Doubled", "Late"),
                 report.clients(),
                 client -> List.of(escape(client.name()), client.kind().label(), client.writes().acknowledged(),
@@ -104,7 +103,7 @@ public record ReportPage(Report report) {
                 join(report.clients(),
                         client -> "<h3>" + escape(client.name()) + "</h3>" + new SuccessChart(client.seconds()).svg())
                         + SuccessChart.LEGEND)
-                + section("What the clients saw", outages + writes
+                + section("What the clients saw", outages + searches + writes
                         + """
                                 <p class="muted">Each client sends five searches and five numbered writes per second. An outage lasts from a failed call until the next one that works. \
                                 A failed write counts as outage, not as lost. A write is lost if it was acknowledged, and missing after the recovery. It is late if searches found it only after 10 s. \
