@@ -144,7 +144,13 @@ final class ProbesFaultIT {
                     .isEqualTo(new Documents(4, now));
             assertThat(sides).map(DataComparison.Side::history).doesNotContainNull().doesNotHaveDuplicates();
             Indices.call(primary, "POST", "/orders/_close", "");
-            assertThat(compare("at", now, primary, standby).sides()).containsExactly(sides.getLast());
+            // A closed index is skipped, so that the other indices of its cluster are still read.
+            var closed = compare("at", now, primary, standby);
+            assertThat(closed.problem()).isNull();
+            assertThat(closed.sides()).map(side -> side.index("orders"))
+                    .containsExactly(IndexData.missing("orders"),
+                            new IndexData("orders", true, copied, copied, copied.newest()));
+            assertThat(closed.sides().getLast().history()).isEqualTo(sides.getLast().history());
             Indices.createUnassignable(standby, "absent");
             assertThat(compare("at", now, standby).sides()).singleElement().matches(DataComparison.Side::partial);
             assertFirstDocumentsAreDueAfterMaxLag(primary, now);

@@ -93,7 +93,7 @@ final class DrillScenarios {
                 alert -> alert.fires() && !alert.hasDrill() && alert.subject().equals(LabPlan.PRIMARY.value()),
                 Alert::title, STEP_WITHIN);
         expect(startDrill("stop-node", "0s"), 1, "evenkeel drill undo");
-        expect(start("drill", "undo"), 0, "To fail back, run: evenkeel switch search --to primary");
+        expect(start("drill", "undo"), 0, "To fail back: evenkeel switch search --to primary");
         stage.await("the primary is back", ClusterTransition.class,
                 t -> t.cluster().equals(LabPlan.PRIMARY) && t.to() == ClusterState.HEALTHY, ClusterTransition::reason,
                 STEP_WITHIN);
