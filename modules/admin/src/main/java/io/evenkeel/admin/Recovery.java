@@ -102,9 +102,15 @@ public final class Recovery {
         publish(topics.standingOrders(), StandingOrder.untilDirectionIsKnown(fleet.now()));
     }
 
+    /** Returns whether the topic of overrides has no record at all, not even a tombstone. */
+    public boolean isOverridesTopicEmpty() {
+        return newest(topics.standingOrders()).isEmpty();
+    }
+
     /**
-     * Detects overrides that DECISION applies, but that are missing from their topic. It then disarms Evenkeel,
-     * releases the lost armings, and republishes the other lost overrides.
+     * Detects overrides that DECISION applies, but that are missing from their topic. It then puts Evenkeel in dry run.
+     * A lost {@code arm} command is canceled, so an operator must repeat it. Other lost overrides, such as holds, are
+     * published again.
      */
     public void checkOrders() {
         var followed = decisionState().standingOrders().values();
@@ -146,7 +152,7 @@ public final class Recovery {
         var orders = fleet.orders().all();
         boolean hasWorked = !fleet.progress().isEmpty() && fleet.clusters().stream().anyMatch(this::isSettled);
         if (hasWorked && state.clusters().values().isEmpty() && policies.decision().armed()
-                && newest(topics.standingOrders()).isEmpty()) {
+                && isOverridesTopicEmpty()) {
             disarm("the state of DECISION is lost, and " + topics.standingOrders() + " is empty");
         }
         orders.stream().filter(order -> !state.standingOrders().contains(order.key())).forEach(state::put);

@@ -119,13 +119,6 @@ final class DataDirectory implements AutoCloseable {
         return Files.notExists(path.resolve(INITIALIZED));
     }
 
-    /** Returns whether the log of a single-partition topic contains any record, including a tombstone. */
-    boolean hasRecords(String topic) throws IOException {
-        try (var files = Files.list(path.resolve(EmbeddedServers.KAFKA).resolve(topic + "-0"))) {
-            return files.anyMatch(file -> file.toString().endsWith(".log") && file.toFile().length() > 0);
-        }
-    }
-
     /** Checks the directory, and removes the files that only the previous process needed. */
     void prepare(Path streamsDirectory) throws IOException {
         requireSpace();

@@ -1,6 +1,7 @@
 package io.evenkeel.server.standalone;
 
 import io.evenkeel.admin.AdminSession;
+import io.evenkeel.admin.Recovery;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.channels.secret.Secrets;
 import io.evenkeel.core.alert.RunProblems;
@@ -120,7 +121,7 @@ public final class StandaloneProcess {
                     var publisher = new EventPublisher(new KafkaSettings(config.kafka().clientSettings()),
                             "evenkeel-standalone", serdes.serializer());
                     var session = AdminSessions.open(config)) {
-                if (directory.isEmpty() || hasLostOrders(config)) {
+                if (directory.isEmpty() || hasLostOrders(config, session.recovery(publisher))) {
                     initialize(config, session, publisher);
                 }
                 directory.publish(servers.access());
@@ -164,8 +165,8 @@ public final class StandaloneProcess {
      * Returns whether the broker has lost the overrides. With replication, the first start publishes a hold, so an
      * empty topic of overrides means that data was lost.
      */
-    private boolean hasLostOrders(EvenkeelConfig config) throws IOException {
-        return !WriterSetup.replicated(config).isEmpty() && !directory.hasRecords(new Topics().standingOrders().name());
+    private static boolean hasLostOrders(EvenkeelConfig config, Recovery recovery) {
+        return !WriterSetup.replicated(config).isEmpty() && recovery.isOverridesTopicEmpty();
     }
 
     /**
