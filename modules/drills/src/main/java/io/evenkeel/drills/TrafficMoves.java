@@ -127,7 +127,7 @@ final class TrafficMoves {
     private Optional<String> currentStep(String incident, Instant expiresAt) {
         var decisions = gates.session().history().decisions(incident);
         String step =
-                decisions.isEmpty() ? "no run process has responded to the command" : decisions.getLast().reason();
+                decisions.isEmpty() ? "the pipeline has not responded to the command" : decisions.getLast().reason();
         var state = OperationState.of(decisions);
         if (state == OperationState.REFUSED
                 || (state == OperationState.NOT_STARTED && Instant.now().isAfter(expiresAt))) {

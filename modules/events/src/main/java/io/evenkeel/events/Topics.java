@@ -263,7 +263,7 @@ public record Topics(String prefix) {
         return List.of(probeResults(), dataComparisons(), clusterFacts());
     }
 
-    /** The topics that also carry ticks. */
+    /** The input topics that carry a {@link Tick} between their events, so that time advances while they are idle. */
     public List<TopicSpec<Tick>> ticks() {
         return List.of(probeResults().carrying(Tick.class), decisionInputs().carrying(Tick.class));
     }

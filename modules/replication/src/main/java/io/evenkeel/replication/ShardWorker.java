@@ -200,7 +200,10 @@ final class ShardWorker {
         });
     }
 
-    /** Marks the position as verified, because another process is copying the index and has checked it. */
+    /**
+     * Accepts the saved position in the source shard without checking that both shards still have the history that it
+     * refers to. Another process is copying the index, and has made that check.
+     */
     void trustPosition() {
         isVerified = true;
     }

@@ -40,7 +40,7 @@ public final class CanaryAlias implements FallbackAlias {
     private List<String> marked = List.of();
 
     /**
-     * Creates the alias of a service.
+     * Gives access to a service's fallback alias in one cluster. The constructor sends no request.
      *
      * @param canary the name of the canary index, or of an alias for it
      */

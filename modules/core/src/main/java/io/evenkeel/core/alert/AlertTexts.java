@@ -67,7 +67,7 @@ final class AlertTexts {
     static AlertText actionsStalled() {
         return AlertText.of("Evenkeel cannot act: no process is executing its decisions", new Remedy.ListAlerts(),
                 "Even if other alerts say that Evenkeel is acting, replace nodes and move traffic manually",
-                "Read the logs of the run processes");
+                "Read the logs of the pipeline");
     }
 
     static AlertText noPager(Set<String> pagers) {
@@ -120,7 +120,8 @@ final class AlertTexts {
     static AlertText regionUnreachable(DecisionPolicy.Service service) {
         return AlertText.of(
                 "Evenkeel is cut off from " + service.placement().primary() + ", where " + service.id() + " runs",
-                why(service.primary()), "The agent there does not report, and run cannot search " + service.primary(),
+                why(service.primary()),
+                "The agent there does not report, and the pipeline cannot search " + service.primary(),
                 "Traffic is not moved, because too few vantage points see a failure");
     }
 
@@ -172,7 +173,7 @@ final class AlertTexts {
             case 1, 2, 3 -> names;
             default -> clusters.size() + " clusters";
         } + ". Failures there go unnoticed", new Remedy.Diagnose(),
-                "Check whether your clients are served. Then fix the run processes, Kafka or the brokers' clocks",
+                "Check whether your clients are served. Then fix the pipeline, Kafka or the brokers' clocks",
                 "Last check: " + Times.minute(since, now), clusters.size() > 3 ? "Clusters: " + names : "");
     }
 

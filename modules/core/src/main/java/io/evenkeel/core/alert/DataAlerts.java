@@ -242,7 +242,9 @@ final class DataAlerts {
         var stopped = findReplication(service, inactive, ReplicationReading.State.STOPPED)
                 .map(problem -> AlertText.of("Replication of " + service.id() + " into " + inactive + " is stopped",
                         new Remedy.Rewind(service.id()), problem,
-                        "It stays stopped until an operator acts. A rewind shows its plan before it changes anything"))
+                        "It stays stopped until an operator acts. A rewind makes "
+                                + inactive + " match " + active
+                                + " again, and shows its plan before it changes anything"))
                 .or(() -> findReplication(service, inactive, ReplicationReading.State.REFUSED).map(problem -> AlertText
                         .of("Replication of " + service.id() + " into " + inactive + " cannot copy an index",
                                 new Remedy.CheckFailover(service.id()), problem,

@@ -59,7 +59,7 @@ public final class RunProblems {
         return ProblemReported.firing(AlertName.POLICY_DIFFERS, source, Severity.WARN,
                 "a failover of " + String.join(", ", services) + " may fail: its dns on " + host
                         + " differs from the policy in force",
-                List.of("Each process calls Route 53 with the settings of its own file. Correct the file, and restart run",
+                List.of("Each process calls Route 53 with the settings of its own file. Correct the file, then restart",
                         "If this file is the right one: " + CommandLine.of(publish)),
                 new Remedy.Diagnose()).withLabel(Labels.PART, ACTIONS);
     }
@@ -112,9 +112,17 @@ public final class RunProblems {
     /** @param state the state of Kafka Streams, or why its last thread failed */
     public static ProblemReported stalled(String part, String host, List<String> partitions, String state) {
         return stall(part, part.equals(ALERT) ? PAGED_DIRECTLY : Severity.PAGE,
-                upper(part) + " on " + host + " makes no progress, although Kafka is reachable",
+                upper(part) + " on " + host + " makes no progress, although Kafka is reachable", describeImpact(part),
                 "Evenkeel restarts it. If that does not help, look for a hanging transaction: " + FIND_HANGING,
                 "Kafka Streams: " + state, "Not processed: " + String.join(", ", partitions));
+    }
+
+    private static String describeImpact(String application) {
+        return switch (application) {
+            case HEALTH -> "Until it continues, failures of nodes and clusters may go unnoticed";
+            case ALERT -> "Until it continues, other alerts may not be sent";
+            default -> "Until it continues, failovers and node replacements may not start";
+        };
     }
 
     public static ProblemReported noTicks(String host, List<String> partitions) {
@@ -133,12 +141,12 @@ public final class RunProblems {
 
     /** Reports that the process is exiting, because restarting the failed part cannot help. */
     public static ProblemReported ended(String part, String host, String reason) {
-        return stall(part, PAGED_DIRECTLY, upper(part) + " has failed, so 'evenkeel run' on " + host + " exits",
+        return stall(part, PAGED_DIRECTLY, upper(part) + " has failed, so the pipeline on " + host + " exits",
                 "Check that it starts again", "Reason: " + reason);
     }
 
     public static ProblemReported leftBehind(String part, String host, Instant processedUpTo) {
-        return stall(part, PAGED_DIRECTLY, upper(part) + " was far behind when 'evenkeel run' last exited",
+        return stall(part, PAGED_DIRECTLY, upper(part) + " was far behind when the pipeline last exited",
                 "It starts on " + host + ". If it keeps exiting, its log says why, such as OutOfMemoryError",
                 "Processed up to: " + processedUpTo);
     }
@@ -189,9 +197,9 @@ public final class RunProblems {
         }
         return ProblemReported
                 .firing(AlertName.FACTS_MISSING, source, Severity.WARN,
-                        "new nodes of " + cluster + " are not watched: run cannot list its members",
+                        "new nodes of " + cluster + " are not watched: the pipeline cannot list its members",
                         List.of("No seed or node has listed them for " + Durations.text(failsFor)
-                                + ". Check the seeds, credentials and firewall on the run hosts"),
+                                + ". Check the seeds, credentials and firewall on the pipeline's hosts"),
                         new Remedy.Diagnose())
                 .withLabel(Labels.CLUSTER, cluster.value());
     }

@@ -38,7 +38,7 @@ public record SearchFallback(ClusterId to, Availability availability, String rea
         if (present.isEmpty()) {
             return new SearchFallback(to, Availability.UNKNOWN,
                     problem.map("the fallback alias cannot be read: "::concat)
-                            .orElse("no 'evenkeel run' has recently read the fallback alias of " + to));
+                            .orElse("the pipeline has not recently read the fallback alias of " + to));
         }
         var mark = Optional.ofNullable(state.services().get(service.id().value()))
                 .flatMap(known -> known.status().mark(to))

@@ -117,7 +117,7 @@ public final class Admission {
             var event = decoder.apply(value);
             contents.check(record.topic(), event);
             if (vantage == null) {
-                require(event instanceof Tick, "the key of run signs only ticks");
+                require(event instanceof Tick, "the pipeline's key signs only ticks");
             } else {
                 checkContent(vantage, event);
                 checkPlace(record, event);
@@ -134,19 +134,19 @@ public final class Admission {
             case ProbeResult result ->
                 require(result.source().vantage().equals(vantage), "it is a result of another vantage");
             case ClusterFacts facts -> {
-                require(clusters.contains(facts.cluster()), "its cluster is not in the configuration of run");
+                require(clusters.contains(facts.cluster()), "its cluster is not in the pipeline's configuration");
                 facts.ages().values().forEach(Admission::checkAge);
             }
             case DataComparison comparison -> {
                 require(services.contains(comparison.service())
                         && comparison.sides().stream().allMatch(side -> clusters.contains(side.cluster()))
                         && comparison.checks().stream().allMatch(check -> clusters.contains(check.cluster())),
-                        "its service or cluster is not in the configuration of run");
+                        "its service or cluster is not in the pipeline's configuration");
                 require(comparison.sides().size() <= 2 && comparison.checks().size() <= 2,
                         "it compares more than two clusters");
                 checkAge(comparison.age());
             }
-            default -> require(false, "only run may write a " + event.getClass().getSimpleName());
+            default -> require(false, "only the pipeline may write a " + event.getClass().getSimpleName());
         }
     }
 

@@ -63,7 +63,7 @@ final class DiscoveryLog {
         if (!lasting.isEmpty() && !warned) {
             LOG.atWarn()
                     .setMessage(
-                            "some nodes are not watched; set clusters[].nodes[].url to addresses that run and agents "
+                            "some nodes are not watched; set clusters[].nodes[].url to addresses that the pipeline and agents "
                                     + "can reach, or http.publish_host in elasticsearch.yml")
                     .addKeyValue("cluster", cluster)
                     .addKeyValue("count", lasting.size())

@@ -38,7 +38,7 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
     /**
      * One index, role or user in one cluster, with its outcome.
      *
-     * @param kind {@code index}, {@code role} or {@code auth}
+     * @param kind {@code index}, {@code role} or {@code user}
      * @param details the privileges of a role, or why the outcome is SKIPPED or FAILED
      */
     public record Item(String cluster, String kind, String name, Outcome outcome, List<String> details) {}

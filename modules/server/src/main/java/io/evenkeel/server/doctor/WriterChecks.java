@@ -97,7 +97,7 @@ record WriterChecks(EvenkeelConfig config, KafkaAccess kafka) {
     private static Finding noWriter(IndexCopy copy) {
         return copy.hasOwnGroup()
                 ? Finding.failed("no writer applies " + copy.index().topic(), "evenkeel writer --config FILE")
-                : Finding.failed("group " + copy.group() + " has no member, or run was never started", null);
+                : Finding.failed("group " + copy.group() + " has no member, or the pipeline was never started", null);
     }
 
     private List<Finding> snapshots() throws InterruptedException {

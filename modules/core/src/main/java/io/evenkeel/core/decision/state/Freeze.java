@@ -106,8 +106,9 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
     }
 
     /**
-     * Returns whether the freeze can be removed: few enough nodes have been failing since this time or earlier, and no
-     * node of a resumed storm is still failing.
+     * Returns whether the freeze can be removed. The number of failing nodes must have stayed below the limit ever
+     * since the given time. If an operator has resumed replacements, the nodes that were failing then must have
+     * recovered.
      */
     public boolean isCalmSince(Instant time) {
         return calmSince != null && nodes.isEmpty() && !time.isBefore(calmSince);
