@@ -68,6 +68,8 @@ packages() {
   point 'a second build makes the same files' same_again
   point 'the Debian package runs on a fresh system without Java' install_without_java
   point 'its commands use the class cache' in_bare 'EVENKEEL_JAVA_OPTS=-XX:AOTMode=on evenkeel --version'
+  point 'an ordinary user can replicate without a configuration' in_bare \
+    'runuser -u nobody -- evenkeel replicate http://127.0.0.1:1 http://127.0.0.1:2 --index a --once 2>&1 | grep "Connection refused"'
   point 'systemd runs evenkeel standalone, which keeps a hold after kill -9' run_unit
   point 'it leaves nothing behind' in_bare 'dpkg --purge evenkeel && [ ! -e /usr/lib/evenkeel ]'
 }

@@ -13,7 +13,8 @@ systemctl kill --signal=KILL evenkeel-standalone
 await '[ "$(systemctl show --value -p NRestarts evenkeel-standalone)" = 1 ]'
 await 'evenkeel overrides | grep survives'
 await 'evenkeel why primary'
-if runuser -u nobody -- evenkeel overrides; then exit 1; fi
+if error=$(runuser -u nobody -- evenkeel overrides 2>&1); then exit 1; fi
+[[ $error == *sudo* ]]
 
 systemctl stop evenkeel-standalone
 [ "$(systemctl show --value -p Result evenkeel-standalone)" = success ]

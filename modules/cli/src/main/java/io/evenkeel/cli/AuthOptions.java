@@ -211,7 +211,8 @@ public final class AuthOptions {
                 : console.readPassword("Password of %s%s: ", name,
                         variable.equals(STANDBY_PASSWORD) ? " in the standby" : "");
         if (password == null) {
-            throw NamedCluster.refused("Set " + variable + " to the password of " + name + ".");
+            throw NamedCluster.refused("Set " + variable + " to the password of " + name
+                    + ". With sudo, add --preserve-env=" + variable + " before the command.");
         }
         return new String(password);
     }

@@ -51,10 +51,13 @@ public final class ConfigOption {
 
     /**
      * Reads the configuration for a command that also works without one. Returns empty if no file is specified and none
-     * exists in the default locations.
+     * exists in the default locations, or if this user cannot read the installed one.
      */
     public Optional<EvenkeelConfig> readIfPresent() {
-        return file == null && Files.notExists(file()) ? Optional.empty() : Optional.of(read());
+        // The launcher of the Debian package always names the installed file, even before that file exists.
+        boolean isAbsent =
+                file().equals(INSTALLED) ? !Files.isReadable(INSTALLED) : file == null && Files.notExists(file());
+        return isAbsent ? Optional.empty() : Optional.of(read());
     }
 
     /** Returns the vantage point with this name, or throws a usage error that lists the configured ones. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -56,10 +57,13 @@ public final class ConfigFile {
         String source;
         try {
             source = Files.readString(file, UTF_8);
+        } catch (AccessDeniedException _) {
+            throw new ConfigException(List.of(
+                    file + ": permission denied. Run the command with sudo, or check the owner and mode of the file"));
         } catch (IOException unreadable) {
             String why = unreadable instanceof NoSuchFileException
                     ? "there is no such file"
-                    : "can't be read: " + unreadable.getClass().getSimpleName() + " " + unreadable.getMessage();
+                    : "cannot be read: " + unreadable.getClass().getSimpleName() + " " + unreadable.getMessage();
             throw new ConfigException(
                     List.of(file + ": " + why + ". Name another file with --config or EVENKEEL_CONFIG"));
         }
