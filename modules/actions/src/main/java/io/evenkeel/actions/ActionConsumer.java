@@ -2,6 +2,7 @@ package io.evenkeel.actions;
 
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.decision.gate.StopSignals;
+import io.evenkeel.events.Host;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.DeadLetters;
@@ -10,8 +11,6 @@ import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.RestartingWorker;
 import io.evenkeel.events.kafka.TopicReader;
 import io.evenkeel.events.serde.EventSerdes;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.apache.kafka.common.TopicPartition;
@@ -90,15 +89,7 @@ public final class ActionConsumer implements AutoCloseable {
      * restarted process does not mistake old claims for its own.
      */
     private static String ownerName() {
-        return host() + "/" + ProcessHandle.current().pid() + "/" + UUID.randomUUID();
-    }
-
-    private static String host() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException _) {
-            return "unknown-host";
-        }
+        return Host.name() + "/" + ProcessHandle.current().pid() + "/" + UUID.randomUUID();
     }
 
     /** Returns the owner name in the claims of this process. */

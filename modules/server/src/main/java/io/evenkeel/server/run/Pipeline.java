@@ -11,6 +11,7 @@ import io.evenkeel.channels.delivery.Deliverer;
 import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.facts.QueueProbe;
+import io.evenkeel.events.Host;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.TopicSpec;

@@ -2,6 +2,7 @@ package io.evenkeel.server.run;
 
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.events.Host;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.kafka.TopicWatch;
 import io.evenkeel.topology.run.StreamsRunner;

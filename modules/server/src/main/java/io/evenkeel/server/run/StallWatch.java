@@ -2,6 +2,7 @@ package io.evenkeel.server.run;
 
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.events.Host;
 import io.evenkeel.server.process.Readiness;
 import io.evenkeel.server.run.StallDetector.Verdict;
 import java.time.Duration;
