@@ -15,6 +15,8 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -92,13 +94,18 @@ final class ProtectionAlerts {
                 .isPresent();
         String title = service.id() + " runs on " + service.standby() + ". " + service.primary()
                 + (definitionsDiffer ? " has the data, but its definitions differ" : " has caught up");
-        return readiness.filter(Readiness::allowsSwitch).isPresent()
-                ? AlertText.of(title, new Remedy.Switch(service.id(), service.primary()))
-                : AlertText.of(title,
-                        readiness
-                                .map(gates -> "The gate " + gates.planned().getFirst().gate()
-                                        + " still blocks failback. This alert will show the command when it passes")
-                                .orElse(""));
+        var lines = new ArrayList<String>();
+        // UnreplicatedWrites is a warning with its own delay, so it may arrive only after the operator has failed back.
+        if (state.comparisons().countUnreplicated(service) > 0) {
+            lines.add("A rewind has saved writes that " + service.standby() + " lacks. Recover them first: "
+                    + CommandLine.of(new Remedy.ListUnreplicated(service.id())));
+        }
+        if (readiness.filter(Readiness::allowsSwitch).isPresent()) {
+            return AlertText.of(title, lines, List.of(new Remedy.Switch(service.id(), service.primary())));
+        }
+        readiness.ifPresent(gates -> lines.add("The gate " + gates.planned().getFirst().gate()
+                + " still blocks failback. This alert will show the command when it passes"));
+        return AlertText.of(title, lines, List.of());
     }
 
     /** Pages if the service has long been unable to fail over, although nothing else is wrong. */

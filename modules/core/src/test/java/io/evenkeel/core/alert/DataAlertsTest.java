@@ -378,6 +378,22 @@ class DataAlertsTest {
     }
 
     @Test
+    void theAlertThatInvitesAFailbackNamesTheSavedWrites() {
+        replicate(STANDBY, ReplicationReading.State.COPYING, null, 0);
+        moveTo(STANDBY);
+        // The primary has caught up before Evenkeel has counted the saved writes.
+        for (long saved : List.of(0, 1)) {
+            compare(9, 9, null);
+            replicate(PRIMARY, ReplicationReading.State.COPYING, null, saved);
+            tickFor(10);
+        }
+
+        var alert = named(AlertName.SERVICE_UNPROTECTED).getLast();
+        assertThat(alert.title()).endsWith("primary has caught up");
+        assertThat(alert.lines()).anyMatch(line -> line.contains("evenkeel writes unreplicated search"));
+    }
+
+    @Test
     void aPrimaryWithAnotherDefinitionIsNotCalledCaughtUp() {
         var window = new DefinitionDifference("orders", "orders: settings.max_result_window", "50000", "10000", false);
         moveTo(STANDBY);
@@ -615,9 +631,13 @@ class DataAlertsTest {
     }
 
     private void compareForAMinute(int onPrimary, int onStandby, @Nullable Instant onlyOnPrimary) {
+        compare(onPrimary, onStandby, onlyOnPrimary);
+        tickFor(60);
+    }
+
+    private void compare(int onPrimary, int onStandby, @Nullable Instant onlyOnPrimary) {
         var sides = List.of(side(PRIMARY, onPrimary, onlyOnPrimary), side(STANDBY, onStandby, null));
         apply(new DecisionInput.DataCompared(new DataComparison(SEARCH.id(), Duration.ZERO, sides, null), now));
-        tickFor(60);
     }
 
     private static Side side(ClusterId cluster, int count, @Nullable Instant uncopied) {
