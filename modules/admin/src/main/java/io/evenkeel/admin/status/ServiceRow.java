@@ -1,5 +1,6 @@
 package io.evenkeel.admin.status;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.SearchFallback;
 import io.evenkeel.core.decision.event.GateAnswer;
@@ -66,7 +67,8 @@ public record ServiceRow(String name, String active, String other, boolean onPri
         var doubt = decision.doubts(service).stream().findFirst();
         var failover = check(decision, service);
         if (failover.isPossible() && doubt.isPresent()) {
-            failover = new Failover(Readiness.AT_RISK, doubt.get().title(), null);
+            String approval = failover.readiness() == Readiness.NEEDS_APPROVAL ? "it needs your approval. Also: " : "";
+            failover = new Failover(Readiness.AT_RISK, approval + doubt.get().title(), null);
         }
         return new ServiceRow(service.id().value(), active.value(), service.other(active).value(),
                 active.equals(service.primary()), decision.state().cluster(active).state(), failover,
@@ -116,12 +118,24 @@ public record ServiceRow(String name, String active, String other, boolean onPri
                 .filter(GateAnswer::blocks)
                 .findFirst()
                 .map(gate -> new Failover(gate.gate().isDryRun() ? Readiness.DRY_RUN : Readiness.BLOCKED,
-                        gate.detail() + " (gate " + gate.gate() + ")", gate.nextCheckAt()))
+                        describeBlock(gate, decision.gates()), gate.nextCheckAt()))
                 .or(() -> check.problems()
                         .stream()
                         .findFirst()
                         .map(problem -> new Failover(Readiness.BLOCKED, problem, null)))
                 .orElseGet(() -> new Failover(Readiness.WAITING, decision.reason(), decision.nextCheckAt()));
+    }
+
+    /** Beside a missing approval, also names the next gate that has not passed, because approving would not suffice. */
+    private static String describeBlock(GateAnswer block, List<GateAnswer> gates) {
+        var other = gates.stream()
+                .filter(gate -> block.gate() == GateName.APPROVAL && !gate.isYes() && !gate.equals(block))
+                .findFirst();
+        return describe(block) + other.map(gate -> ". Also: " + describe(gate)).orElse("");
+    }
+
+    private static String describe(GateAnswer gate) {
+        return gate.detail() + " (gate " + gate.gate() + ")";
     }
 
     boolean uses(String cluster) {

@@ -132,6 +132,21 @@ final class DashboardDataTest {
     }
 
     @Test
+    void anAlertDoesNotHideThatAFailoverNeedsApproval() throws IOException {
+        pipeline.putInForce(pipeline.fileWith("armed: true", "armed: true, approval: [failover]"));
+        pipeline.publish(InMemoryPipeline.TOPICS.alerts(), SampleAlerts.of(AlertName.WRITES_BLOCKED));
+
+        assertThat(failover().reason()).contains("needs your approval", "has blocked writes");
+    }
+
+    @Test
+    void aMissingApprovalDoesNotHideAGateThatStillWaits() throws IOException {
+        pipeline.putInForce(pipeline.fileWith("standbyHealthyFor: 0s", "standbyHealthyFor: 5m, approval: [failover]"));
+
+        assertThat(failover().reason()).contains("(gate approval)", "(gate standby)");
+    }
+
+    @Test
     void aReplacedNodeIsMissingUntilItsSuccessorJoins() {
         var dead = Stream.of("master-1", "data-1", "data-2", "data-3")
                 .map(name -> agent.findNode("primary", name, name.split("-", 2)[0], "zone-a"))
@@ -166,7 +181,11 @@ final class DashboardDataTest {
     }
 
     private ServiceRow.Readiness readiness() {
-        return FleetStatus.read(pipeline.fleet()).services().getFirst().failover().readiness();
+        return failover().readiness();
+    }
+
+    private ServiceRow.Failover failover() {
+        return FleetStatus.read(pipeline.fleet()).services().getFirst().failover();
     }
 
     private LastMonth.Summary summarize(LastMonth month) {
