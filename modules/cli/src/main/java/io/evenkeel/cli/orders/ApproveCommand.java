@@ -2,6 +2,8 @@ package io.evenkeel.cli.orders;
 
 import io.evenkeel.admin.FleetView;
 import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,8 @@ public final class ApproveCommand implements Callable<Integer> {
             } else {
                 options.print(decision.action().label() + " of " + decision.subject() + " is approved. It was "
                         + decision.verdict() + ": " + decision.reason());
+                options.print("The other gates, such as a delay, still apply. To follow them, run: "
+                        + CommandLine.of(new Remedy.ExplainIncident(incident)));
                 printObstacles(session.fleet());
             }
         }

@@ -11,6 +11,7 @@ import io.evenkeel.cli.Confirmation;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.explain.GateTable;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.OperationPlan;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.GateAnswer;
@@ -70,6 +71,10 @@ final class OperationRunner {
         var decisions = follow(session.history(), draft.incident());
         var state = OperationState.of(decisions);
         text().println(summary(state));
+        if (state == OperationState.DONE && plan.steps().contains(OperationStep.BLOCKING_WRITES)) {
+            text().println("The old cluster still rejects writes and replication. When all clients have moved, run: "
+                    + CommandLine.of(new Remedy.Unblock(new ServiceId(plan.start().subject()))));
+        }
         report(draft.incident(), state, plan, decisions);
         return state == OperationState.DONE ? 0 : 1;
     }

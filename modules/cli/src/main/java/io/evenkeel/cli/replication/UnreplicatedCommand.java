@@ -183,10 +183,13 @@ public final class UnreplicatedCommand implements Callable<Integer> {
             options.print(
                     "To create the missing ones, use --apply --create. An application may have deleted some on purpose.");
         }
+        if (result.counts().containsKey(UnreplicatedWrite.State.PENDING) && !applies && !discards) {
+            options.print("To apply the pending ones, add --apply.");
+        }
         if (result.left() > 0) {
             options.print(applies
                     ? "The others stay saved. To remove them, use --export FILE --discard."
-                    : "To apply the pending ones, add --apply. To see the documents, add --export FILE.");
+                    : "To see the documents, add --export FILE.");
         }
         options.printJson(result);
     }

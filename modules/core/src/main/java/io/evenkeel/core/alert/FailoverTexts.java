@@ -76,7 +76,8 @@ record FailoverTexts(boolean isMoving, String sentence, String shortSentence, Li
                     "If only the network link is down, clients are still served. If the Region is dead and the records have"
                             + " Route 53 health checks, Route 53 moves traffic");
         } else if (first.gate() == GateName.APPROVAL) {
-            lines.add("Before you approve, check that applications cannot reach the cluster either");
+            lines.add("Before you approve, check that applications cannot reach the cluster either:"
+                    + " on one of their hosts, curl must get no HTTP response from it");
         } else if (KnownDecision.isOrder(first) && lasting.size() == 1) {
             lines.add("If you release the " + first.gate() + ", Evenkeel waits for the failover delay,"
                     + " and moves traffic to " + use.other());

@@ -151,7 +151,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
                         no + gate.gate() + ": " + gate.detail(),
                         gate.blocks()
                                 ? fix
-                                : "this ends by itself, and is normal in the first minute after a start. "
+                                : "this ends by itself, and is normal in the first two minutes after a start. "
                                         + "Check again with: " + fix));
         var all = Stream.concat(check.problems().stream().map(text -> Finding.failed(no + text, fix)), gates).toList();
         return all.isEmpty() && !check.isYes() ? List.of(Finding.failed(no + check.decision().reason(), fix)) : all;
@@ -169,7 +169,8 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
     private static Finding delivery(String channel, @Nullable Delivery newest, Instant now) {
         String test = CommandLine.of(new Remedy.TestChannel(channel));
         if (newest == null) {
-            return new Finding(Finding.Level.SKIPPED, "channel " + channel + " has delivered nothing yet", test);
+            return new Finding(Finding.Level.SKIPPED,
+                    "channel " + channel + " has delivered no alert yet. Test messages do not count", test);
         }
         String when = ReportTimes.relative(newest.at(), now);
         return switch (newest.outcome()) {

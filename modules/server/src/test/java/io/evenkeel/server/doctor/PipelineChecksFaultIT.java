@@ -95,7 +95,7 @@ final class PipelineChecksFaultIT {
         publish("pager", now.minus(Duration.ofHours(4)), Outcome.FAILING, "401 invalid key");
         assertThat(checks.deliveries(now)).containsExactlyInAnyOrder(Finding.ok("chat delivered 2 h ago"),
                 Finding.failed("channel pager failed 4 h ago: 401 invalid key", "evenkeel alerts send-test pager"),
-                new Finding(Finding.Level.SKIPPED, "channel new has delivered nothing yet",
+                new Finding(Finding.Level.SKIPPED, "channel new has delivered no alert yet. Test messages do not count",
                         "evenkeel alerts send-test new"));
     }
 
