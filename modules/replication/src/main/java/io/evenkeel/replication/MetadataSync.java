@@ -112,14 +112,14 @@ final class MetadataSync {
         var state = List.of(rules.source().stateUuid(), rules.target().stateUuid(), decisions);
         if (!state.equals(aliasesDoneFor) || due.hasPassed()) {
             try {
-                var result = new AliasCopy(clusters, events).apply(decisions, rules.registry());
-                if (!rules.rememberAliases(rules.registry()).equals(rules.registry())) {
-                    clusters.store().update(rules::rememberAliases);
+                if (!rules.rememberAliases(rules.registry(), decisions).equals(rules.registry())) {
+                    clusters.store().update(stored -> rules.rememberAliases(stored, decisions));
                 }
+                var result = new AliasCopy(clusters, events).apply(decisions, rules.registry());
                 aliasProblems = result.problems();
                 aliasesDoneFor = result.isDone() ? state : List.of();
             } catch (ClusterException failed) {
-                aliasProblems = List.of("failed to read the aliases: " + failed.getMessage());
+                aliasProblems = List.of("failed to copy the aliases: " + failed.getMessage());
                 aliasesDoneFor = List.of();
             }
         }

@@ -149,10 +149,10 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         }
         var added = target.aliases()
                 .stream()
-                .filter(alias -> !back.aliases().contains(alias) && !source.aliases().contains(alias));
-        var removed = back.aliases()
+                .filter(alias -> back.mayLackAlias(alias) && !source.aliases().contains(alias));
+        var removed = source.aliases()
                 .stream()
-                .filter(alias -> !target.aliases().contains(alias) && source.aliases().contains(alias));
+                .filter(alias -> back.mayHaveAlias(alias) && !target.aliases().contains(alias));
         String changes = Stream
                 .of(added.map("added the alias "::concat), removed.map("removed the alias "::concat),
                         findRedefined(source).map("another filter or routing for the alias "::concat))
@@ -317,7 +317,12 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         }
     }
 
-    /** @param expected the entry that the registry of the target must have until the shards are done */
+    /**
+     * Saves the unreplicated writes of all shards, and then stores the positions from which replication undoes them. If
+     * the source has deleted the index, the positions are deleted instead.
+     *
+     * @param expected the entry that the registry of the target must have until the shards are done
+     */
     private void rewindShards(@Nullable FollowedIndex expected, AtomicLong saved, DeleteScanCache scans,
             ConcurrencyLimits.Work proceed) throws ClusterException, InterruptedException {
         var replaced = new ArrayList<StateStore.@Nullable Stored<Position>>();

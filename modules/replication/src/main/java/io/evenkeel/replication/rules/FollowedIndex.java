@@ -26,11 +26,13 @@ import org.jspecify.annotations.Nullable;
  *     successor
  * @param aliases the aliases that the index last had in both clusters. A rewind uses them to find unreplicated alias
  *     changes
+ * @param movingAliases the aliases that replication has begun to add to the copy, or to remove from it, since
+ *     {@code aliases} was recorded. After a crash, it is unknown whether those requests were executed
  * @param isTurned whether a rewind has begun to reverse replication, so that the copy becomes the source
  */
 public record FollowedIndex(String selectedBy, String sourceCluster, long sourceVersion, String sourceUuid,
         Instant sourceCreatedAt, @Nullable String targetUuid, @Nullable Instant targetCreatedAt,
-        Set<String> soleAliases, Set<String> aliases, boolean isTurned) {
+        Set<String> soleAliases, Set<String> aliases, Set<String> movingAliases, boolean isTurned) {
 
     public FollowedIndex {
         requireNonNull(selectedBy);
@@ -39,26 +41,27 @@ public record FollowedIndex(String selectedBy, String sourceCluster, long source
         requireNonNull(sourceCreatedAt);
         requireNonNull(soleAliases);
         requireNonNull(aliases);
+        requireNonNull(movingAliases);
     }
 
     public static FollowedIndex to(String selectedBy, Catalog cluster, IndexMetadata source) {
         return new FollowedIndex(selectedBy, cluster.clusterUuid(), cluster.version(), source.uuid(),
-                source.createdAt(), null, null, Set.of(), Set.of(), false);
+                source.createdAt(), null, null, Set.of(), Set.of(), Set.of(), false);
     }
 
     public FollowedIndex withCopy(IndexMetadata copy) {
         return new FollowedIndex(selectedBy, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, copy.uuid(),
-                copy.createdAt(), soleAliases, aliases, isTurned);
+                copy.createdAt(), soleAliases, aliases, movingAliases, isTurned);
     }
 
     public FollowedIndex withoutCopy() {
         return new FollowedIndex(selectedBy, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, null, null,
-                soleAliases, aliases, isTurned);
+                soleAliases, aliases, movingAliases, isTurned);
     }
 
     public FollowedIndex turned(boolean next) {
         return new FollowedIndex(selectedBy, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, targetUuid,
-                targetCreatedAt, soleAliases, aliases, next);
+                targetCreatedAt, soleAliases, aliases, movingAliases, next);
     }
 
     /**
@@ -68,7 +71,7 @@ public record FollowedIndex(String selectedBy, String sourceCluster, long source
      */
     public FollowedIndex reversed(Catalog cluster) {
         return new FollowedIndex(selectedBy, cluster.clusterUuid(), cluster.version(), requireNonNull(targetUuid),
-                requireNonNull(targetCreatedAt), sourceUuid, sourceCreatedAt, Set.of(), aliases, false);
+                requireNonNull(targetCreatedAt), sourceUuid, sourceCreatedAt, Set.of(), aliases, movingAliases, false);
     }
 
     public FollowedIndex withSoleAlias(String alias) {
@@ -79,11 +82,21 @@ public record FollowedIndex(String selectedBy, String sourceCluster, long source
 
     FollowedIndex withSoleAliases(Set<String> next) {
         return new FollowedIndex(selectedBy, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, targetUuid,
-                targetCreatedAt, next, aliases, isTurned);
+                targetCreatedAt, next, aliases, movingAliases, isTurned);
     }
 
-    public FollowedIndex withAliases(Set<String> next) {
+    FollowedIndex withAliases(Set<String> next, Set<String> moving) {
         return new FollowedIndex(selectedBy, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, targetUuid,
-                targetCreatedAt, soleAliases, next, isTurned);
+                targetCreatedAt, soleAliases, next, moving, isTurned);
+    }
+
+    /** Returns whether replication may have left this alias on the copy. */
+    public boolean mayHaveAlias(String alias) {
+        return aliases.contains(alias) || movingAliases.contains(alias);
+    }
+
+    /** Returns whether replication may have left the copy without this alias. */
+    public boolean mayLackAlias(String alias) {
+        return !aliases.contains(alias) || movingAliases.contains(alias);
     }
 }

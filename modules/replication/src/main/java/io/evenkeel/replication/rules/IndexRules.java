@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,20 +70,36 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
 
     /**
      * Returns the registry with the current aliases recorded for each index that has the same aliases in both clusters.
-     * A rewind later uses them to detect alias changes that were not replicated.
+     * For any other index, it records which aliases the decisions are about to move. Store the result before applying
+     * the decisions, so that a rewind can detect unreplicated alias changes even after a crash.
      */
-    public Registry rememberAliases(Registry stored) {
+    public Registry rememberAliases(Registry stored, List<AliasRules.Decision> decisions) {
+        var movable = decisions.stream()
+                .flatMap(each -> each instanceof AliasRules.Point point ? Stream.of(point.alias()) : Stream.empty())
+                .collect(Collectors.toSet());
         var next = stored;
         for (String name : names()) {
             var link = next.links().get(name);
             var original = link == null ? null : source.find(name, link.sourceUuid());
             var copy = link == null ? null : target.find(name, link.targetUuid());
-            if (link != null && original != null && copy != null && !link.isTurned()
-                    && original.aliases().equals(copy.aliases()) && !copy.aliases().equals(link.aliases())) {
-                next = next.replaceLink(name, link, link.withAliases(copy.aliases()));
+            if (link != null && original != null && copy != null && !link.isTurned()) {
+                var updated = recordAliases(link, original.aliases(), copy.aliases(), movable);
+                next = updated.equals(link) ? next : next.replaceLink(name, link, updated);
             }
         }
         return next;
+    }
+
+    private static FollowedIndex recordAliases(FollowedIndex link, Set<String> inSource, Set<String> inTarget,
+            Set<String> movable) {
+        if (inSource.equals(inTarget)) {
+            return link.withAliases(inTarget, Set.of());
+        }
+        var moving = new TreeSet<>(link.movingAliases());
+        Stream.concat(inSource.stream(), inTarget.stream())
+                .filter(alias -> movable.contains(alias) && inSource.contains(alias) != inTarget.contains(alias))
+                .forEach(moving::add);
+        return link.withAliases(link.aliases(), moving);
     }
 
     /**

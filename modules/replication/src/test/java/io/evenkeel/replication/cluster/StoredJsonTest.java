@@ -26,7 +26,7 @@ final class StoredJsonTest {
     private static final String LINK = """
             {"selectedBy": "shop*", "sourceCluster": "c", "sourceVersion": 7, "sourceUuid": "s",
              "sourceCreatedAt": "2027-01-01T00:00:00Z", "targetUuid": "t", "targetCreatedAt": null,
-             "soleAliases": ["shop"], "aliases": ["shop"], "isTurned": true MORE}""";
+             "soleAliases": ["shop"], "aliases": ["shop"], "movingAliases": [], "isTurned": true MORE}""";
 
     /** A document of each type. {@code MORE} ends each record, and stands for the fields of a newer version. */
     private static final Map<String, String> DOCUMENTS = Map.of("position",

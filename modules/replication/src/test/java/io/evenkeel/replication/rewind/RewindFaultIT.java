@@ -13,6 +13,7 @@ import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopFixture;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -102,8 +103,7 @@ final class RewindFaultIT extends ShopFixture {
         shop.create("@-2", 1, "");
         shop.create("@-old", 1, "");
         replication.catchUp();
-        shop.call(PRIMARY, "POST", "/_aliases",
-                "{'actions': [{'remove': {'index': '@-1', 'alias': '@.live'}}, {'add': {'index': '@-2', 'alias': '@.live'}}]}");
+        moveLiveAlias("@-1", "@-2");
         shop.bulk(PRIMARY, "@.live", Stream.of("{'index': {'_id': '1'}}\n{}"));
         shop.call(PRIMARY, "DELETE", "/@-old", "");
         shop.call(STANDBY, "PUT", "/@/_alias/@.new", "");
@@ -118,6 +118,50 @@ final class RewindFaultIT extends ShopFixture {
                         "@-2 the old cluster had added the alias @.live. The rewind has undone that",
                         "@-2 in the active cluster, the alias @.live does not point to its index",
                         "@-old the old cluster had deleted or lost this index. The rewind copies it again from the active one");
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("replication")
+    void anUndoneAliasChangeIsListedIfReplicationDiedRightAfterMovingThatAlias() throws Exception {
+        shop.create("@-1", 1, "'aliases': {'@.live': {}}");
+        shop.create("@-2", 1, "");
+        replication.catchUp();
+        moveLiveAlias("@-1", "@-2");
+        replicateUntilAnAliasMoves();
+        moveLiveAlias("@-2", "@-1");
+
+        replication.rewind();
+
+        assertThat(replication.judge(Recovery.Mode.LIST))
+                .extracting(judged -> (judged.write().index() + " " + judged.reason()).replace(shop.name, "@"))
+                .containsExactlyInAnyOrder("@-1 the old cluster had added the alias @.live. The rewind has undone that",
+                        "@-2 the old cluster had removed the alias @.live. The rewind has undone that");
+    }
+
+    private void moveLiveAlias(String from, String to) {
+        shop.call(PRIMARY, "POST", "/_aliases", """
+                {'actions': [{'remove': {'index': '%s', 'alias': '@.live'}},
+                 {'add': {'index': '%s', 'alias': '@.live'}}]}""".formatted(from, to));
+    }
+
+    /** The request that moves the alias is the last one to reach the standby. */
+    private void replicateUntilAnAliasMoves() throws IOException {
+        var hasMoved = new AtomicBoolean();
+        try (var proxy = new FaultyProxy(shop.target)) {
+            proxy.fault = (path, forward) -> {
+                if (path.startsWith("/_aliases") && !hasMoved.get()) {
+                    forward.run();
+                    hasMoved.set(true);
+                }
+                return hasMoved.get() ? FaultyProxy.DROP : 0;
+            };
+            shop.target = proxy.url();
+            var process = replication.start();
+            await().atMost(Shop.LIMIT).untilTrue(hasMoved);
+            process.kill9();
+            shop.target = proxy.cluster;
+        }
     }
 
     @Test
