@@ -281,14 +281,15 @@ final class ReplicateRoutineReportsFaultIT extends ShopFixture {
     @Test
     void aWrongOwnSettingIsNamedAndCanBeCorrected() {
         replication.createAndCatchUp(3);
-        replication.useOwnSettings(Map.of(), Map.of("refresh_interval", "30"));
-        assertThat(replication.assertFails(FailureCode.DEFINITION_CONFLICT).message()).contains("refresh_interval",
+        // The value has the right format, so only the cluster can reject it.
+        replication.useOwnSettings(Map.of(), Map.of("auto_expand_replicas", "2-1"));
+        assertThat(replication.assertFails(FailureCode.DEFINITION_CONFLICT).message()).contains("auto_expand_replicas",
                 "--standby-setting");
 
-        replication.useOwnSettings(Map.of(), Map.of("refresh_interval", "30s"));
+        replication.useOwnSettings(Map.of(), Map.of("auto_expand_replicas", "0-2"));
         replication.catchUp();
 
-        assertThat(read(STANDBY, "refresh_interval")).isEqualTo("30s");
+        assertThat(read(STANDBY, "auto_expand_replicas")).isEqualTo("0-2");
     }
 
     @Test
