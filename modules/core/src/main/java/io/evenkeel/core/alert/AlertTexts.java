@@ -119,10 +119,12 @@ final class AlertTexts {
 
     static AlertText regionUnreachable(DecisionPolicy.Service service) {
         return AlertText.of(
-                "Evenkeel is cut off from " + service.placement().primary() + ", where " + service.id() + " runs",
+                "Evenkeel is cut off from " + service.placement().primary() + ", where service " + service.id()
+                        + " runs",
                 why(service.primary()),
                 "The agent there does not report, and the pipeline cannot search " + service.primary(),
-                "Traffic is not moved, because too few vantage points see a failure");
+                "Traffic is not moved, because too few vantage points see a failure",
+                "Check whether your clients are served. If they are not, switch the service");
     }
 
     static AlertText storm(StopCause stop, List<String> nodes) {

@@ -135,11 +135,11 @@ final class DataAlerts {
         boolean breaks = state.comparisons().doubts(service, inactive).describeBrokenSearches().isPresent()
                 && lasting.stream().anyMatch(DefinitionDifference::breaksSearches);
         String title = breaks
-                ? inactive + " would break searches of " + service.id() + ": "
+                ? inactive + " would break searches of service " + service.id() + ": "
                 : "The clusters of " + service.id() + " may return different results: ";
-        var effect = Stream.of(
-                "Searches do not fall back, and a switch is refused. This does not block a failover from a dead cluster")
-                .filter(_ -> breaks);
+        var effect =
+                Stream.of("Until the indices match, clients send no searches there, and 'evenkeel switch' is refused."
+                        + " A failover from a dead cluster still works").filter(_ -> breaks);
         var differences = lasting.stream().map(found -> found.describe(service.primary(), service.standby()));
         reportAfter(service.replicated().isEmpty() ? Duration.ZERO : RECOMPARED_WITHIN, name,
                 breaks ? Severity.PAGE : Severity.WARN, service.id(),

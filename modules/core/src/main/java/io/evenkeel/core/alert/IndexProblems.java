@@ -89,7 +89,7 @@ public record IndexProblems(ServiceId service, String index) {
 
     private ProblemReported firing(AlertName name, Severity severity, String what, List<String> lines, Remedy next) {
         return ProblemReported
-                .firing(name, source(), severity, "index " + index + " of " + service + " " + what, lines, next)
+                .firing(name, source(), severity, "index " + index + " of service " + service + " " + what, lines, next)
                 .withLabel(Labels.SERVICE, service.value());
     }
 

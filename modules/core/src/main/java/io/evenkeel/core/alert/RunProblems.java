@@ -224,7 +224,8 @@ public final class RunProblems {
     public static ProblemReported ordersLost(String evidence) {
         return ProblemReported.firing(AlertName.ORDERS_LOST, "orders", Severity.PAGE,
                 "Evenkeel is in dry run until you release it, because overrides may have been lost",
-                List.of("First re-create any holds and disarms that you still need", "Reason: " + evidence),
+                List.of("First repeat each 'evenkeel hold' and 'evenkeel disarm' that you still need",
+                        "Reason: " + evidence),
                 Remedy.CONFIRM_ORDERS);
     }
 

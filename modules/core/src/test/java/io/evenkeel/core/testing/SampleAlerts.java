@@ -260,7 +260,8 @@ public final class SampleAlerts {
                                                 "10.0.1.2"),
                                         DrillRun.Status.RUNNING, "stop-node", T0, null)))
                         .pass(Duration.ofMinutes(1));
-            case ORDERS_LOST -> sample.report(RunProblems.ordersLost("the topics are new"));
+            case ORDERS_LOST ->
+                sample.report(RunProblems.ordersLost("Evenkeel's Kafka topics are new, or have lost their records"));
             case DIRECTION_UNKNOWN -> sample.report(RunProblems.unknownDirection(
                     List.of("search: Route 53 leads to standby, but replication last copied into standby, which may"
                             + " therefore lack writes of primary")));
@@ -308,7 +309,7 @@ public final class SampleAlerts {
             case WRITES_LAGGING -> sample.report(BOTH_COPIES.lag(Duration.ofMinutes(2), false));
             case DOCUMENTS_DIFFER ->
                 sample.report(BOTH_COPIES.differences(new QueueReading.Comparison(Coverage.all(500), 1, 1, null, null),
-                        0, List.of("document 42 is only in primary, and the topic agrees with primary")));
+                        0, List.of("document 42 is only in primary. According to the queue, primary is correct")));
             case SNAPSHOT_TOO_OLD -> sample.report(BOTH_COPIES.snapshots(Duration.ofHours(84), List
                     .of("primary: the newest is from 2026-11-17T02:00:00Z", "standby: no complete snapshot found")));
             case SERVICE_UNPROTECTED -> sample.cluster(ClusterState.HEALTHY, 3, "", null).onStandby();

@@ -274,7 +274,7 @@ public final class Pipeline implements AutoCloseable {
             // The policies topic is empty, so Kafka is new or has lost its records. Disarm before publishing the
             // policy, so that no process ever sees the armed policy without the disarming override.
             if (table.newest().isEmpty() && config.policies().decision().armed()) {
-                session.recovery(publisher).disarm("the topics are new, or have lost their records");
+                session.recovery(publisher).disarm("Evenkeel's Kafka topics are new, or have lost their records");
             }
             own.start();
         });

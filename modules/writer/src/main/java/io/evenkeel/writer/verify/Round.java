@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  * worst result:
  * <ul>
  * <li>The document counts reveal deleted documents.
- * <li>The changes since the last round reveal modified documents. A difference is remembered until the document is
+ * <li>The changes since the last comparison reveal modified documents. A difference is remembered until the document is
  * equal again.
- * <li>A random sample estimates the share of wrong documents among the rest.
+ * <li>A random sample estimates the percentage of wrong documents among the rest.
  * </ul>
  */
 final class Round {
@@ -241,6 +241,6 @@ final class Round {
                 .findFirst()
                 .orElse("neither");
         return finding.difference().describe(index.primary(), index.standby())
-                + (finding.truth() == null ? "" : ", and the topic agrees with " + right);
+                + (finding.truth() == null ? "" : ". According to the queue, " + right + " is correct");
     }
 }
