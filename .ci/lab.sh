@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-# Each process of this lab has the folder in its command line. Elasticsearch may run as another user, which must read it.
+# Each lab process has this directory in its command line. Elasticsearch may run as another user, which must read it.
 tmp=$(mktemp -d)
 chmod 755 "$tmp"
 export EVENKEEL_JAVA_OPTS=-Djava.io.tmpdir=$tmp EVENKEEL_LAB_LOGS=$PWD/modules/lab/target/lab-reports

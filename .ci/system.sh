@@ -1,4 +1,4 @@
-# Sourced by the scripts that need packages of Debian or Ubuntu, or the rights of root.
+# Sourced by the scripts that need packages of Debian or Ubuntu, or root permissions.
 
 as_root() {
   if [ "$EUID" = 0 ]; then

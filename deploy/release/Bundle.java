@@ -11,15 +11,15 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Writes {@code lib/} and a small Java {@code runtime/} into a folder. Jars lose the native libraries of other
+ * Writes {@code lib/} and a small Java {@code runtime/} into a directory. Jars lose the native libraries of other
  * platforms, which are half of their size. Maven runs this file as it is:
- * java Bundle.java JARS FOLDER archive|image
+ * java Bundle.java JARS DIRECTORY archive|image
  */
 final class Bundle {
 
     /**
-     * Found with jdeps. The security modules are for Kerberos logins to Kafka. The broker of watch needs java.desktop,
-     * and the simulated AWS of docker-compose.yml needs jdk.httpserver.
+     * Found with jdeps. The security modules are for Kerberos authentication to Kafka. The broker of watch needs
+     * java.desktop, and the simulated AWS of docker-compose.yml needs jdk.httpserver.
      */
     private static final String MODULES = "java.base,java.desktop,java.instrument,java.logging,java.management,java.naming,"
             + "java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.httpserver,jdk.management,"
@@ -83,7 +83,7 @@ final class Bundle {
         out.closeEntry();
     }
 
-    /** The folders and names that rocksdbjni, zstd-jni, snappy-java and lz4-java use for Linux. */
+    /** The directories and names that rocksdbjni, zstd-jni, snappy-java and lz4-java use for Linux. */
     private static boolean isForeign(String name) {
         var own = System.getProperty("os.arch").equals("aarch64")
                 ? List.of("linux-aarch64.so", "linux/aarch64/", "Linux/aarch64/")

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Tests the modules with a mocked provider, and the examples on moto. It needs no AWS account, and works in a copy.
 #
-#   PROVIDER_MIRROR  a folder made by 'terraform providers mirror'. Default: download the provider
+#   PROVIDER_MIRROR  a directory made by 'terraform providers mirror'. Default: download the provider
 #   EVENKEEL         the evenkeel program. Default: that of this checkout
 #
 # Exit codes: 0 passed, 1 failed, 3 a program is missing.

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Images with the names that Dockerfile and docker-compose.yml use, for a machine that cannot pull them. They are made from
-# Debian's packages and from the parts of the lab: stand-ins.sh FOLDER. Needs debootstrap, a JDK 25 and Maven.
+# Debian's packages and from the parts of the lab: stand-ins.sh DIRECTORY. Needs debootstrap, a JDK 25 and Maven.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 lib=$here/../../modules/lab/target/lib

@@ -111,7 +111,7 @@ def machines(trial):
 
 
 @check
-def rights(trial):
+def permissions(trial):
     """The networks and the roles let Evenkeel use Kafka, both clusters and AWS"""
     trial.evenkeel("doctor --timeout 1m")
     if trial.is_complete:

@@ -40,7 +40,7 @@ def end_trial(yes):
 
 
 def finish(process):
-    """Terraform gets Ctrl-C too, and needs its folder until it has saved the state."""
+    """Terraform gets Ctrl-C too, and needs its directory until it has saved the state."""
     while True:
         try:
             return process.wait()

@@ -1,4 +1,4 @@
-# Sourced by the tests beside this folder. Copies the modules to $work, and hides any real AWS account.
+# Sourced by the tests beside this directory. Copies the modules to $work, and hides any real AWS account.
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)

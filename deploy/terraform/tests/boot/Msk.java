@@ -21,7 +21,7 @@ import org.apache.kafka.server.authorizer.Action;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 
-/** A real broker that takes the login of Amazon MSK, and lets cloud.py decide each request by the role's IAM policy. */
+/** A real broker with the authentication of Amazon MSK. cloud.py authorizes each request by the role's IAM policy. */
 public final class Msk extends StandardAuthorizer {
 
     private static final String MECHANISM = "AWS_MSK_IAM";

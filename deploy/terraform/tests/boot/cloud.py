@@ -1,7 +1,7 @@
 """What the machines need, and moto lacks: IAM policies that are enforced, IMDSv2, metrics, commands and downloads.
 
 Usage: cloud.py ADDRESS MOTO_URL. A call that its role does not allow becomes a line of $WORK/denied.
-While a machine's folder has a file named unreachable, its calls fail if their path contains the text of that file.
+While a host's directory has a file named unreachable, its calls fail if their path contains that file's text.
 """
 
 import base64
@@ -74,7 +74,7 @@ def kafka_arn():
 
 
 def kafka_rights(request):
-    """A refusal is no line of denied, because Kafka also asks for rights that it can do without."""
+    """Refusals are not logged in $WORK/denied, because Kafka also checks permissions that it does not need."""
     _, role, kind, operation, name = request.path.split("/", 4)
     own = f"{kafka_arn().replace(':cluster/', ':' + kind.lower().replace('_', '-') + '/')}/{name}"
     action = f"kafka-cluster:{KAFKA_ACTIONS[kind].get(operation)}"

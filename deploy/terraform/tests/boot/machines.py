@@ -1,4 +1,4 @@
-"""Writes a folder for each instance in moto: its user data, its address, and its security groups for nftables."""
+"""Writes a directory per instance in moto: its user data, its address, and its security groups for nftables."""
 
 import base64
 import json

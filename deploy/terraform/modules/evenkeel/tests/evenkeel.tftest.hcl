@@ -90,7 +90,7 @@ run "roles_allow_only_what_the_configuration_names" {
       "arn:aws:iam::210987654321:role/other",
       "arn:aws:secretsmanager:us-west-2:123456789012:secret:monitor-??????",
     ])
-    error_message = "Agents must get their login, but not the admin login or the secrets of channels."
+    error_message = "Agents must get their credentials, but not the admin credentials or the secrets of channels."
   }
 
   assert {
@@ -225,7 +225,7 @@ run "a_queued_index_gets_two_writers_with_only_their_own_secrets" {
     condition = [for name in ["writer-b", "writer-c"] : flatten(regexall("(?:secret:|domain/)(\\w+)", module.machines.policies[name]))] == [
       ["standby", "write", "kafka"], ["standby", "write", "kafka"]
     ]
-    error_message = "A writer must get the domain, its login and its files, and no other secret."
+    error_message = "A writer must get the domain, its credentials and its files, and no other secret."
   }
 }
 
@@ -241,7 +241,7 @@ run "a_replicated_index_gives_the_writers_the_login_manage" {
 
   assert {
     condition     = toset(flatten(regexall("secret:(\\w+)", module.machines.policies["writer-b"]))) == toset(["write", "manage"])
-    error_message = "A writer that replicates must get both logins."
+    error_message = "A writer that replicates must get the credentials of both clusters."
   }
 }
 
