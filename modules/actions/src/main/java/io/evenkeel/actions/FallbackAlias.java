@@ -24,10 +24,10 @@ public interface FallbackAlias extends AutoCloseable {
 
     Found read();
 
-    /** Sets the alias. Call this only immediately after a read. */
+    /** Sets the fallback alias. Call this only immediately after a read. */
     CallResult set();
 
-    /** Removes the alias. Call this only immediately after a read. */
+    /** Removes the fallback alias. Call this only immediately after a read. */
     CallResult remove();
 
     @Override

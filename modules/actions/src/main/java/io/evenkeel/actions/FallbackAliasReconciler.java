@@ -78,7 +78,7 @@ public final class FallbackAliasReconciler implements AutoCloseable {
         lastRoundNanos = inputs.nanoTime().getAsLong();
     }
 
-    /** Reads the alias, and changes it if necessary. */
+    /** Reads the fallback alias, and changes it if necessary. */
     void keep() {
         var found = alias.read();
         long before = lastRoundNanos;
@@ -89,8 +89,8 @@ public final class FallbackAliasReconciler implements AutoCloseable {
                 onSilence(why, Duration.ofNanos(Math.min(lastRoundNanos - before, LONGEST_ROUND.toNanos())));
             case FallbackAlias.Unread(var refusal) -> {
                 contactSince = null;
-                // A denied read counts as stuck only if the alias should be set or was last seen present, because a dry
-                // run needs no admin credentials.
+                // A denied read counts as stuck only if the fallback alias should be set or was last seen present,
+                // because a dry run needs no admin credentials.
                 report(null, refusal.detail(), refusal instanceof CallResult.Denied
                         && (wanted(Mark.Wish.SET).isPresent() || (seen != null && seen.present())));
             }
@@ -158,8 +158,8 @@ public final class FallbackAliasReconciler implements AutoCloseable {
                     .log("fallback alias changed");
             report(present, null, false);
         } else {
-            // Report the alias as stuck only after a second failure. The first may only mean that another process has
-            // just removed the alias.
+            // Report the fallback alias as stuck only after a second failure. The first may only mean that another
+            // process has just removed the alias.
             var before = report;
             report(!present, result.detail(),
                     before != null && before.reading().present() != null && before.reading().problem() != null);

@@ -28,6 +28,8 @@ public final class ProbeHistory {
     @FunctionalInterface
     public interface Listener {
         /**
+         * Receives one past input, with the time at which Kafka appended it.
+         *
          * @param event a probe result, a target, a {@link Tombstone} or a {@link Tick}
          * @param left the approximate number of records that remain to be read
          */

@@ -43,7 +43,11 @@ record SubjectValidator(FleetView fleet) implements Subjects.Nodes {
         return check(() -> Silences.check(subject, fleet.config().clusters(), this));
     }
 
-    /** @param action null for all actions */
+    /**
+     * Validates the subject of an arming or a disarming, and returns it restricted to the given action.
+     *
+     * @param action null for all actions
+     */
     Subject checkArmed(Subject subject, @Nullable String action) {
         var name = check(() -> known().check(subject));
         if (action == null) {

@@ -23,7 +23,11 @@ public interface Channel extends AutoCloseable {
     /** The result of one attempt. */
     sealed interface Receipt {
 
-        /** @param id the id that the receiver assigned, or null if it assigns none */
+        /**
+         * The receiver has accepted the notification.
+         *
+         * @param id the id that the receiver assigned, or null if it assigns none
+         */
         record Accepted(@Nullable String id) implements Receipt {}
 
         /**

@@ -182,7 +182,11 @@ public final class AuthOptions {
                 .orElseThrow(() -> NamedCluster.refused("The address " + text + " " + HttpUrl.rule(text) + "."));
     }
 
-    /** @param prefix the common prefix of the three option names, for the error message */
+    /**
+     * Selects the authentication method from the options. Prompts for the user's password if its variable is not set.
+     *
+     * @param prefix the common prefix of the three option names, for the error message
+     */
     private NamedCluster.Auth auth(String prefix, @Nullable String name, @Nullable Path key, @Nullable String region,
             String passwordVariable) {
         if (Stream.of(name, key, region).filter(Objects::nonNull).count() > 1) {

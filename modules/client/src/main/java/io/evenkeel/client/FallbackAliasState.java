@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 final class FallbackAliasState {
 
     /**
-     * How long a check that found the alias stays valid while later checks fail. Fallback must stop within 5 s after a
-     * responding cluster has lost its alias.
+     * How long a check that found the fallback alias stays valid while later checks fail. Fallback must stop within 5 s
+     * after a responding cluster has lost its alias.
      */
     private static final Duration VALID_FOR = Duration.ofMillis(4500);
     /**
-     * After a cluster was unreachable for this long, its alias is distrusted for a while. The cluster may have returned
-     * with outdated data and an outdated alias.
+     * If a cluster responds again after being unreachable for longer than this, the client ignores its fallback alias
+     * for {@link #DISTRUSTED_FOR}. The cluster may have missed writes while Evenkeel could not remove the alias.
      */
     private static final Duration CONTACT_LOST_AFTER = Duration.ofSeconds(10);
     /**
@@ -31,7 +31,8 @@ final class FallbackAliasState {
      */
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     /**
-     * How long the alias is ignored after a long loss of contact. This gives Evenkeel time to remove an outdated alias.
+     * How long the fallback alias is ignored after a long loss of contact. This gives Evenkeel time to remove an
+     * outdated alias.
      */
     private static final Duration DISTRUSTED_FOR = Duration.ofSeconds(30);
     private static final Duration FROZEN_AFTER = Duration.ofSeconds(3);
@@ -89,7 +90,7 @@ final class FallbackAliasState {
         }
     }
 
-    /** Records a check in which no address reported whether the alias exists. */
+    /** Records a check in which no address reported whether the fallback alias exists. */
     synchronized void onNoAnswer(boolean isOnlySlow, Instant sentAt, Instant now) {
         onAwake(now);
         if (!sentAt.isBefore(newestCheck)) {

@@ -50,7 +50,11 @@ public record DrillGates(Drill drill, Fault fault, DrillEnvironment site, AdminS
     public sealed interface Clearance {
         record Allowed(DrillRun.Target target) implements Clearance {}
 
-        /** @param lasting true if waiting will not help */
+        /**
+         * The drill must not start now.
+         *
+         * @param lasting true if waiting will not help
+         */
         record Refused(String reason, boolean lasting) implements Clearance {}
     }
 

@@ -246,8 +246,9 @@ public record Topics(String prefix) {
     }
 
     /**
-     * Checkpoints that record which writes each queued index contains. Key: {@code cluster/index}. Every record is kept
-     * for at least 30 days.
+     * The topic of checkpoints for queued indices, which receive their writes through Kafka. A checkpoint records the
+     * offsets up to which an index in one cluster contains those writes. Key: {@code cluster/index}. Every record is
+     * kept for at least 30 days.
      */
     public TopicSpec<byte[]> writeCheckpoints() {
         return compacted("write-checkpoints", byte[].class, 1, 30);

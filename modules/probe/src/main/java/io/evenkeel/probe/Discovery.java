@@ -18,9 +18,9 @@ import java.util.function.Consumer;
  * Keeps the {@code targets} topic up to date for all configured clusters.
  *
  * <p>
- * Each cluster has its own thread, which runs one round of {@link TargetDiscovery} per interval. If the nodes of a
- * cluster cannot be listed for 10 minutes, a problem is reported. Discovery is part of {@code run}, not of the agent,
- * because a target determines which instance a replacement terminates.
+ * Each cluster has its own thread, which runs {@link TargetDiscovery} once per interval. If the nodes of a cluster
+ * cannot be listed for 10 minutes, a problem is reported. Discovery is part of {@code run}, not of the agent, because a
+ * target determines which instance a replacement terminates.
  */
 public final class Discovery implements AutoCloseable {
 

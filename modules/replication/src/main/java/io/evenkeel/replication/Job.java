@@ -40,7 +40,11 @@ final class Job {
      */
     private static final int ATTEMPTS_BEFORE_REPORT = 3;
 
-    /** @param attempts the number of consecutive failed attempts */
+    /**
+     * An unbroken series of failures of the job, with the most recent one.
+     *
+     * @param attempts the number of consecutive failed attempts
+     */
     private record Streak(Failure last, int attempts) {}
 
     private final Executor threads;

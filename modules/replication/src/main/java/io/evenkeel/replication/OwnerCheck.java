@@ -28,7 +28,11 @@ final class OwnerCheck {
         this.clusters = clusters;
     }
 
-    /** @throws ClusterException if a service owns one of the selected indices */
+    /**
+     * Checks that the command would not change an index that the pipeline replicates for a service.
+     *
+     * @throws ClusterException if a service owns one of the selected indices
+     */
     void require(IndexRules rules) throws ClusterException {
         boolean isFirst = inSource == null;
         var ofSource = inSource == null

@@ -141,7 +141,11 @@ final class ShardWorker {
         return needsCheck(original, stats);
     }
 
-    /** @param now the current statistics of the shard in both clusters; null if the shard is unavailable */
+    /**
+     * Returns whether the shard must be verified or started, according to the given statistics.
+     *
+     * @param now the current statistics of the shard in both clusters; null if the shard is unavailable
+     */
     boolean needsCheck(IndexMetadata original, @Nullable Stats now) {
         return !job.isRunning() && (isUnexplained(original, now) || (now != null && mayStart(now.source())));
     }

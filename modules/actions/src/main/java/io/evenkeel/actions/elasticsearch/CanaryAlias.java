@@ -53,8 +53,8 @@ public final class CanaryAlias implements FallbackAlias {
     }
 
     /**
-     * Reads the alias, and tries the next address of the cluster after a failure, because one hanging node is not an
-     * outage of the cluster.
+     * Reads the fallback alias, and tries the next address of the cluster after a failure, because one hanging node is
+     * not an outage of the cluster.
      */
     @Override
     public Found read() {
@@ -76,8 +76,8 @@ public final class CanaryAlias implements FallbackAlias {
         String uuid = on.get("/_cluster/state/master_node?filter_path=cluster_uuid").path("cluster_uuid").asText();
         String identity = readIndices(on);
         if (!uuids.isOwn().test(uuid)) {
-            // Remove the alias from an unknown cluster. If it was rebuilt from a snapshot, it has the old alias, but no
-            // agent checks its data.
+            // Remove the fallback alias from an unknown cluster. If it was rebuilt from a snapshot, it has the old
+            // alias, but no agent checks its data.
             if (uuids.isUnknown().test(uuid) && !marked.isEmpty()) {
                 var _ = remove();
             }
@@ -121,8 +121,8 @@ public final class CanaryAlias implements FallbackAlias {
     }
 
     /**
-     * Adds the alias. It is hidden, so that a pattern such as {@code *-search} does not match the canary index through
-     * it.
+     * Adds the fallback alias. It is hidden, so that a pattern such as {@code *-search} does not match the canary index
+     * through it.
      */
     @Override
     public CallResult set() {

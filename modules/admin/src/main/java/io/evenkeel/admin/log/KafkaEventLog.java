@@ -132,7 +132,11 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
         }
     }
 
-    /** @param reading receives the end offsets, and has exclusive use of the consumer */
+    /**
+     * Assigns the partitions to the shared consumer, and runs one read while holding its lock.
+     *
+     * @param reading receives the end offsets, and has exclusive use of the consumer
+     */
     private long read(List<TopicPartition> partitions, ToLongFunction<Map<TopicPartition, Long>> reading) {
         awaitTurn();
         try {

@@ -52,10 +52,11 @@ public final class LastMonth {
     private final SequencedMap<String, PastIncident> incidents = new LinkedHashMap<>();
 
     /**
-     * The summary of the last 30 days.
+     * The daily availability of each service, and the notable events of the last 30 days.
      *
-     * @param availability 30 UTC days per service, ending with today
-     * @param entries newest first, at most {@value #MAX_ENTRIES}
+     * @param availability by service id, the measured time and the outage time of each of 30 UTC days, ending with
+     *     today
+     * @param entries the incidents, traffic moves and drills, newest first, at most {@value #MAX_ENTRIES}
      */
     public record Summary(Map<String, List<Day>> availability, List<PastEntry> entries) {}
 

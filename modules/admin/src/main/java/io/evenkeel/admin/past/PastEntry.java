@@ -36,7 +36,11 @@ public record PastEntry(Kind kind, String title, List<String> subjects, Instant 
                 result.isPresent() ? run.id() : null);
     }
 
-    /** @param order the operator command that caused the move; null if there was none */
+    /**
+     * Creates the history entry for a failover or a switchover, including the outage that preceded it.
+     *
+     * @param order the operator command that caused the move; null if there was none
+     */
     static PastEntry of(FailoverTransition move, @Nullable OneTimeOrder order, ServiceUptime uptime) {
         var service = uptime.service();
         var incident = IncidentId.parse(String.valueOf(move.incident()))

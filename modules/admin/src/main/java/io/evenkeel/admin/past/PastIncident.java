@@ -22,7 +22,11 @@ record PastIncident(String id, Headline first, Headline worst, List<String> subj
     private static final Comparator<Headline> WORST_FIRST =
             Comparator.comparing(Headline::severity).thenComparing(Headline::isFailure, Comparator.reverseOrder());
 
-    /** @param key the key of the alert */
+    /**
+     * The short form of an alert, which describes a past incident.
+     *
+     * @param key the key of the alert
+     */
     record Headline(String key, String text, Alert.Severity severity, boolean isFailure) {
         static Headline of(Alert alert) {
             // Keep only the first sentence of the alert's title. The rest says what happens next, which is outdated for
@@ -37,7 +41,11 @@ record PastIncident(String id, Headline first, Headline worst, List<String> subj
         return sent.alerts().stream().allMatch(alert -> alert.hasDrill() || AlertName.followsEachMove(alert));
     }
 
-    /** @param sent a notification with at least one alert */
+    /**
+     * Summarizes an incident from a single notification.
+     *
+     * @param sent a notification with at least one alert
+     */
     static PastIncident of(Notification sent) {
         var subjects = sent.alerts().stream().flatMap(alert -> alert.clusterAndService().stream()).distinct().toList();
         var headlines = sent.alerts().stream().map(Headline::of).toList();

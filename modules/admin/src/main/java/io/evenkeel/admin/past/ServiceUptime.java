@@ -54,7 +54,11 @@ final class ServiceUptime {
         return moves;
     }
 
-    /** @param counted the clusters whose outages count */
+    /**
+     * Sums the measured time and the outage time of a period, using the cluster that was active at each moment.
+     *
+     * @param counted the clusters whose outages count
+     */
     Uptime.Total between(Instant from, Instant to, Predicate<ClusterId> counted) {
         return Uptime.sum(active, first, from, to, (cluster, start, end) -> {
             var total = clusters.apply(cluster).between(start, end);

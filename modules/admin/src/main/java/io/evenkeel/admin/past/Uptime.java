@@ -30,7 +30,11 @@ final class Uptime {
     private final NavigableMap<Instant, Level> changes = new TreeMap<>();
     private @Nullable ClusterStatus newest;
 
-    /** @param outage the part of the measured time in which searches failed */
+    /**
+     * How long availability was measured in a period, and how much of that time was an outage.
+     *
+     * @param outage the part of the measured time in which searches failed
+     */
     record Total(Duration measured, Duration outage) {
 
         static final Total NONE = new Total(Duration.ZERO, Duration.ZERO);

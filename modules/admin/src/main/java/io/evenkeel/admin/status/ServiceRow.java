@@ -56,7 +56,11 @@ public record ServiceRow(String name, String active, String other, boolean onPri
 
     public record LastDrill(String name, DrillRun.Status status, Instant startedAt) {}
 
-    /** @param drills the drill runs of all services, oldest first */
+    /**
+     * Summarizes a service: its active cluster, its readiness for a failover, its fallback and its last drill.
+     *
+     * @param drills the drill runs of all services, oldest first
+     */
     static ServiceRow of(DecisionSnapshot decision, Service service, List<DrillRun> drills) {
         var lastDrill = drills.reversed()
                 .stream()

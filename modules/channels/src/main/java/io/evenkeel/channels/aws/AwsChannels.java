@@ -86,14 +86,22 @@ public final class AwsChannels {
         return new CloudWatchChannel(client, metric, List.of(client, http));
     }
 
-    /** @throws software.amazon.awssdk.core.exception.SdkClientException if no region is configured */
+    /**
+     * Creates a channel that publishes notifications to an SNS topic.
+     *
+     * @throws software.amazon.awssdk.core.exception.SdkClientException if no region is configured
+     */
     public static Channel sns(String topicArn, Settings settings) {
         var http = http(settings);
         var client = build(SnsClient.builder(), http, region(topicArn), settings);
         return new SnsChannel(client, topicArn, List.of(client, http));
     }
 
-    /** @param bus name or ARN */
+    /**
+     * Creates a channel that sends notifications to an EventBridge event bus.
+     *
+     * @param bus name or ARN
+     */
     public static Channel eventBridge(String bus, Settings settings) {
         var http = http(settings);
         var client = build(EventBridgeClient.builder(), http, region(bus), settings);
@@ -105,7 +113,11 @@ public final class AwsChannels {
                 settings.callTimeout().dividedBy(2), settings.callTimeout()));
     }
 
-    /** @param region null to let the SDK choose */
+    /**
+     * Builds an AWS client that does not retry, with the timeout, endpoint and IAM role from the settings.
+     *
+     * @param region null to let the SDK choose
+     */
     static <B extends AwsClientBuilder<B, C> & SdkSyncClientBuilder<B, C>, C> C build(B builder, SdkHttpClient http,
             @Nullable String region, Settings settings) {
         var overrides = ClientOverrideConfiguration.builder()

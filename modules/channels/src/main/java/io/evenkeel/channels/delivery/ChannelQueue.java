@@ -49,7 +49,11 @@ final class ChannelQueue {
      */
     record Attempt(QueuedNotification queued, ChannelState channel, Instant at) {}
 
-    /** @param receipts the receipts of notifications that ended without an attempt, or that report a failing channel */
+    /**
+     * What the channel must do next: the receipts to publish, and the delivery to attempt, if any.
+     *
+     * @param receipts the receipts of notifications that ended without an attempt, or that report a failing channel
+     */
     record Step(List<Delivery> receipts, Optional<Attempt> attempt) {}
 
     /** @param channels the channel itself, followed by its backups */
@@ -131,7 +135,11 @@ final class ChannelQueue {
         }
     }
 
-    /** @param isDelayed whether the channel cannot send now. If it can, only outdated pages are dropped */
+    /**
+     * Drops the queued notifications that a newer one of the same incident replaces, and adds a receipt for each.
+     *
+     * @param isDelayed whether the channel cannot send now. If it can, only outdated pages are dropped
+     */
     private void supersede(boolean isDelayed, Instant now, List<Delivery> receipts) {
         var newest = new LinkedHashMap<String, QueuedNotification>();
         for (var each : List.copyOf(queue).reversed()) {

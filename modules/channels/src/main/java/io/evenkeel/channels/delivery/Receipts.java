@@ -115,7 +115,8 @@ final class Receipts implements AutoCloseable {
                 found.add(delivery);
             }
         } catch (SerializationException _) {
-            // Skip the receipt. ALERT also reads alert-deliveries, and writes the dead letter for it.
+            // Skip the unreadable receipt without reporting it. The pipeline's ALERT component consumes the same topic
+            // (alert-deliveries), and publishes unreadable records to the dead-letter topic.
         }
     }
 

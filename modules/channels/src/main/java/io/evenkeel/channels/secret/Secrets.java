@@ -25,7 +25,11 @@ public final class Secrets {
         return new Secret(source, () -> value);
     }
 
-    /** @param environment returns empty for a variable that is not set */
+    /**
+     * Returns a secret that is read from an environment variable. A blank value counts as not set.
+     *
+     * @param environment returns empty for a variable that is not set
+     */
     public static Secret ofEnvironment(String name, Function<String, Optional<String>> environment) {
         return new Secret("environment variable " + name,
                 () -> environment.apply(name)

@@ -34,6 +34,8 @@ public final class WebhookVerifier {
     }
 
     /**
+     * Checks that a received notification has a valid signature, and that its timestamp is within the time window.
+     *
      * @param timestamp header {@code Evenkeel-Timestamp}, seconds since 1970
      * @param signature header {@code Evenkeel-Signature}
      * @param body the received bytes, unparsed

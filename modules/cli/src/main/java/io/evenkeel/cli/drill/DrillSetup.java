@@ -73,7 +73,11 @@ final class DrillSetup implements AutoCloseable {
         return fault;
     }
 
-    /** @param compared another DNS name for the same clusters, to be measured too; null for none */
+    /**
+     * Builds the environment in which a drill of this service runs, including the plans of the simulated clients.
+     *
+     * @param compared another DNS name for the same clusters, to be measured too; null for none
+     */
     DrillEnvironment site(@Nullable String compared) {
         var policy = config.policies().decision().service(service.id().value()).orElseThrow();
         var queue = config.writes()

@@ -52,7 +52,11 @@ final class ReportOutput {
         return file == null ? Path.of(name.replaceAll("[^A-Za-z0-9._-]", "-") + ".html") : file;
     }
 
-    /** @param name the base name of the file, used unless {@code --file} is given */
+    /**
+     * Prints the result of a drill, and writes the HTML report unless the drill was refused.
+     *
+     * @param name the base name of the file, used unless {@code --file} is given
+     */
     void write(Report report, String name) throws IOException {
         if (output.isJson()) {
             output.printJson(report);

@@ -48,7 +48,11 @@ final class OperationRunner {
     @Option(names = "--dry-run", description = "only show the gates and the steps")
     private boolean dryRun;
 
-    /** @param incident null if the operation was not started */
+    /**
+     * The JSON output of {@code switch} and {@code replace}.
+     *
+     * @param incident null if the operation was not started
+     */
     private record Report(@Nullable String incident, OperationState state, List<GateAnswer> gates,
             List<OperationStep> steps, List<String> warnings, List<Decision> decisions) {}
 

@@ -87,7 +87,11 @@ final class ReplicationDisplay {
         TerminalWriter.control(command.getErr(), isTerminal ? CLEAR_LINE : "");
     }
 
-    /** @param documents the number of documents that this process has written so far */
+    /**
+     * Prints new findings, and then the progress of the initial sync or the current lag.
+     *
+     * @param documents the number of documents that this process has written so far
+     */
     synchronized void update(ReplicationStatus status, long documents, Instant now) throws JsonProcessingException {
         // With --once, the other findings are printed with the final result.
         var findings = new LinkedHashMap<>(findWaits(status));

@@ -26,7 +26,11 @@ import org.slf4j.LoggerFactory;
 record QueueComparison(EvenkeelConfig config, ConfigOption option, RepairOptions repair, boolean isFull,
         Progress progress) {
 
-    /** @param indices the queued indices of one service. If the list is empty, Kafka is not contacted */
+    /**
+     * Compares each index between the clusters, and returns one row per index, even if a cluster request fails.
+     *
+     * @param indices the queued indices of one service. If the list is empty, Kafka is not contacted
+     */
     List<CompareReport.Row> compare(List<QueuedIndex> indices) throws InterruptedException {
         var rows = new ArrayList<CompareReport.Row>();
         if (indices.isEmpty()) {

@@ -34,7 +34,11 @@ import picocli.CommandLine.Spec;
                 evenkeel restore standby --index products --replay-only --yes""")
 public final class RestoreCommand implements Callable<Integer> {
 
-    /** @param result null if the restore was only planned */
+    /**
+     * The restore plan of one index, and its outcome.
+     *
+     * @param result null if the restore was only planned
+     */
     record Row(String index, String plan, boolean blocked, Restore.@Nullable Outcome result) {
 
         Row(IndexPlan plan, Restore.@Nullable Outcome result) {

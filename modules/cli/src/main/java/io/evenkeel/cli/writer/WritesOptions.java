@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
 /** The options and helpers shared by the subcommands of {@code writes}. */
 final class WritesOptions extends ReportOptions {
 
-    /** @param error null unless the work on this index failed */
+    /**
+     * The result of a command for one queued index.
+     *
+     * @param error null unless the work on this index failed
+     */
     record Row<T>(String service, String index, @Nullable T result, @Nullable String error) {}
 
     @FunctionalInterface

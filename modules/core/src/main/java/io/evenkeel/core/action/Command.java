@@ -96,8 +96,9 @@ public sealed interface Command {
      * Moves the traffic of a service in Route 53.
      *
      * @param serviceVersion the version of the failover transition. A request with an outdated version is refused
-     * @param forShare whether the reason is a share of failed searches. The pre-flight check then considers the cluster
-     *     recovered only if all searches work
+     * @param forShare whether a high search error rate caused the failover, and not a complete outage. The pre-flight
+     *     check, just before the call to Route 53, then considers {@code from} recovered only if all test searches
+     *     succeed
      */
     record FailOver(ServiceId service, ClusterId from, ClusterId to, long serviceVersion, boolean forShare)
             implements Command {

@@ -38,7 +38,11 @@ public final class NodeResolver {
         };
     }
 
-    /** @param nameOnly whether to omit the node id because it would not help */
+    /**
+     * Formats the nodes as a sorted, comma-separated list for a message.
+     *
+     * @param nameOnly whether to omit the node id because it would not help
+     */
     private static String list(Collection<NodeTarget> targets, Predicate<NodeTarget> nameOnly) {
         return targets.stream()
                 .map(target -> target.node().name() + (nameOnly.test(target)

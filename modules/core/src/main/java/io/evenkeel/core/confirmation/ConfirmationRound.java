@@ -3,7 +3,7 @@ package io.evenkeel.core.confirmation;
 import io.evenkeel.core.probe.FailureReason;
 
 /**
- * Schedules the re-probes that follow one failure or one dropped connection.
+ * Schedules one round: the short series of re-probes that follows one failure or one dropped connection.
  *
  * <p>
  * A relaxed round becomes prompt if a connection is refused. After a dropped connection, the first probe determines

@@ -4,9 +4,10 @@ import io.evenkeel.core.probe.FailureReason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when to start a round of confirmation probes for one node or cluster. An episode lasts from the first failure
- * until a scheduled probe succeeds. It has at most one round of each cadence, and rounds do not overlap. This class is
- * not thread-safe.
+ * Decides when to start a round of confirmation probes for one node or cluster. A round is a short series of extra
+ * probes that checks a suspected failure, and its {@link Cadence} is how quickly they follow each other. An episode
+ * lasts from the first failure until a scheduled probe succeeds. It has at most one round of each cadence, and rounds
+ * do not overlap. This class is not thread-safe.
  *
  * <pre>
  * scheduled probe fails       start a round, unless one is running, or one of this cadence or a more urgent one has run
@@ -52,7 +53,11 @@ public final class ConfirmationSchedule {
         return true;
     }
 
-    /** Records that a confirmation probe has failed, and that its round continues at this cadence. */
+    /**
+     * Records that a confirmation probe (an extra probe after a suspected failure) has failed. The cadence is how
+     * quickly these probes follow each other. Until a scheduled probe succeeds, only a failure that needs a faster
+     * cadence starts another series of them.
+     */
     public void confirmed(Cadence cadence) {
         failing = true;
         confirmed = cadence;

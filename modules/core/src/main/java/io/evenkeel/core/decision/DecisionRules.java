@@ -26,9 +26,9 @@ import java.util.List;
  *
  * <p>
  * <b>Faults.</b> A node that is DOWN opens a fault. A cluster that is FAILED, OVERLOADED or QUORUM_LOST opens one fault
- * for each service that uses it. A high share of failed searches also opens a fault, if the service is configured to
- * fail over at that share. While a fault is open, its {@linkplain Gates gates} are evaluated at each input about its
- * cluster and at each tick. A decision is published when the verdict or the deciding gate changes.
+ * for each service that uses it. A high search error rate also opens a fault, if the service is configured to fail over
+ * at that rate. While a fault is open, its {@linkplain Gates gates} are evaluated at each input about its cluster and
+ * at each tick. A decision is published when the verdict or the deciding gate changes.
  *
  * <p>
  * <b>Operations.</b> When all gates pass, an {@link Operation} begins. {@link ReplacementRules} and {@link SwitchRules}

@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>
- * The {@code catch-up} gate is evaluated as for a failover from a FAILED cluster. So a flaw that would not block that
- * failover does not remove the alias. The exceptions are broken searches and overdue deletes.
+ * The {@code catch-up} gate is evaluated as for a failover from a FAILED cluster. So a defect in the replicated data
+ * that would not block that failover does not remove the alias. The exceptions are broken searches and overdue deletes.
  */
 final class FallbackAliasRules {
 

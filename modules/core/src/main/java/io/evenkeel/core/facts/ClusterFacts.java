@@ -45,7 +45,7 @@ public record ClusterFacts(ClusterId cluster, @Nullable String agent, SortedMap<
             machines = Collections.unmodifiableSortedMap(new TreeMap<>(machines));
         }
 
-        /** Creates the membership of a cluster whose instances are unknown. */
+        /** Creates a membership from node names only, without the ids of the EC2 instances that the nodes run on. */
         public Membership(SortedSet<String> members, SortedSet<String> voters) {
             this(members, voters, new TreeMap<>());
         }

@@ -12,12 +12,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a cluster lacks in the replicated indices of a service, regardless of the state of the replication. A writer
- * stores this report in that cluster, so it is still available when the source is dead.
+ * A report of the data that is missing from a cluster's copies of the replicated indices of a service. It describes
+ * only the data, not whether replication is running. The writer process, which runs the replication, stores the report
+ * in the cluster that has the copies, so it is still available when the source cluster is down.
  *
  * @param checkedAt when the writer last checked the copies
- * @param lags each shard is at least as complete as one of these lags says, unless a flaw says otherwise
- * @param flaws the worst flaw of each cause
+ * @param lags how far groups of shards are behind the source. Each shard is at least as current as one of these
+ *     entries, except for the defects in {@code flaws}
+ * @param flaws the defects that lag does not explain, such as rejected documents; only the worst one per cause
  * @param progressAt when an initial sync or a rewind last made progress; null if none is running
  * @param sync the progress of that sync or rewind; null if none is running, or if its rate is not measured yet
  */

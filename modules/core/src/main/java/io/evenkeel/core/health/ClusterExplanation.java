@@ -41,7 +41,11 @@ public record ClusterExplanation(ClusterId cluster, ClusterState state, @Nullabl
     public record View(Vote vote, @Nullable Instant observedAt, ClusterCounts counts, int badPercent,
             @Nullable String newest) {}
 
-    /** @param doubt the latest reason why the agent distrusted its own failures, or null if there was none */
+    /**
+     * The state of one vantage point that probes the cluster, and when it last reported.
+     *
+     * @param doubt the latest reason why the agent distrusted its own failures, or null if there was none
+     */
     public record Watched(String vantage, VantageState state, Instant since, Instant lastReportAt,
             @Nullable String doubt) {}
 }

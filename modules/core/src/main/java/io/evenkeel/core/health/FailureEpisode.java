@@ -35,7 +35,11 @@ public record FailureEpisode(@Nullable Instant since, FailureReason reason, int 
         return since != null;
     }
 
-    /** @param confirmed whether this was a re-probe that was refused or reset */
+    /**
+     * Returns this episode with one more failed probe. If no episode is open, that probe starts one.
+     *
+     * @param confirmed whether this was a re-probe that was refused or reset
+     */
     FailureEpisode failed(FailureReason why, boolean confirmed, Evidence newest) {
         return new FailureEpisode(isOpen() ? since : newest.observedAt(), why, confirmations + (confirmed ? 1 : 0),
                 kept(newest));

@@ -23,7 +23,11 @@ public record FlapScore(double value, @Nullable Instant at, boolean failing) {
                 : value * Math.pow(0.5, (double) Duration.between(at, now).toMillis() / flapping.halfLife().toMillis());
     }
 
-    /** @param counts whether a change to failing counts as a flap */
+    /**
+     * Returns the score after an evaluation of the node. A flap adds 1 to the decayed score.
+     *
+     * @param counts whether a change to failing counts as a flap
+     */
     FlapScore next(boolean nowFailing, boolean counts, Flapping flapping, Instant now) {
         if (nowFailing == failing) {
             return this;

@@ -74,7 +74,11 @@ public final class NodeRules {
     /** A state and the reason for it. */
     private record Verdict(NodeState state, String reason) {}
 
-    /** @param nextCheck the earliest time at which the state could change without new input, or null if it cannot */
+    /**
+     * The result of evaluating a node: its health, and the transition to publish, if any.
+     *
+     * @param nextCheck the earliest time at which the state could change without new input, or null if it cannot
+     */
     record Judged(NodeHealth node, Optional<NodeTransition> transition, @Nullable Instant nextCheck) {}
 
     /**

@@ -50,7 +50,11 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
         return failures.isOpen();
     }
 
-    /** @param doubted why a failure does not count, or null if it does */
+    /**
+     * Returns this tally updated with one probe result.
+     *
+     * @param doubted why a failure does not count, or null if it does
+     */
     NodeTally plus(NodeProbed result, AgentRun sender, Instant observed, NodePolicy policy, @Nullable String doubted) {
         return switch (result.outcome()) {
             case Outcome.Success _ -> succeeded(result, sender, observed, policy);

@@ -26,7 +26,11 @@ final class EventNotifications {
                 null, List.of(), alert.since(), alert.at());
     }
 
-    /** @param outcome an outcome that ends its action. Its details are passed as labels */
+    /**
+     * Creates the notification that reports how an action has ended.
+     *
+     * @param outcome an outcome that ends its action. Its details are passed as labels
+     */
     static Notification of(ActionOutcome outcome, List<String> channels, Instant now) {
         var request = outcome.request();
         return new Notification(Notification.EVENTS + request.id(), outcome.attempt(), Kind.EVENT,

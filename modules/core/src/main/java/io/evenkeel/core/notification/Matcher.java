@@ -128,7 +128,11 @@ public record Matcher(String label, Operator operator, String value, Pattern pat
         return matches(alert::label);
     }
 
-    /** @param labels returns the value of a label, or an empty string if it is not set, as in Prometheus */
+    /**
+     * Returns whether the given labels satisfy this condition. The pattern must match the whole label value.
+     *
+     * @param labels returns the value of a label, or an empty string if it is not set, as in Prometheus
+     */
     boolean matches(UnaryOperator<String> labels) {
         boolean same = pattern.matcher(labels.apply(label)).matches();
         return switch (operator) {

@@ -34,7 +34,11 @@ import java.util.stream.Stream;
 public record NotificationPolicy(List<Route> routes, Route defaultRoute, Optional<Heartbeat> heartbeat,
         List<String> eventChannels, List<LinkTemplate> links, List<Service> services) {
 
-    /** @param channels the channels that act as dead-man's switches */
+    /**
+     * Where and how often Evenkeel reports that it is running, so that a receiver can alert when the reports stop.
+     *
+     * @param channels the channels that act as dead-man's switches
+     */
     public record Heartbeat(List<String> channels, Duration every) {
         public Heartbeat {
             channels = List.copyOf(channels);

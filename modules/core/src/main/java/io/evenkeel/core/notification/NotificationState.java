@@ -21,7 +21,11 @@ public final class NotificationState {
     private final Table<StandingOrder> silences = tables.table("silence", StandingOrder.class);
     private final Table<SentHeartbeat> heartbeats = tables.table("heartbeat", SentHeartbeat.class);
 
-    /** @param sequence the number of the heartbeat, starting at 1 */
+    /**
+     * The most recent heartbeat notification.
+     *
+     * @param sequence the number of the heartbeat, starting at 1
+     */
     public record SentHeartbeat(int sequence, Instant at) {}
 
     /** Returns all tables, so that the caller can store and load them. */

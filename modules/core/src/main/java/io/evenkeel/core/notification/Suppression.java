@@ -36,7 +36,11 @@ public final class Suppression {
     private final List<ActiveInhibition> inhibitions;
     private final Map<String, Predicate<Alert>> conditions = new HashMap<>();
 
-    /** @param sources the firing source alerts, by the label values that they share with their targets */
+    /**
+     * An inhibition rule, together with the firing alerts that can currently suppress other alerts through it.
+     *
+     * @param sources the firing source alerts, by the label values that they share with their targets
+     */
     private record ActiveInhibition(Inhibition inhibition, Map<String, Alert> sources) {}
 
     /**

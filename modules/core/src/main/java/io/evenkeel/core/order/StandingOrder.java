@@ -13,8 +13,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An override: a hold, a silence, an arming or a disarming. It lasts until it expires or is released. Several overrides
- * may apply to one subject, and {@link OverridesInForce} decides which one wins.
+ * An override: an instruction from an operator that stays in force until it expires or is released. A hold stops
+ * replacements and failovers, a silence suppresses alerts, an arming allows Evenkeel to act, and a disarming returns it
+ * to dry run. Several overrides may apply to one subject, such as a cluster, and {@link OverridesInForce} decides which
+ * one wins.
  */
 public sealed interface StandingOrder extends StandingOrderRecord {
 

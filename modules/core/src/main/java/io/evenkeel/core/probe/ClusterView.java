@@ -30,12 +30,20 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Healt
 
     public static final int MAX_SEARCHES = 32;
 
-    /** @param canary what the test search proved through the load balancer that clients use */
+    /**
+     * The result of probing the cluster at the URL that clients use.
+     *
+     * @param canary what the test search proved through the load balancer that clients use
+     */
     public record Endpoint(String url, Proof canary) {}
 
     /** The members of the cluster, according to a node that sees an elected master. */
     public sealed interface Members {
-        /** @param nodes node names */
+        /**
+         * The probe has read the list of members.
+         *
+         * @param nodes node names
+         */
         record Listed(SortedSet<String> nodes) implements Members {
             public Listed {
                 nodes = Collections.unmodifiableSortedSet(new TreeSet<>(nodes));
@@ -49,7 +57,11 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Healt
     public enum HealthStatus {
         GREEN, YELLOW, RED, UNKNOWN;
 
-        /** @param status as Elasticsearch reports it */
+        /**
+         * Parses a cluster health status, ignoring case. An unrecognized value becomes UNKNOWN.
+         *
+         * @param status as Elasticsearch reports it
+         */
         public static HealthStatus of(String status) {
             return Stream.of(values()).filter(each -> each.name().equalsIgnoreCase(status)).findFirst().orElse(UNKNOWN);
         }

@@ -61,7 +61,11 @@ final class Endpoints {
 
     @FunctionalInterface
     interface Handler {
-        /** @throws io.evenkeel.events.kafka.NotAcknowledgedException if Kafka did not store the request */
+        /**
+         * Handles one request to the dashboard's API.
+         *
+         * @throws io.evenkeel.events.kafka.NotAcknowledgedException if Kafka did not store the request
+         */
         ApiResponse handle(ApiRequest call) throws InterruptedException;
     }
 

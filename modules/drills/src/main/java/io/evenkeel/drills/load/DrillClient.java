@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates an application. It starts five {@link Round}s per second, regardless of how long each round takes, and
- * records its writes in a {@link Ledger}. It runs from its construction until {@link #stop} or {@link #close}.
- * Thread-safe.
+ * Simulates an application. It starts five {@link Round}s (one search and one write each) per second, regardless of how
+ * long each round takes, and records its writes in a {@link Ledger}. It runs from its construction until {@link #stop}
+ * or {@link #close}. Thread-safe.
  */
 public final class DrillClient implements AutoCloseable {
 

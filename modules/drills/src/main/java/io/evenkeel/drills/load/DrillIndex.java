@@ -28,7 +28,11 @@ record DrillIndex(ElasticsearchClient client, ServiceAccess access, String name,
 
     private static final String JSON = "application/json";
 
-    /** @param isFallback whether the hits came from the passive cluster */
+    /**
+     * The numbers of the drill's writes that a search has found.
+     *
+     * @param isFallback whether the hits came from the passive cluster
+     */
     record Hits(List<Integer> numbers, boolean isFallback) {}
 
     private record JsonResponse(JsonNode body, boolean isFallback) {}
@@ -47,7 +51,11 @@ record DrillIndex(ElasticsearchClient client, ServiceAccess access, String name,
         return send("GET", "/_settings/index.uuid", null).body().findPath("uuid").asText();
     }
 
-    /** @param numbers the writes to look for; not much more than {@link Ledger#BATCH} */
+    /**
+     * Searches for the given writes of the drill. A partial search result counts as a failure.
+     *
+     * @param numbers the writes to look for; not much more than {@link Ledger#BATCH}
+     */
     Hits search(Collection<Integer> numbers) throws IOException {
         var filters = List.of(Map.of("term", Map.of("mark", mark)), Map.of("terms", Map.of("number", numbers)));
         var answer = send("POST", "/_search", Json.bytes(Map.of("size", 2 * numbers.size(), "_source",

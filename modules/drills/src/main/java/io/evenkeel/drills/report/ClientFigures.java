@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param outageOnWayBack the same during the failback
  * @param rpo the time span in which it made the writes that were lost; null if the writes were not read back
  * @param moves how often it switched clusters before the failback; null for a plain client
- * @param seconds one entry for each second in which it started a round
+ * @param seconds one entry for each second in which it started a round (one search and one write)
  */
 public record ClientFigures(String name, WriteKind kind, Duration outage, Duration outageOnWayBack,
         @Nullable Duration rpo, @Nullable Integer moves, Reads reads, Ledger.Counts writes, List<Second> seconds) {
@@ -38,7 +38,11 @@ public record ClientFigures(String name, WriteKind kind, Duration outage, Durati
      */
     public record Reads(int total, int failed, int fallback, int outdated, Duration longestPause) {
 
-        /** @param rounds ordered by their start */
+        /**
+         * Counts a client's failed, fallback and outdated searches, and finds its longest pause.
+         *
+         * @param rounds ordered by their start
+         */
         public static Reads of(List<Round> rounds) {
             return new Reads(rounds.size(), count(rounds, round -> round.answer().isEmpty()),
                     count(rounds, Round::isFallback), count(rounds, Round::isOutdated), longestPause(rounds));
@@ -62,7 +66,7 @@ public record ClientFigures(String name, WriteKind kind, Duration outage, Durati
     }
 
     /**
-     * The rounds that started in one second.
+     * Counts the rounds that started in one second. A round is one search and one write.
      *
      * @param at seconds since the fault; negative before it
      * @param answered rounds whose search succeeded
@@ -70,7 +74,11 @@ public record ClientFigures(String name, WriteKind kind, Duration outage, Durati
      */
     public record Second(long at, int rounds, int answered, int served, int outdated) {}
 
-    /** @param recoveredAt null if the drill ended before the recovery */
+    /**
+     * Computes a client's outage times and data loss from the searches and writes that it sent during the drill.
+     *
+     * @param recoveredAt null if the drill ended before the recovery
+     */
     public static ClientFigures of(DrillClient.Plan plan, List<Round> all, Ledger.Counts writes,
             @Nullable Integer moves, Instant faultAt, @Nullable Instant recoveredAt) {
         // Drop the rounds up to the last failure before the fault. A new client may fail while it connects, and the

@@ -63,7 +63,11 @@ public record RecoveryTimeline(List<Milestone> stages, int pages, int actions, L
         }
     }
 
-    /** @param after the time since the fault */
+    /**
+     * When the recovery reached one of its stages.
+     *
+     * @param after the time since the fault
+     */
     public record Milestone(Stage stage, Duration after) {}
 
     /** @param source such as {@code Decision} */

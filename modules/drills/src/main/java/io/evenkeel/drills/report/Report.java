@@ -21,7 +21,11 @@ public record Report(@Nullable String id, String title, String description, Inst
         DrillRun.@Nullable Status verdict, List<String> reasons, List<Objective> objectives,
         List<ClientFigures> clients, RecoveryTimeline course) {
 
-    /** @param name such as {@code RTO of the client 'Evenkeel, queued'} */
+    /**
+     * A time limit that the drill must meet, and the time that was measured.
+     *
+     * @param name such as {@code RTO of the client 'Evenkeel, queued'}
+     */
     public record Objective(String name, Duration limit, Duration measured) {
 
         public boolean isMet() {

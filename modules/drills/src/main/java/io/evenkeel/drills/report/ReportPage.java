@@ -120,7 +120,11 @@ public record ReportPage(Report report) {
         return body.isEmpty() ? "" : "<section><h2>" + title + "</h2>\n" + body + "</section>\n";
     }
 
-    /** @param cells returns the cells of a row as HTML, which this method does not escape */
+    /**
+     * Renders an HTML table, or an empty string if there are no rows.
+     *
+     * @param cells returns the cells of a row as HTML, which this method does not escape
+     */
     private static <T> String table(List<String> headings, List<T> rows, Function<T, List<Object>> cells) {
         return rows.isEmpty()
                 ? ""

@@ -3,7 +3,7 @@ package io.evenkeel.drills.report;
 import java.util.List;
 import java.util.function.ToIntFunction;
 
-/** An SVG chart of the share of a client's rounds that were served in each second. */
+/** An SVG chart of a client's success rate per second: how often both its search and its write succeeded in time. */
 record SuccessChart(List<ClientFigures.Second> seconds) {
 
     static final String LEGEND = """

@@ -125,7 +125,11 @@ public final class DirectComparison {
         return List.copyOf(confirmed);
     }
 
-    /** @param surplus how many more documents the left index has */
+    /**
+     * Raises the number of differing documents to at least the difference between the two document counts.
+     *
+     * @param surplus how many more documents the left index has
+     */
     private void addSurplus(long surplus) {
         if (differing == 0 && surplus != 0) {
             examples.add(IndexResult.describeSurplus(surplus, names.primary(), names.standby()));

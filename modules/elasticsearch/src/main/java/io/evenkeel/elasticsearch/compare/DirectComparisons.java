@@ -29,7 +29,11 @@ public record DirectComparisons(Names names, Function<String, Duration> maxLag, 
      */
     private static final int AT_ONCE = 32;
 
-    /** @param error null unless the index could not be compared */
+    /**
+     * The result of comparing one index between the clusters.
+     *
+     * @param error null unless the index could not be compared
+     */
     public record Row(String index, @Nullable IndexResult result, @Nullable String error) {}
 
     public List<Row> compare(List<IndexMatch> matches, boolean isFull) throws InterruptedException {

@@ -53,7 +53,11 @@ public record IndexPair(DocumentReader left, DocumentReader right, Map<String, ?
         }
     }
 
-    /** @param size the number of documents drawn from the larger index; null if the sample covered all documents */
+    /**
+     * The differences that a sample of documents has found. They are not confirmed yet.
+     *
+     * @param size the number of documents drawn from the larger index; null if the sample covered all documents
+     */
     public record Sample(List<Difference> suspects, @Nullable Long size) {}
 
     public static IndexPair read(IndexClient left, IndexClient right, LongFunction<OptionalLong> origin)

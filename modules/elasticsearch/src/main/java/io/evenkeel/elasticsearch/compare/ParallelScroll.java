@@ -30,7 +30,11 @@ final class ParallelScroll {
     private static final int READERS_PER_SIDE = 2;
     private static final long POLL_MILLIS = 50;
 
-    /** @param hasContent false if only the ids and versions were read */
+    /**
+     * One batch of documents from a shard of the left or the right index.
+     *
+     * @param hasContent false if only the ids and versions were read
+     */
     record Page(boolean isLeft, boolean hasContent, List<Map.Entry<DocumentId, StoredDocument>> documents) {}
 
     @FunctionalInterface

@@ -61,7 +61,11 @@ final class TimedRecheck implements Recheck {
         return confirmed;
     }
 
-    /** @param deadline {@code maxLag} after the suspects were read */
+    /**
+     * Rereads the suspected documents until the deadline, and returns the differences that are confirmed.
+     *
+     * @param deadline {@code maxLag} after the suspects were read
+     */
     List<Difference> confirm(List<Difference> suspects, Deadline deadline)
             throws ClusterException, InterruptedException {
         var open = suspects.stream().collect(Collectors.toMap(Difference::id, first -> first));

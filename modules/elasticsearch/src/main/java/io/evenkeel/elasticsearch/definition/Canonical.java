@@ -26,7 +26,11 @@ public final class Canonical {
 
     private Canonical() {}
 
-    /** @param settings the settings below {@code index} */
+    /**
+     * Returns the index settings that are compared, with defaults filled in. Unknown settings are included.
+     *
+     * @param settings the settings below {@code index}
+     */
     static ObjectNode settings(JsonNode settings) {
         var kept = JsonNodeFactory.instance.objectNode();
         IndexSettings.SECTIONS.stream().filter(settings::has).forEach(name -> kept.set(name, settings.get(name)));

@@ -89,7 +89,12 @@ public final class DefinitionComparison {
         return found;
     }
 
-    /** @param names names of indices, aliases or data streams, or patterns with optional exclusions */
+    /**
+     * Compares the definitions of these indices between the primary and the standby. Differences that break searches
+     * come first in the result.
+     *
+     * @param names names of indices, aliases or data streams, or patterns with optional exclusions
+     */
     public Result compare(List<String> names) throws ClusterException {
         var matches = new TreeMap<String, IndexMatch>();
         var unmatched = new ArrayList<String>();
@@ -154,7 +159,11 @@ public final class DefinitionComparison {
         return settings.findPath("verified_before_close").asBoolean() ? TextNode.valueOf("closed") : MISSING;
     }
 
-    /** @param isHarmless whether it is harmless that only one cluster has the alias with a given name */
+    /**
+     * Records the index aliases that are defined differently in the two clusters, or that only one cluster has.
+     *
+     * @param isHarmless whether it is harmless that only one cluster has the alias with a given name
+     */
     private static void compareAliases(Differences differences, String prefix, @Nullable IndexGroup one,
             @Nullable IndexGroup other, Predicate<String> isHarmless) {
         var own = one == null ? MISSING : one.aliases();

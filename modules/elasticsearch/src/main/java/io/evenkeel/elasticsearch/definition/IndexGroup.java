@@ -70,6 +70,8 @@ public record IndexGroup(IndexClient index, String newest, JsonNode settings, Ob
     }
 
     /**
+     * Combines indices into one group, which has the settings of the newest index and the aliases of all of them.
+     *
      * @param asked the index name, alias or pattern that was requested. The user may have privileges only on that name
      */
     private static IndexGroup of(ClusterClient cluster, String name, List<Map.Entry<String, JsonNode>> members,

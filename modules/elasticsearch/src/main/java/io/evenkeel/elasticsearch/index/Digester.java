@@ -63,6 +63,8 @@ public final class Digester {
         }
 
         /**
+         * Adds the parser's current JSON value to the digest, including all nested values.
+         *
          * @param field the hash of the path without array positions
          * @param precision the relative error of the current vector; 0 outside a vector
          */

@@ -235,7 +235,11 @@ public final class DocumentReader {
         return new Part<>(part.asked(), withoutContent, true);
     }
 
-    /** @param isUnreadable whether the content of the single document in {@code asked} could not be read */
+    /**
+     * Some of the requested document keys, and the documents that were read for them.
+     *
+     * @param isUnreadable whether the content of the single document in {@code asked} could not be read
+     */
     private record Part<K>(List<K> asked, List<JsonNode> documents, boolean isUnreadable) {}
 
     @FunctionalInterface

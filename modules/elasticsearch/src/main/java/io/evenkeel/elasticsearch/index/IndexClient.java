@@ -41,7 +41,11 @@ public record IndexClient(ClusterClient cluster, String name, boolean appends) {
         complete(cluster.send("POST", path() + "/_refresh?" + skipClosed(), ""));
     }
 
-    /** @throws ClusterException also if the result is partial */
+    /**
+     * Searches the index, and returns the response body.
+     *
+     * @throws ClusterException also if the result is partial
+     */
     public JsonNode search(Map<String, ?> request) throws ClusterException {
         return complete(cluster.search(searchPath(), request, true));
     }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EnvironmentProxy extends ProxySelector {
 
-    /** The selector for this process's environment. */
+    /** Selects the HTTP proxy from the environment variables of this process, such as {@code HTTPS_PROXY}. */
     public static final EnvironmentProxy OWN = new EnvironmentProxy(System::getenv);
 
     private final Function<String, @Nullable String> environment;

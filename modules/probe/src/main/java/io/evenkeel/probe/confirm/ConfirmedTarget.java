@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the extra probes that confirm a failure of one node: whether the node is failing, whether a round of extra
+ * Tracks the extra probes that confirm a failure of one node: whether the node is failing, whether a series of extra
  * probes is running, and how often a dropped connection was a false alarm. {@link Confirmations} keeps one instance per
  * node. Thread-safe.
  */

@@ -23,7 +23,11 @@ public record ApiCheck(ClusterClient cluster) {
      */
     private static final String INDEX = "evenkeel-api-check";
 
-    /** @throws ClusterException with the code {@link FailureCode#UNSUPPORTED_CLUSTER} if the cluster lacks an API */
+    /**
+     * Checks that the cluster offers the APIs that replication needs.
+     *
+     * @throws ClusterException with the code {@link FailureCode#UNSUPPORTED_CLUSTER} if the cluster lacks an API
+     */
     public void requireApis() throws ClusterException {
         var _ = findApi();
     }

@@ -104,6 +104,8 @@ public final class Cluster {
     public record Bulks(RequestCredentials auth, boolean compresses) {
 
         /**
+         * Creates the settings for bulk requests: their credentials, and whether they are compressed.
+         *
          * @param compresses null for the default, which is on except with SigV4, because older Amazon domains reject
          *     gzip
          */
@@ -341,7 +343,11 @@ public final class Cluster {
         return readStats(List.of(index)).getOrDefault(index.uuid(), Map.of());
     }
 
-    /** @throws ClusterException unless this shard has an active primary */
+    /**
+     * Reads the current statistics of one primary shard.
+     *
+     * @throws ClusterException unless this shard has an active primary
+     */
     public ShardStats readStats(IndexMetadata index, int shard) throws ClusterException {
         return require(readActive(index), shard);
     }

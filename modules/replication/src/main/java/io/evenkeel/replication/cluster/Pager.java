@@ -22,7 +22,11 @@ public final class Pager {
     private static final int GROWTH = 4;
     private static final int FEW = 4;
 
-    /** @param end the page contains all documents of the requested range up to this sequence number */
+    /**
+     * One batch of documents that were read from a shard by sequence number.
+     *
+     * @param end the page contains all documents of the requested range up to this sequence number
+     */
     public record Page(List<Hit> hits, long end) {
 
         /** Returns whether the page had no upper bound and contains all remaining documents of the shard. */
@@ -125,7 +129,11 @@ public final class Pager {
                 Searchable.query(excluded.stream().map(Hit::id).toList())));
     }
 
-    /** @param isFull whether the search returned as many hits as requested, so that more may follow */
+    /**
+     * The hits of a single search request.
+     *
+     * @param isFull whether the search returned as many hits as requested, so that more may follow
+     */
     private record Found(List<Hit> hits, boolean isFull) {}
 
     /**

@@ -60,7 +60,11 @@ public record PrimaryShard(Cluster cluster, IndexMetadata index, int number, Sha
 
     @FunctionalInterface
     interface Request {
-        /** @param preference the complete URL parameter, including its name */
+        /**
+         * Sends the read with the given {@code preference}, which selects the shard copy that serves it.
+         *
+         * @param preference the complete URL parameter, including its name
+         */
         ClusterResponse send(String preference) throws ClusterException;
     }
 

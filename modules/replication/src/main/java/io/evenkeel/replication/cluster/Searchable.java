@@ -15,7 +15,11 @@ public interface Searchable {
 
     String OPTIONS = "allow_partial_search_results=false&request_cache=false";
 
-    /** @param mayBeLarge allows a response of 32 MiB instead of 8 MiB */
+    /**
+     * Sends a search request to this shard, and returns the response body.
+     *
+     * @param mayBeLarge allows a response of 32 MiB instead of 8 MiB
+     */
     JsonNode search(Map<String, ?> request, boolean mayBeLarge) throws ClusterException;
 
     default List<Hit> find(Map<String, ?> query, int size, Map<String, ?> options, boolean mayBeLarge)

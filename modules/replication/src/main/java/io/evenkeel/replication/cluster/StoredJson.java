@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * During an upgrade or a rollback, two versions of Evenkeel share these documents. So a reader ignores unknown fields,
- * and reads an unknown {@link FailureCode} or cause of a flaw as {@code UNKNOWN}. A missing field is an error unless it
- * is nullable, because a guessed value could destroy data.
+ * and reads an unknown {@link FailureCode} or cause of a defect in a copy as {@code UNKNOWN}. A missing field is an
+ * error unless it is nullable, because a guessed value could destroy data.
  */
 public final class StoredJson {
 
@@ -69,6 +69,8 @@ public final class StoredJson {
     }
 
     /**
+     * Parses a stored document. Fails with {@link FailureCode#STATE_UNREADABLE} if this version cannot read it.
+     *
      * @param source null if the response had no {@code _source}
      * @param document the id, index and cluster of the document, for the error message
      */

@@ -49,7 +49,11 @@ public record UnreplicatedStore(Cluster cluster) {
 
     @FunctionalInterface
     public interface Visitor {
-        /** @param stored the document that stores the write, which can be passed to {@link #remove} */
+        /**
+         * Receives one saved unreplicated write.
+         *
+         * @param stored the document that stores the write, which can be passed to {@link #remove}
+         */
         void visit(Hit stored, UnreplicatedWrite write) throws ClusterException, InterruptedException;
     }
 

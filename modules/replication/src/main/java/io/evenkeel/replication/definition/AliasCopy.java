@@ -33,6 +33,8 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
     private static final Duration TIME_PER_CALL = Duration.ofSeconds(1);
 
     /**
+     * The outcome of one attempt to update the index aliases in the target.
+     *
      * @param isDone whether all aliases were already up to date, or failed for a reason that only an operator can fix
      */
     public record Result(boolean isDone, List<String> problems) {}

@@ -151,7 +151,11 @@ public final class IndexDefinition {
                 new Digester(Storage.findVectors(definition.mapping())), definition.refreshesItself());
     }
 
-    /** @throws ClusterException also if the documents of the index cannot be copied exactly */
+    /**
+     * Reads the settings and mappings of an index, and checks that replication supports them.
+     *
+     * @throws ClusterException also if the documents of the index cannot be copied exactly
+     */
     static Definition readCopyable(Cluster cluster, IndexMetadata index) throws ClusterException {
         var definition = cluster.readDefinition(index);
         var refusal = definition.findRefusal();

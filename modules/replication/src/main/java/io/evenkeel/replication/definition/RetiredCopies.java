@@ -30,6 +30,8 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
         Consumer<String> events) {
 
     /**
+     * The result of checking whether retired copies are filling up the target.
+     *
      * @param warning null unless the target is running out of disk space or shards, and keeps retired copies that would
      *     expire only if a retention were configured
      */

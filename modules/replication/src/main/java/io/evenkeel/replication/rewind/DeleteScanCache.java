@@ -44,7 +44,11 @@ final class DeleteScanCache {
         }
     }
 
-    /** @param documents the total number of documents in all shards that may be scanned */
+    /**
+     * Sets the listener that receives the progress of the scans.
+     *
+     * @param documents the total number of documents in all shards that may be scanned
+     */
     synchronized void reportTo(Progress listener, long documents) {
         progress = listener;
         total = documents;

@@ -305,7 +305,11 @@ public final class Recovery {
         return new Judged(write, UnreplicatedWrite.State.CONFLICT, reason);
     }
 
-    /** @param requests one for each write in {@code due} */
+    /**
+     * Sends saved writes to the active cluster in one bulk request, and returns the resulting state of each write.
+     *
+     * @param requests one for each write in {@code due}
+     */
     private List<Judged> apply(List<Judged> due, List<Write> requests, IndexMetadata index) throws ClusterException {
         var request = new BulkRequest(requests, index.name(), false);
         var response = active.bulk(index, request.body());

@@ -230,7 +230,11 @@ public final class Rewind {
         };
     }
 
-    /** @throws ClusterException if an index that a step must read is closed */
+    /**
+     * Returns the rewind step for each index, by index name.
+     *
+     * @throws ClusterException if an index that a step must read is closed
+     */
     private SortedMap<String, RewindStep> decide() throws ClusterException {
         var steps = rules.decide();
         for (var step : steps.entrySet()) {
@@ -280,7 +284,11 @@ public final class Rewind {
         return false;
     }
 
-    /** @param doubt why an operator must confirm this rewind; null if it can run automatically */
+    /**
+     * Adds the rewind of one index to the plan, or a resync if source and target have no common history.
+     *
+     * @param doubt why an operator must confirm this rewind; null if it can run automatically
+     */
     private void add(IndexRewind rewind, @Nullable String doubt) throws ClusterException {
         String name = rewind.target().name();
         var loss = rewind.findLoss();

@@ -53,7 +53,11 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable PrimaryShard 
      */
     record Fork(Position position, long deletedUpTo, List<DocumentId> differing, boolean isExact) {
 
-        /** @param old the last position of the old direction */
+        /**
+         * Derives the last common point of both shards when replication reverses.
+         *
+         * @param old the last position of the old direction
+         */
         static Fork turning(Position old, long term) {
             return new Fork(old.turned(term), old.source().deletedUpTo(), old.findDiffering(), !old.awaitsUndo());
         }
@@ -65,7 +69,11 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable PrimaryShard 
 
     @FunctionalInterface
     interface Visitor {
-        /** @param writes by a key that stays the same if the search is repeated */
+        /**
+         * Receives one batch of the unreplicated writes that were found in the shard.
+         *
+         * @param writes by a key that stays the same if the search is repeated
+         */
         void visit(Map<String, UnreplicatedWrite> writes) throws ClusterException, InterruptedException;
     }
 

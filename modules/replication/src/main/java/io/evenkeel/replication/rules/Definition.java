@@ -37,7 +37,11 @@ public record Definition(JsonNode tree, JsonNode mapping, Set<String> own) {
     /** Why the documents of an index cannot be copied exactly, and what to use instead. */
     public record Refusal(String cause, String advice) {}
 
-    /** @param described an object with {@code settings} and {@code mappings}, as in the cluster state */
+    /**
+     * Extracts the settings and mappings from a cluster's description of an index.
+     *
+     * @param described an object with {@code settings} and {@code mappings}, as in the cluster state
+     */
     public static Definition of(JsonNode described) {
         var tree = Sources.asTree(described);
         var mappings = tree.path("mappings");

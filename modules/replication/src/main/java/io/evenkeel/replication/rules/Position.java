@@ -122,6 +122,8 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
     }
 
     /**
+     * A document that the target has refused to index.
+     *
      * @param reason why the document was rejected. To keep the position small, it is null except for the first few
      *     documents
      */

@@ -63,7 +63,11 @@ public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retir
                 : new Registry(links, Stream.concat(retired.stream(), Stream.of(copy)).toList(), definitions, closures);
     }
 
-    /** @param uuid the UUID that the copy had under its original name */
+    /**
+     * Returns a registry in which the change is applied to one retired copy. An unknown UUID changes nothing.
+     *
+     * @param uuid the UUID that the copy had under its original name
+     */
     public Registry changeRetired(String uuid, UnaryOperator<RetiredCopy> change) {
         return new Registry(links,
                 retired.stream().map(copy -> copy.uuid().equals(uuid) ? change.apply(copy) : copy).toList(),
@@ -84,7 +88,11 @@ public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retir
         return definitions.getOrDefault(path, List.of()).contains(digest);
     }
 
-    /** @param digests null if replication has deleted the template */
+    /**
+     * Returns a registry that records which versions of a template or ingest pipeline replication has written.
+     *
+     * @param digests null if replication has deleted the template
+     */
     public Registry withDefinition(String path, @Nullable List<Long> digests) {
         var changed = new TreeMap<>(definitions);
         changed.compute(path, (_, _) -> digests);
@@ -95,7 +103,11 @@ public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retir
         return Optional.ofNullable(closures.get(copy.name())).filter(closure -> closure.uuid().equals(copy.uuid()));
     }
 
-    /** @param closure null to remove the record */
+    /**
+     * Returns a registry that records that replication has closed the copy with this name.
+     *
+     * @param closure null to remove the record
+     */
     public Registry withClosure(String name, @Nullable Closure closure) {
         var changed = new TreeMap<>(closures);
         changed.compute(name, (_, _) -> closure);

@@ -50,7 +50,12 @@ final class Reporter {
         hasCaughtUp = earlier != null && earlier.hasCaughtUp();
     }
 
-    /** @param closedAndComplete the indices that are closed in the source and fully copied, and so have no lag */
+    /**
+     * Summarizes all indices in one report: the worst state, the main problem, and the time up to which all copies are
+     * complete.
+     *
+     * @param closedAndComplete the indices that are closed in the source and fully copied, and so have no lag
+     */
     Report report(ReplicationStatus status, Set<String> closedAndComplete, Instant now) {
         var indices = status.indices().stream().filter(index -> !closedAndComplete.contains(index.index())).toList();
         var next = new HashMap<String, Instant>();

@@ -59,7 +59,11 @@ public final class ServiceReplication implements AutoCloseable {
     private volatile @Nullable Direction direction;
     private boolean isFailing;
 
-    /** @param at the time at which Kafka appended the record */
+    /**
+     * A state of the service that was read from {@code service-states}.
+     *
+     * @param at the time at which Kafka appended the record
+     */
     private record Seen(ServiceStatus status, Instant at) {}
 
     /**
@@ -177,7 +181,11 @@ public final class ServiceReplication implements AutoCloseable {
         isFailing = true;
     }
 
-    /** @param status the routing state of the service, which names the source cluster; null to stop replicating */
+    /**
+     * Starts, reverses or stops replication, so that it copies only from the active cluster.
+     *
+     * @param status the routing state of the service, which names the source cluster; null to stop replicating
+     */
     private void turnTo(@Nullable ServiceStatus status) {
         if (direction != null && (status == null || !direction.follows(status))) {
             direction.close();

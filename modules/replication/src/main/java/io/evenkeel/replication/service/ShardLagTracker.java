@@ -65,7 +65,12 @@ final class ShardLagTracker {
         });
     }
 
-    /** @param isPaused whether the source reported at this poll that the shard accepts no writes */
+    /**
+     * Records the time since the previous poll as a pause in writes, if the shard accepted no writes at both polls and
+     * the polls were close together.
+     *
+     * @param isPaused whether the source reported at this poll that the shard accepts no writes
+     */
     void notePause(boolean isPaused, Instant at) {
         var from = pausedAt;
         if (isPaused && from != null && at.isAfter(from) && !at.isAfter(from.plus(LONGEST_BETWEEN_POLLS))) {

@@ -112,7 +112,11 @@ final class TargetCheck {
         return IntStream.range(0, copy.shards()).mapToObj(shard -> StateStore.positionId(copy.uuid(), shard));
     }
 
-    /** @param earlier the positions from the previous check */
+    /**
+     * Collects the stored shard positions of one copy, and checks the copy for damage.
+     *
+     * @param earlier the positions from the previous check
+     */
     private Copy inspect(FollowedIndex link, IndexMetadata index, Map<Integer, ShardStats> stats,
             Map<String, Stored<Position>> earlier) throws ClusterException, InterruptedException {
         var own = new TreeMap<Integer, Position>();

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines what the target would lack in a failover: the lag of each selected pattern, and flaws such as an
+ * Determines what the target would lack in a failover: the lag of each selected pattern, and defects such as an
  * unfinished initial sync or a damaged copy. It combines the polls of the source ({@link SourceView}) with the checks
  * of the target ({@link TargetCheck}).
  *

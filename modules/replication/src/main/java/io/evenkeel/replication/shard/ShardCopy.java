@@ -75,7 +75,11 @@ public final class ShardCopy {
      */
     private static final int MAX_BYTES_FOR_READ_AHEAD = 4 << 20;
 
-    /** @param sourceEnd the highest sequence number of the source at the end of the search */
+    /**
+     * A completed search for deletes, with the position at which it began.
+     *
+     * @param sourceEnd the highest sequence number of the source at the end of the search
+     */
     private record FinishedSearch(Position began, long sourceEnd) {}
 
     private final Clusters clusters;

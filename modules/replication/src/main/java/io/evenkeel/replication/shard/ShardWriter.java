@@ -192,7 +192,11 @@ final class ShardWriter {
         store(advance.apply(next));
     }
 
-    /** @param position the position that accounts for the applied writes. It is not stored yet */
+    /**
+     * The result of sending one batch of writes to the target.
+     *
+     * @param position the position that accounts for the applied writes. It is not stored yet
+     */
     private record Sent(Position position, List<WriteOutcome> outcomes) {}
 
     private Sent send(PrimaryShard target, ReadFormat format, List<Write> writes)
@@ -230,7 +234,12 @@ final class ShardWriter {
         store(audit(copy, format, List.of()));
     }
 
-    /** @param applied the claims of the writes that the target has just acknowledged */
+    /**
+     * Checks that all unverified changes in the target shard come from replication, and returns the updated position.
+     * Stops replicating the shard if another program has written or deleted documents.
+     *
+     * @param applied the claims of the writes that the target has just acknowledged
+     */
     private Position audit(IndexMetadata copy, ReadFormat format, List<Claim> applied)
             throws ClusterException, InterruptedException {
         var before = position().target();

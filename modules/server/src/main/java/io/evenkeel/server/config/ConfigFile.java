@@ -76,7 +76,11 @@ public final class ConfigFile {
                 (complaints, root) -> new ConfigReader(complaints).read(root));
     }
 
-    /** @param keys the documentation page that lists the keys, for error messages */
+    /**
+     * Parses YAML text with the given reader, and reports all errors together in one {@link ConfigException}.
+     *
+     * @param keys the documentation page that lists the keys, for error messages
+     */
     static <T> T parse(String file, String source, Function<String, Optional<String>> environment, String keys,
             BiFunction<ConfigErrors, Section, T> reader) {
         var complaints = new ConfigErrors(file);

@@ -46,7 +46,11 @@ public final class DrillFile {
         }
     }
 
-    /** @param name one of {@link #SHIPPED} */
+    /**
+     * Returns the YAML text of a built-in drill.
+     *
+     * @param name one of {@link #SHIPPED}
+     */
     private static String source(String name) {
         try (var file = Objects.requireNonNull(Drill.class.getResourceAsStream(name + ".yaml"))) {
             return new String(file.readAllBytes(), UTF_8);

@@ -35,7 +35,11 @@ final class RouteReader {
         return read(section, usual.path(), usual, List.of());
     }
 
-    /** @param defaultRoute provides the values that a route omits */
+    /**
+     * Reads the alert routes under {@code routes}. Each route must have at least one condition.
+     *
+     * @param defaultRoute provides the values that a route omits
+     */
     List<Route> routes(Section section, Route defaultRoute) {
         var routes = new ArrayList<Route>();
         for (var each : section.sections("routes")) {

@@ -24,6 +24,8 @@ final class SafetyReader {
     }
 
     /**
+     * Reads the safety limits of actions, and which actions require approval.
+     *
      * @param hasOneObserver true if there is only one vantage point. It cannot distinguish a dead cluster from a
      *     failure of its own network, so all actions then require approval by default
      */

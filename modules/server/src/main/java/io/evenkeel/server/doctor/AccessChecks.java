@@ -46,7 +46,12 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
     static final String PREPARE = "evenkeel prepare --yes --user ADMINISTRATOR";
     private static final String HAS_PRIVILEGES = "/_security/user/_has_privileges";
 
-    /** @param http a client with the agents' credentials */
+    /**
+     * Tries the reads that agents perform on this cluster: cluster facts, and the indices that applications write to
+     * directly. Returns one finding per distinct failure, or an empty list if none was found.
+     *
+     * @param http a client with the agents' credentials
+     */
     List<Finding> reads(ProbeHttp http) {
         var problems = new ArrayList<String>();
         var subject = new FactReader.Subject(cluster.id(), cluster.clusterName(), "doctor", List.of(),

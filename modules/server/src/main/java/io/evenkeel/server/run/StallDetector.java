@@ -32,7 +32,11 @@ final class StallDetector {
      */
     record Position(long offset, boolean hasInput, boolean isOwn) {}
 
-    /** @param restoring this process's offset in each changelog that it is currently restoring */
+    /**
+     * The offsets of a component at one moment.
+     *
+     * @param restoring this process's offset in each changelog that it is currently restoring
+     */
     record Sample(Map<String, Position> partitions, Map<String, Long> restoring) {}
 
     sealed interface Verdict {
@@ -56,7 +60,11 @@ final class StallDetector {
         this.limit = limit;
     }
 
-    /** @param now the time of a monotonic clock */
+    /**
+     * Compares a sample with the previous one, and decides whether the component is stalled.
+     *
+     * @param now the time of a monotonic clock
+     */
     Verdict observe(Sample sample, Duration now) {
         var step = before.isEmpty() ? Duration.ZERO : Collections.min(List.of(now.minus(sampledAt), LONGEST_STEP));
         sampledAt = now;

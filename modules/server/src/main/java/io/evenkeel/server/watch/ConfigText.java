@@ -77,6 +77,8 @@ public final class ConfigText {
     }
 
     /**
+     * Returns the YAML list entry that configures one cluster.
+     *
      * @param installed true for a permanent installation, whose processes read the password from a file and not from
      *     the environment
      */

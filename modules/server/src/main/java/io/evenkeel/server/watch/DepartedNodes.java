@@ -23,7 +23,11 @@ final class DepartedNodes {
 
     private DepartedNodes() {}
 
-    /** @param nodes the nodes of the cluster that the layout describes */
+    /**
+     * Returns the nodes that have been DOWN for at least {@link #DOWN_FOR}, and that the cluster no longer needs.
+     *
+     * @param nodes the nodes of the cluster that the layout describes
+     */
     static List<NodeId> of(List<NodeStatus> nodes, ClusterLayout layout, Instant now) {
         return nodes.stream()
                 .filter(node -> node.state() == NodeState.DOWN && !now.isBefore(node.since().plus(DOWN_FOR)))

@@ -33,7 +33,11 @@ public final class PolicyTable implements PublishedPolicies, AutoCloseable {
     private final TopicReader reader;
     private volatile @Nullable PolicyPointer newest;
 
-    /** @param contents the content of each part, by part number */
+    /**
+     * The parts of one policy revision that have been read so far.
+     *
+     * @param contents the content of each part, by part number
+     */
     private record Parts(int expected, SortedMap<Integer, String> contents) {
 
         Parts with(PolicyRecord part) {

@@ -33,7 +33,11 @@ public final class SecretsManager {
         this.endpoint = endpoint;
     }
 
-    /** @param id name or ARN */
+    /**
+     * Returns a secret whose value is read from AWS Secrets Manager and cached.
+     *
+     * @param id name or ARN
+     */
     public Secret secret(String id) {
         var source = "AWS Secrets Manager, " + id;
         return new Secret(source, new CachedReader(source, () -> read(id), KEPT));

@@ -25,8 +25,8 @@ public record Mark(ClusterId cluster, Wish wish, String reason, @Nullable Instan
         SET,
         REMOVE,
         /**
-         * Nothing proves that the data is complete or incomplete, so the alias stays as it is, even if an operator has
-         * set it.
+         * Nothing proves that the data is complete or incomplete, so the fallback alias stays as it is, even if an
+         * operator has set it.
          */
         LEAVE
     }

@@ -124,7 +124,7 @@ public sealed interface GateContext {
             return List.of(service().id().value(), from().value());
         }
 
-        /** Returns whether the traffic leaves the cluster because a share of its searches fails. */
+        /** Returns whether the traffic leaves the cluster because its search error rate is too high. */
         default boolean isForShare() {
             return false;
         }

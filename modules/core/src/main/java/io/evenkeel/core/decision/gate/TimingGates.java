@@ -78,7 +78,7 @@ final class TimingGates {
 
     /**
      * Defers until the failover delay has passed. The delay runs from the first probe that found the cluster unusable.
-     * For a share of failed searches, it runs from the transition that reported the share.
+     * For a high search error rate, it runs from the transition that reported that rate.
      */
     static GateAnswer failOverAfter(GateContext.Failover context) {
         var begun = context.failingSince();

@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The indices of a service that applications write to directly, not through Kafka. Agents compare all of them between
- * the two clusters in one round.
+ * The indices of a service that applications write to directly, not through Kafka. Agents compare all of them together
+ * between the two clusters.
  *
  * @param entries never empty
  */

@@ -29,7 +29,11 @@ public record Ballot(List<Vote> votes, int majority, int zonesNeeded) {
     public static final Set<State> ANSWERING = EnumSet.of(State.UP, State.RECOVERING);
     static final Set<State> MUTE = EnumSet.of(State.SILENT, State.UNRELIABLE, State.CANNOT_JUDGE);
 
-    /** @param votes one vote per expected vantage point */
+    /**
+     * Creates a ballot, and computes how many votes and zones a decision needs.
+     *
+     * @param votes one vote per expected vantage point
+     */
     public static Ballot of(List<Vote> votes) {
         long zones = votes.stream().map(Vote::zone).distinct().count();
         int majority = HealthPolicy.majority(votes.size());

@@ -18,7 +18,11 @@ public record Voters(int expected, int up, int needed) {
         return new Voters(expected, up, expected / 2 + 1);
     }
 
-    /** @param states the states of all master-eligible nodes */
+    /**
+     * Counts the master-eligible nodes that should be running, and how many of them are UP.
+     *
+     * @param states the states of all master-eligible nodes
+     */
     public static Voters count(Stream<NodeState> states) {
         var expected = states.filter(NodeState::isExpected).toList();
         return of(expected.size(), Collections.frequency(expected, NodeState.UP));
