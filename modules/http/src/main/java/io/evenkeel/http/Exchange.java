@@ -32,6 +32,8 @@ record Exchange(Port port, Connections.Caller caller, org.eclipse.jetty.server.R
      * Headers are limited because each takes about a hundred times its few bytes on the heap while the request waits.
      */
     private static final int MAX_HEADERS = 100;
+    /** Without this limit, discarding an endless body would take the CPU away from other callers. */
+    private static final int MAX_DISCARDED_BYTES = 256 * 1024;
 
     /** Formats an error as the API does. */
     static String errorText(String error) {
@@ -50,6 +52,7 @@ record Exchange(Port port, Connections.Caller caller, org.eclipse.jetty.server.R
             }
             write(response);
             caller.startWaiting();
+            discardUnreadBody();
             done.succeeded();
         } catch (IOException | InterruptedException | RuntimeException broken) {
             // Any caller can cause this, so it must not fill the log.
@@ -57,6 +60,14 @@ record Exchange(Port port, Connections.Caller caller, org.eclipse.jetty.server.R
             caller.close();
             done.failed(new EofException(broken));
         }
+    }
+
+    /**
+     * Reads the rest of a rejected request. Closing a socket that has unread data resets the connection, and the caller
+     * could then lose the response (RFC 9112, section 9.6).
+     */
+    private void discardUnreadBody() throws IOException {
+        var _ = Content.Source.asInputStream(in).skip(MAX_DISCARDED_BYTES);
     }
 
     private Response respond(Function<Request, Response> handler) throws IOException, InterruptedException {

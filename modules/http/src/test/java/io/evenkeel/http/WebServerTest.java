@@ -105,6 +105,21 @@ class WebServerTest {
     }
 
     @Test
+    void aCallerThatIsStillSendingATooLargeBodyReceivesTheError() throws IOException {
+        // More than the socket buffers can hold.
+        var body = new byte[250 * 1024];
+        var socket = connect("127.0.0.1");
+        socket.setSendBufferSize(1024);
+        var out = socket.getOutputStream();
+
+        out.write(("POST / HTTP/1.1\r\nHost: a\r\nContent-Length: " + body.length + "\r\n\r\n").getBytes(ISO_8859_1));
+        out.write(body);
+
+        assertThat(answer(socket)).startsWith("HTTP/1.1 413").contains("the body is too large");
+        assertThat(begun).hasValue(0);
+    }
+
+    @Test
     void callersThatDoNotReadMakeRoom() throws IOException {
         for (int i = 0; i < PORT.maxConnections(); i++) {
             get(connect("127.0.0.1"), "/large");
