@@ -7,7 +7,7 @@ import java.util.Map;
 /** {@link BrokenPartsTest} proves that these simulations find every broken part. {@link SeedsTest} runs them in CI. */
 final class BrokenPartSeeds {
 
-    /** By seed. A shorter simulation has the first events of a longer one. Each hour costs CI two seconds. */
+    /** By seed. A shorter simulation has the first events of a longer one. Each hour costs CI six seconds. */
     static final Map<Long, Double> HOURS = Map.ofEntries(entry(0L, 4.5), entry(1L, 2.5), entry(2L, 4.5), entry(3L, 4.5),
             entry(8L, 3.5), entry(15L, 0.5), entry(18L, 4.0), entry(27L, 5.0), entry(43L, 1.5), entry(129L, 5.0));
 

@@ -39,7 +39,7 @@ final class SimulatedWriter {
 
     /** Call it after each step of the data. */
     void report() {
-        if (data.copierDead().isNow() || !data.inactive().works()) {
+        if (!data.canReportReplication()) {
             return;
         }
         var now = world.timeline().instant();

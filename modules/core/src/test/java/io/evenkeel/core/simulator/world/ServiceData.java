@@ -99,6 +99,11 @@ public final class ServiceData {
         return copierDead;
     }
 
+    /** Whether a writer can check the replicated indices of the inactive cluster, and store its report there. */
+    public boolean canReportReplication() {
+        return kind == Kind.REPLICATED && !copierDead.isNow() && inactive().works();
+    }
+
     public Flaw flaw() {
         return flaw;
     }
