@@ -113,7 +113,7 @@ final class BrokerRestartFaultIT {
 
         assertFailsOver();
         run.stop(Duration.ofSeconds(20));
-        assertThat(run.onExit()).as("exit code after SIGTERM").isCompletedWithValue(143);
+        assertThat(run.onExit()).as("exit code after SIGTERM").succeedsWithin(LIMIT).isEqualTo(143);
     }
 
     private void startAgent() {
