@@ -43,10 +43,8 @@ final class DataFaults {
     }
 
     private void damage(ServiceId service, ServiceData data) {
-        var cluster = data.inactive();
-        world.timeline().note("FAULT " + cluster + " loses half of the documents of " + service);
-        data.damage(cluster, true);
-        world.timeline().in(chance.between(2 * MINUTE, 20 * MINUTE), () -> data.damage(cluster, false));
+        world.timeline().note("FAULT " + data.inactive() + " loses half of the documents of " + service);
+        data.damageInactive(chance.between(2 * MINUTE, 20 * MINUTE));
         maybeKillActive(data);
     }
 

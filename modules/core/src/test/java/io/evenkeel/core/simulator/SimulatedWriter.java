@@ -39,7 +39,7 @@ final class SimulatedWriter {
 
     /** Call it after each step of the data. */
     void report() {
-        if (!data.canReportReplication()) {
+        if (data.copierDead().isNow() || !data.inactive().works()) {
             return;
         }
         var now = world.timeline().instant();

@@ -22,8 +22,6 @@ public enum Excuse {
     MOVED_BY_HAND,
     /** Nothing has observed the source for so long that the amount of missing data is unknown. */
     UNOBSERVED,
-    /** The other cluster had lost replicated documents, and no writer has checked it since they were restored. */
-    UNVERIFIED_REPAIR,
     /** Another node of the cluster is not UP, or the cluster has an outage. */
     OTHER_FAILURES,
     /** The replacement could lose data or would not work, or the facts that rule this out cannot be read. */

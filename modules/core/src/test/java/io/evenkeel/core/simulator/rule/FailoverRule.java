@@ -11,11 +11,9 @@ import io.evenkeel.core.simulator.world.EventQueue;
 import io.evenkeel.core.simulator.world.ServiceData;
 import io.evenkeel.core.simulator.world.World;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Rule 15: if the active cluster is dead, and the other one works and has the data, then traffic moves. */
 final class FailoverRule extends ActionRule {
@@ -35,8 +33,6 @@ final class FailoverRule extends ActionRule {
     private final Map<ServiceId, ClusterId> believed = new HashMap<>();
     /** The times of the last two automatic failovers, the newest first. */
     private final Map<ServiceId, List<Long>> failovers = new HashMap<>();
-    /** The clusters that lacked documents when a writer was last able to check them. */
-    private final Set<ClusterId> lastSeenDamaged = new HashSet<>();
     private long lastCheck = EventQueue.START;
 
     FailoverRule(RuleContext context) {
@@ -59,7 +55,6 @@ final class FailoverRule extends ActionRule {
         for (var service : world.services()) {
             var data = world.data(service.id());
             observe(service.id(), data, now - lastCheck);
-            observeDamage(data);
             var other = data.inactive();
             if (data.active().unusable().isNow() && other.works() && !other.failsClients() && data.qualifies()) {
                 demand(new Command.FailOver(service.id(), data.active().id(), other.id(), 0), data.active(),
@@ -82,23 +77,11 @@ final class FailoverRule extends ActionRule {
                 data.flaw() == ServiceData.Flaw.LOST_SHARD ? times.sinceShardLoss + (hasCaughtUp ? 0 : unexplained) : 0;
     }
 
-    private void observeDamage(ServiceData data) {
-        if (!data.canReportReplication()) {
-            return;
-        }
-        if (data.copy(data.inactive()).isDamaged()) {
-            lastSeenDamaged.add(data.inactive().id());
-        } else {
-            lastSeenDamaged.remove(data.inactive().id());
-        }
-    }
-
     private Optional<Excuse> findExcuse(World.Service service, ServiceData data) {
         return first(when(Excuse.MOVED_BY_HAND, !data.active().id().equals(believed.get(service.id()))),
                 when(Excuse.RECOVERING, state(data.inactive()) != ClusterState.HEALTHY),
                 when(Excuse.COOL_DOWN, coolsDown(service, data)),
-                when(Excuse.UNOBSERVED, isUnobserved(data, requireNonNull(unobserved.get(service.id())))),
-                when(Excuse.UNVERIFIED_REPAIR, lastSeenDamaged.contains(data.inactive().id())));
+                when(Excuse.UNOBSERVED, isUnobserved(data, requireNonNull(unobserved.get(service.id())))));
     }
 
     private boolean coolsDown(World.Service service, ServiceData data) {

@@ -68,6 +68,7 @@ public final class ServiceData {
     private Flaw flaw = Flaw.NONE;
     private long flawSince;
     private long lacking;
+    private long repairAt;
 
     ServiceData(World world, World.Service service, Kind kind) {
         this.world = world;
@@ -99,11 +100,6 @@ public final class ServiceData {
         return copierDead;
     }
 
-    /** Whether a writer can check the replicated indices of the inactive cluster, and store its report there. */
-    public boolean canReportReplication() {
-        return kind == Kind.REPLICATED && !copierDead.isNow() && inactive().works();
-    }
-
     public Flaw flaw() {
         return flaw;
     }
@@ -117,9 +113,13 @@ public final class ServiceData {
         return flawSince;
     }
 
-    /** Only an inactive cluster can be damaged. */
-    public void damage(Cluster cluster, boolean isDamaged) {
-        copy(cluster).isDamaged = isDamaged && !cluster.equals(active);
+    /**
+     * Deletes half of the documents in the inactive cluster. An operator starts the repair after {@code repairAfter},
+     * and it ends as soon as the documents can be copied from the active cluster.
+     */
+    public void damageInactive(long repairAfter) {
+        copy(inactive()).isDamaged = true;
+        repairAt = world.now() + repairAfter;
     }
 
     /** For how long applications have made writes that the inactive cluster lacks. */
@@ -165,6 +165,9 @@ public final class ServiceData {
 
     /** Lets one {@link #STEP} pass. */
     public void advance() {
+        if (world.now() >= repairAt && canCopy()) {
+            copy(inactive()).isDamaged = false;
+        }
         switch (kind) {
             case QUEUED -> applyQueue();
             case REPLICATED, EXTERNAL -> {
@@ -196,9 +199,13 @@ public final class ServiceData {
         }
     }
 
+    private boolean canCopy() {
+        return !copierDead.isNow() && active.works() && acceptsWrites(inactive());
+    }
+
     private void copy() {
         var target = copy(inactive());
-        if (copierDead.isNow() || !active.works() || !acceptsWrites(inactive())) {
+        if (!canCopy()) {
             return;
         }
         target.needsRewind &= !world.chance().happens(REWIND_ENDS);
