@@ -61,7 +61,9 @@ final class MissingDataRule extends Rule {
         if (!data.qualifies()) {
             count(Excuse.SINCE_LAST_READING.label());
         }
-        require(!wasDamageVisible, request.id() + " was requested although half of the documents are missing");
+        // The repair may have ended since the last tick.
+        require(!wasDamageVisible || !data.copy(data.inactive()).isDamaged(),
+                request.id() + " was requested although half of the documents are missing");
         require(!data.copy(data.inactive()).needsRewind(), request.id() + " was requested before the rewind");
         require(data.lacking() <= DecisionPolicy.MAX_LAG.toMillis() + LAG_SINCE_READING,
                 request.id() + " was requested although " + data.lacking() + " ms of writes are missing");
