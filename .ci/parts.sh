@@ -33,7 +33,8 @@ part release terraform 'the Terraform modules on moto' '.ci/terraform.sh check'
 part release packages 'the archive and the Debian package; needs root' 'deploy/verify.sh packages'
 
 # Every night.
-part nightly simulator 'the rules against 12 simulated hours per seed' "simulate_tagged 'seeds | simulator' -Dhours=12"
+part nightly seeds-longest 'the rules against 12 simulated hours per seed' "simulate_tagged 'seeds & !slow' -Dhours=12"
+part nightly simulator 'the simulator itself: it must find each part that is broken on purpose' 'in_parallel simulate_tagged simulator'
 part nightly fuzz 'random input for the decoders of all topics, and for the configuration reader' 'fuzz Event Policy Checkpoint Config'
 part nightly modules 'actions and other single modules on real servers' 'tagged modules'
 part nightly commands 'the processes and their commands' 'tagged commands'
@@ -83,6 +84,8 @@ simulate_tagged() { maven -Dquick -Pprebuilt -pl modules/core test -Dseeds=24 -D
 
 # For classes that measure times or need both cores: they run one after the other.
 alone() { "$@" -Dslow.forks=1; }
+# For tests that only calculate: one runs on each core.
+in_parallel() { "$@" -Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.default=concurrent; }
 # On two cores, the load makes healthy nodes miss the lab's usual probe timeout of 1 s.
 on_busy_machine() { EVENKEEL_LAB_SLOW=true "$@"; }
 
