@@ -47,7 +47,7 @@ final class TargetCheckFaultIT extends ShopFixture {
     @Test
     void aClosedCopyKeepsItsHistoryButALostOrDeletedOneDoesNot() throws Exception {
         replication.createAndCatchUp(100);
-        shop.call(STANDBY, "POST", "/@/_close", "");
+        shop.call(STANDBY, "POST", "/@/_close?wait_for_active_shards=1", "");
         assertThat(check()).isEmpty();
 
         shop.call(STANDBY, "POST", "/@/_open?wait_for_active_shards=1", "");
