@@ -193,6 +193,21 @@ class FallbackAliasRulesTest {
         assertMark(STANDBY, SET, "");
     }
 
+    /** So few documents are missing that only their age counts. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 360})
+    void aLagRemovesItEvenIfTheClockOfTheBrokerIsBehind(int secondsBehind) {
+        var trueTime = world.now.plusSeconds(secondsBehind);
+        var all = new Documents(1_000_030, trueTime);
+        var due = new Documents(1_000_018, trueTime.minus(DecisionPolicy.MAX_LAG));
+        var copied = new Documents(1_000_000, trueTime.minusSeconds(300));
+
+        compare(new Side(PRIMARY, List.of(new IndexData("orders", true, all, due, null)), List.of()),
+                new Side(STANDBY, List.of(new IndexData("orders", true, copied, copied, null)), List.of()));
+
+        assertMark(STANDBY, REMOVE, "its newest is 5m older");
+    }
+
     /** The cluster may have been away while Evenkeel was. */
     @Test
     void aLagAfterALongSilenceRemovesItAtOnce() {
