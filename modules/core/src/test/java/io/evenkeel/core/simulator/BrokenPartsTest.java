@@ -91,7 +91,7 @@ class BrokenPartsTest {
     /** Each row names the seed to begin with. It found the broken part when the row was written, which saves time. */
     static Stream<Arguments> brokenParts() {
         return Stream.of(arguments(Set.of(1), Worlds.NEVER_ARMED, 15, "acts before it is armed", alwaysArmed()),
-                arguments(Set.of(1), Worlds.ARMED_BY_OPERATORS, 0, "continues to act when it is disarmed",
+                arguments(Set.of(1), Worlds.ARMED_BY_OPERATORS, 9, "continues to act when it is disarmed",
                         neverDisarmed()),
                 arguments(Set.of(1), Worlds.ARMED_BY_OPERATORS, 129, "lets an arm win over a disarm", withoutDisarms()),
                 arguments(Set.of(1), Worlds.APPROVED, 0, "needs no approval", withoutApproval()),
@@ -103,8 +103,8 @@ class BrokenPartsTest {
                 arguments(Set.of(4), Worlds.MUCH_HAPPENS, 0, "acts at once", withoutReplaceAfter()),
                 arguments(Set.of(4), Worlds.MUCH_HAPPENS, 27, "takes storms for acknowledged",
                         decidesBy(BrokenPartsTest::acknowledgeStorms)),
-                arguments(Set.of(4), Worlds.FACTS_REQUIRED, 0, "ignores where last copies are", withoutLastCopies()),
-                arguments(Set.of(4), Worlds.FACTS_REQUIRED, 27, "accepts facts of any age", factsOfAnyAge()),
+                arguments(Set.of(4), Worlds.FACTS_REQUIRED, 24, "ignores where last copies are", withoutLastCopies()),
+                arguments(Set.of(4), Worlds.FACTS_REQUIRED, 51, "accepts facts of any age", factsOfAnyAge()),
                 arguments(Set.of(14), Worlds.MUCH_HAPPENS, 0, "sees only the best search of a probe",
                         withoutSingleSearches()),
                 arguments(Set.of(5), Worlds.MUCH_HAPPENS, 0, "forgets which side is active", withoutServices()),
@@ -128,7 +128,7 @@ class BrokenPartsTest {
                 arguments(Set.of(11), Worlds.MUCH_HAPPENS, 3, "forgets its write blocks",
                         decidesBy(state -> state.writeBlocks().removeIf(_ -> true))),
                 arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "never removes an exclusion", keepsExclusions()),
-                arguments(Set.of(12), Worlds.CLOCKS_JUMP, 43, "believes every append time", believesAppendTimes()),
+                arguments(Set.of(12), Worlds.CLOCKS_JUMP, 68, "believes every append time", believesAppendTimes()),
                 arguments(Set.of(13), Worlds.MUCH_HAPPENS, 0, "marks a cluster that is behind", seesNoLag()),
                 arguments(Set.of(13), Worlds.MUCH_HAPPENS, 8, "removes the mark when the active cluster dies",
                         decidesBy(BrokenPartsTest::doubtWhenTheActiveClusterFails)));
@@ -149,9 +149,11 @@ class BrokenPartsTest {
         var report = found.orElseThrow();
         var violation = report.failure().orElseThrow().violation();
         assertThat(violation.rule()).describedAs(violation.toString()).isIn(rules);
+        double hours = report.clusterHours() / OPTIONS.clusters();
+        System.out.printf("%s: found by the seed %d after %.2f hours%n", what, report.seed(), hours);
         assertThat(BrokenPartSeeds.HOURS.getOrDefault(report.seed(), 0.0))
                 .describedAs("CI would miss '%s'. Raise the hours of seed %d in BrokenPartSeeds", what, report.seed())
-                .isGreaterThan(report.clusterHours() / OPTIONS.clusters());
+                .isGreaterThan(hours);
     }
 
     /** DECISION with a different policy, input or state. */
