@@ -3,6 +3,7 @@ package io.evenkeel.core.facts;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -18,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param problem why a cluster could not be read; null if both were read
  * @param checks the checks of all indices of the service, including the queued ones, in each cluster that has an
  *     elected master
+ * @param readAt when the agent began to read, by its own clock; null if it did not send that time
  */
 public record DataComparison(ServiceId service, Duration age, List<Side> sides, @Nullable String problem,
-        List<IndexCheck> checks) {
+        List<IndexCheck> checks, @Nullable Instant readAt) {
 
     /**
      * The contents of one cluster.
@@ -92,7 +94,7 @@ public record DataComparison(ServiceId service, Duration age, List<Side> sides, 
     }
 
     public DataComparison(ServiceId service, Duration age, List<Side> sides, @Nullable String problem) {
-        this(service, age, sides, problem, List.of());
+        this(service, age, sides, problem, List.of(), null);
     }
 
     /**

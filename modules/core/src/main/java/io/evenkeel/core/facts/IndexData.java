@@ -6,8 +6,6 @@ import io.evenkeel.core.time.Durations;
 import io.evenkeel.core.time.Gaps;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +69,7 @@ public record IndexData(String name, boolean exists, Documents all, Documents du
      * copy must have writes from the last {@code maxLag}, or the source must have been idle.
      *
      * @param source the source index as it was last read
+     * @param upTo until when the source accepted writes, by the clock of the agent
      */
     public boolean hasKeptUp(IndexData source, Instant upTo, Duration maxLag) {
         boolean wasIdle = source.all.equals(source.due);
@@ -100,7 +99,7 @@ public record IndexData(String name, boolean exists, Documents all, Documents du
      * If this copy lacks writes that are older than {@code maxLag}, returns the period in which the source accepted
      * them. A few missing documents among the older ones do not count.
      *
-     * @param readAt when the source was read, by the clock of a Kafka broker
+     * @param readAt when the source was read, by the clock of the agent. The result uses the same clock
      */
     public Optional<Gaps.Gap> findOverdue(IndexData source, Duration maxLag, Instant readAt) {
         var newest = all.newest();
@@ -108,13 +107,10 @@ public record IndexData(String name, boolean exists, Documents all, Documents du
             return Optional.empty();
         }
         if (all.isOlderThan(source.due, Duration.ZERO)) {
-            var newestDue = requireNonNull(source.due.newest());
-            // The agent has found that write to be maxLag old. A broker whose clock is behind must not make it younger.
-            var end = Collections.max(List.of(readAt, newestDue.plus(maxLag)));
             // If exactly one write is missing, its time is known. Otherwise, the missing writes may be as old as the
             // newest document of this copy.
             boolean lacksOne = all.count() == source.due.count() - 1;
-            return Optional.of(new Gaps.Gap(lacksOne ? newestDue : newest, end));
+            return Optional.of(new Gaps.Gap(lacksOne ? requireNonNull(source.due.newest()) : newest, readAt));
         }
         return Optional.ofNullable(source.all.newest())
                 .filter(_ -> lacksUpdates(source, maxLag))

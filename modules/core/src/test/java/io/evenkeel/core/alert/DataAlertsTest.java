@@ -428,6 +428,19 @@ class DataAlertsTest {
     }
 
     @Test
+    void aSlowClockOfKafkaDoesNotTurnAnEarlierWriteIntoASplitOne() {
+        var behind = Duration.ofMinutes(6);
+        moveTo(STANDBY);
+        var sides = List.of(side(PRIMARY, 9, T0.plus(behind).minusSeconds(1)), side(STANDBY, 9, null));
+        var comparison = new DataComparison(SEARCH.id(), Duration.ZERO, sides, null, List.of(), now.plus(behind));
+
+        apply(new DecisionInput.DataCompared(comparison, now));
+        tickFor(60);
+
+        assertThat(named(AlertName.WRITES_SPLIT)).isEmpty();
+    }
+
+    @Test
     void thePageStaysUntilTheStandbyServesASearchThroughTheName() {
         cluster(PRIMARY, ClusterState.FAILED);
         moveTo(STANDBY);
@@ -478,7 +491,7 @@ class DataAlertsTest {
     private void from(String vantage, IndexCheck... checks) {
         var sides = List.of(side(PRIMARY, 9, null), side(STANDBY, 9, null));
         state.comparisons()
-                .add(new DataComparison(SEARCH.id(), Duration.ZERO, sides, null, List.of(checks)), vantage, now);
+                .add(new DataComparison(SEARCH.id(), Duration.ZERO, sides, null, List.of(checks), now), vantage, now);
     }
 
     @Test

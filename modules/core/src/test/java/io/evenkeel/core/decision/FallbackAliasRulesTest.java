@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -195,15 +196,17 @@ class FallbackAliasRulesTest {
 
     /** So few documents are missing that only their age counts. */
     @ParameterizedTest
-    @ValueSource(ints = {0, 360})
-    void aLagRemovesItEvenIfTheClockOfTheBrokerIsBehind(int secondsBehind) {
+    @CsvSource({"0, 1", "0, 18", "360, 1", "360, 18"})
+    void aLagRemovesItEvenIfTheClockOfTheBrokerIsBehind(int secondsBehind, int overdue) {
         var trueTime = world.now.plusSeconds(secondsBehind);
         var all = new Documents(1_000_030, trueTime);
-        var due = new Documents(1_000_018, trueTime.minus(DecisionPolicy.MAX_LAG));
+        var due = new Documents(1_000_000 + overdue, trueTime.minusSeconds(290));
         var copied = new Documents(1_000_000, trueTime.minusSeconds(300));
-
-        compare(new Side(PRIMARY, List.of(new IndexData("orders", true, all, due, null)), List.of()),
+        var sides = List.of(new Side(PRIMARY, List.of(new IndexData("orders", true, all, due, null)), List.of()),
                 new Side(STANDBY, List.of(new IndexData("orders", true, copied, copied, null)), List.of()));
+        var comparison = new DataComparison(SERVICE, Duration.ZERO, sides, null, List.of(), trueTime);
+
+        world.later(1).apply(new DecisionInput.DataCompared(comparison, "a", world.now));
 
         assertMark(STANDBY, REMOVE, "its newest is 5m older");
     }

@@ -39,6 +39,8 @@ class OutageHistoryTest {
             .withArmed(true)
             .with(new FailoverPolicy(Duration.ofSeconds(90), false, true, 40)));
 
+    private Duration kafkaBehind = Duration.ZERO;
+
     /** One document is written each second. The cluster has those up to this time. */
     private Side side(ClusterId cluster, Instant upTo, boolean partial) {
         var due = world.now.minus(DecisionPolicy.MAX_LAG);
@@ -47,8 +49,8 @@ class OutageHistoryTest {
                 List.of(), partial, null);
     }
 
-    private static Documents documents(Instant upTo) {
-        return new Documents(upTo.getEpochSecond(), upTo);
+    private Documents documents(Instant upTo) {
+        return new Documents(upTo.getEpochSecond(), upTo.plus(kafkaBehind));
     }
 
     private Side current(ClusterId cluster) {
@@ -58,8 +60,8 @@ class OutageHistoryTest {
     private void compareFor(int minutes, Supplier<List<Side>> sides) {
         for (int round = 0; round < 2 * minutes; round++) {
             world.later(30)
-                    .apply(new DecisionInput.DataCompared(new DataComparison(SERVICE, Duration.ZERO, sides.get(), null),
-                            world.now));
+                    .apply(new DecisionInput.DataCompared(new DataComparison(SERVICE, Duration.ZERO, sides.get(), null,
+                            List.of(), world.now.plus(kafkaBehind)), world.now));
         }
     }
 
@@ -81,6 +83,17 @@ class OutageHistoryTest {
             var standby = side(STANDBY, replicates ? world.now : lost, false);
             return someShardsAnswer ? List.of(side(PRIMARY, world.now, true), standby) : List.of(standby);
         });
+
+        assertThat(failsOver(PRIMARY, ClusterState.FAILED)).isEqualTo(replicates);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"360, true", "360, false", "-360, true", "-360, false"})
+    void aWrongClockOfKafkaNeitherHidesNorInventsALag(int secondsBehind, boolean replicates) {
+        kafkaBehind = Duration.ofSeconds(secondsBehind);
+        bothAreComplete();
+        var lost = world.cluster(PRIMARY, ClusterState.DEGRADED).now;
+        compareFor(5, () -> List.of(side(STANDBY, replicates ? world.now : lost, false)));
 
         assertThat(failsOver(PRIMARY, ClusterState.FAILED)).isEqualTo(replicates);
     }

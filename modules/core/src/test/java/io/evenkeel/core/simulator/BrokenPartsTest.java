@@ -205,7 +205,7 @@ class BrokenPartsTest {
                                 .map(side -> new DataComparison.Side(side.cluster(), read.sides().getFirst().indices(),
                                         side.followers()))
                                 .toList(),
-                        null), vantage, at)
+                        null, read.checks(), read.readAt()), vantage, at)
                 : real);
     }
 

@@ -56,8 +56,8 @@ final class DataReadings {
         if (steps++ % STEPS_PER_COMPARISON == 0) {
             var sides = clusters().filter(Cluster::works).map(this::readSide).toList();
             simulation.decision()
-                    .copy("comparisons", new DecisionInput.DataCompared(
-                            new DataComparison(service.id(), Duration.ZERO, sides, null), world.clocks().ofInputs()));
+                    .copy("comparisons", new DecisionInput.DataCompared(new DataComparison(service.id(), Duration.ZERO,
+                            sides, null, List.of(), world.timeline().instant()), world.clocks().ofInputs()));
         }
     }
 

@@ -38,7 +38,8 @@ final class ComparisonCodec {
                         .stream()
                         .map(check -> new io.evenkeel.events.avro.IndexCheck(check.cluster().value(),
                                 check.unsearchable(), check.writeBlock()))
-                        .toList());
+                        .toList(),
+                AvroValues.microsOrNull(comparison.readAt()));
     }
 
     private static ComparedSide encode(Side side) {
@@ -60,7 +61,8 @@ final class ComparisonCodec {
                         .map(check -> new IndexCheck(new ClusterId(check.getCluster()),
                                 AvroValues.cutOrNull(check.getUnsearchable()),
                                 AvroValues.cutOrNull(check.getWriteBlock())))
-                        .toList());
+                        .toList(),
+                AvroValues.instantOrNull(avro.getReadAtMicros()));
     }
 
     private static Side decode(ComparedSide avro) {

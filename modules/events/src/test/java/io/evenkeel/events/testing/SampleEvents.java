@@ -279,9 +279,10 @@ public final class SampleEvents {
                                         List.of(new IndexData("orders", true, new IndexData.Documents(9, T0),
                                                 new IndexData.Documents(7, T0.minusSeconds(1)), T0.minusSeconds(2))),
                                         List.of("orders"), true, "a history")),
-                                "primary: no answer", List
-                                        .of(new IndexCheck(CLUSTER, "orders: HTTP 500",
-                                                "orders has index.blocks.write"))),
+                                "primary: no answer",
+                                List.of(new IndexCheck(CLUSTER, "orders: HTTP 500",
+                                        "orders has index.blocks.write")),
+                                T0.plusSeconds(3)),
                         new QueueReading(new ServiceId("search"), CLUSTER, "products", Duration.ofMillis(7),
                                 new QueueReading.Backlog(9, T0, 2), true, "the index has a new history",
                                 new QueueReading.Comparison(new Coverage(5_000, 7, 3_000L), 3, 2, T0.plusSeconds(1),

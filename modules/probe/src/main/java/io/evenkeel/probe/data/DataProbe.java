@@ -85,7 +85,7 @@ public final class DataProbe {
                 .filter(Side::partial)
                 .forEach(side -> problems.add(side.cluster() + ": some shards cannot be read"));
         return new DataComparison(service.id(), Duration.ofNanos(System.nanoTime() - began), sides,
-                problems.isEmpty() ? null : String.join("; ", problems), checks);
+                problems.isEmpty() ? null : String.join("; ", problems), checks, now);
     }
 
     /** Checks the indices. An index that has never existed is not a failure, because its first write may create it. */

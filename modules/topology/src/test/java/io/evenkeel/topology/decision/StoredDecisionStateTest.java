@@ -161,7 +161,7 @@ class StoredDecisionStateTest {
                 Map.entry("comparison", reading), Map.entry("complete-comparison", reading),
                 Map.entry("compared-side", reading), Map.entry("baseline", reading), Map.entry("away", T0),
                 Map.entry("held-data", side),
-                Map.entry("partial-comparison", new Comparisons.PartialReadings(T0, T0, side)),
+                Map.entry("partial-comparison", new Comparisons.PartialReadings(T0, reading, side)),
                 Map.entry("absences", new Absences(List.of(new Gaps.Gap(T0, T0.plusSeconds(9))), T0)),
                 Map.entry("queue",
                         new KnownQueue(

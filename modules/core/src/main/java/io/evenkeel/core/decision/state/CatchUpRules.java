@@ -79,10 +79,10 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
         Function<String, IndexData> now = name -> discountOwnWrites(index(complete, target, name),
                 index(own, target, name), index(original, source, name));
         if (isFresh(original.at(), upTo, direct.maxAge())) {
-            return findFacts(name -> index(original, source, name), original.at(), now);
+            return findFacts(name -> index(original, source, name), original, now);
         }
         // What the target cluster lacked at the last comparison is still missing, unless it has arrived since.
-        var earlier = findFacts(name -> index(original, source, name), original.at(),
+        var earlier = findFacts(name -> index(original, source, name), original,
                 name -> now.apply(name).hasLessThan(index(complete, target, name))
                         ? index(complete, target, name)
                         : now.apply(name));
@@ -102,7 +102,7 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
         return now.hasLessThan(compared) || now.all().count() >= original.due().count() ? now : compared;
     }
 
-    private List<DataFact> findFacts(Function<String, IndexData> originals, Instant readAt,
+    private List<DataFact> findFacts(Function<String, IndexData> originals, Reading reading,
             Function<String, IndexData> copies) {
         var facts = new ArrayList<DataFact>();
         for (var entry : direct.entries().stream().filter(entry -> !entry.isReplicated()).toList()) {
@@ -110,8 +110,9 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
             var copy = copies.apply(entry.name());
             String behind = target + " is behind " + source + ": "
                     + copy.describeLoss(original).orElseGet(() -> copy.describeAmount(original));
-            var lag = copy.findOverdue(original, entry.maxLag(), readAt)
-                    .map(period -> absences.between(period.from(), period.to()))
+            var lag = copy.findOverdue(original, entry.maxLag(), reading.agentTime())
+                    .map(period -> absences.between(reading.toKafkaTime(period.from()),
+                            reading.toKafkaTime(period.to())))
                     .orElse(entry.maxLag());
             facts.add(new DataFact.Lag(lag, entry.maxLag(),
                     lag.compareTo(entry.maxLag()) > 0
@@ -134,7 +135,8 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
      * comparison until the source died.
      */
     private boolean hasFollowed(Reading complete, PartialReadings partial) {
-        return isFresh(complete.at(), partial.first(), UNCOMPARED) && isFresh(partial.last(), upTo, direct.maxAge());
+        return isFresh(complete.at(), partial.first(), UNCOMPARED)
+                && isFresh(partial.last().at(), upTo, direct.maxAge());
     }
 
     private boolean isFresh(Instant readAt, Instant at, Duration maxAge) {
@@ -149,7 +151,7 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
                         .allMatch(entry -> entry.isReplicated()
                                 ? !index(own, target, entry.name()).isFractionOf(index(complete, source, entry.name()))
                                 : index(own, target, entry.name()).hasKeptUp(index(complete, source, entry.name()),
-                                        lastWrite,
+                                        own.toAgentTime(lastWrite),
                                         Duration.between(absences.before(lastWrite, entry.maxLag()), lastWrite)));
     }
 

@@ -56,9 +56,27 @@ public final class Comparisons {
     /**
      * One agent's comparison of the indices in the two clusters of a service.
      *
-     * @param at when the agent began to read
+     * <p>
+     * The rules use Kafka's clock, but the timestamps of documents agree only with the agent's. Convert one of the two
+     * before you compare them. The stored timestamps stay as they are, so that they are equal in every reading.
+     *
+     * @param at when the agent began to read, by Kafka's clock
      */
-    public record Reading(DataComparison comparison, Instant at) {}
+    public record Reading(DataComparison comparison, Instant at) {
+
+        /** Returns when the agent began to read, by its own clock. */
+        Instant agentTime() {
+            return Objects.requireNonNullElse(comparison.readAt(), at);
+        }
+
+        Instant toAgentTime(Instant kafkaTime) {
+            return kafkaTime.plus(Duration.between(at, agentTime()));
+        }
+
+        Instant toKafkaTime(Instant timestamp) {
+            return timestamp.plus(Duration.between(agentTime(), at));
+        }
+    }
 
     /**
      * Consecutive readings of a cluster in which some shards could not be read.
@@ -66,7 +84,7 @@ public final class Comparisons {
      * @param seen for each index, the reading that had its newest document, so that the loss of more shards cannot hide
      *     a lag
      */
-    public record PartialReadings(Instant first, Instant last, Side seen) {}
+    public record PartialReadings(Instant first, Reading last, Side seen) {}
 
     /**
      * The newest comparison, by {@code source}, which is {@code service/vantage}. {@code complete} has the newest
@@ -150,15 +168,13 @@ public final class Comparisons {
         var whole = bySide.get(key);
         var before = partial.get(key);
         if ((whole != null && reading.at().isBefore(whole.at()))
-                || (before != null && reading.at().isBefore(before.last()))) {
+                || (before != null && reading.at().isBefore(before.last().at()))) {
             return;
         }
         if (side.partial()) {
-            partial.put(key,
-                    before == null
-                            ? new PartialReadings(reading.at(), reading.at(), side)
-                            : new PartialReadings(before.first(), reading.at(),
-                                    side.keeping(before.seen(), IndexData::endsBefore)));
+            partial.put(key, before == null
+                    ? new PartialReadings(reading.at(), reading, side)
+                    : new PartialReadings(before.first(), reading, side.keeping(before.seen(), IndexData::endsBefore)));
         } else {
             partial.remove(key);
             bySide.put(key, reading);
@@ -583,11 +599,16 @@ public final class Comparisons {
     }
 
     private List<String> findUncopiedWrites(String source, ClusterId cluster, Instant after) {
-        return Optional.ofNullable(complete.get(source))
+        var reading = complete.get(source);
+        if (reading == null) {
+            return List.of();
+        }
+        return reading.comparison()
+                .side(cluster)
                 .stream()
-                .flatMap(reading -> reading.comparison().side(cluster).stream())
                 .flatMap(side -> side.indices().stream())
-                .filter(index -> index.newestUncopied() != null && index.newestUncopied().isAfter(after))
+                .filter(index -> index.newestUncopied() != null
+                        && index.newestUncopied().isAfter(reading.toAgentTime(after)))
                 .map(IndexData::name)
                 .toList();
     }
