@@ -140,7 +140,6 @@ final class ReplicateScopeFaultIT extends ShopFixture {
 
     @Test
     void aForgedUnreplicatedWriteChangesNoOtherIndex() throws Exception {
-        assumeTrue(shop.apiKey(PRIMARY).isEmpty(), "the API keys allow only one direction");
         shop.write("@-items", IntStream.of(1), 1);
         items.catchUp();
         shop.write("@-items", IntStream.of(2), 1);

@@ -32,7 +32,6 @@ final class RewindFaultIT extends ShopFixture {
 
     @BeforeEach
     void replicate() {
-        assumeTrue(shop.apiKey(PRIMARY).isEmpty(), "the API keys allow only one direction");
         replication.createAndCatchUp(DOCUMENTS);
     }
 

@@ -97,15 +97,20 @@ public final class Shop implements AutoCloseable {
         return cluster.equals(PRIMARY) ? primary : standby;
     }
 
-    /** Replicates in the other direction from now on, without any proxy. */
+    /** Replicates in the other direction from now on, without any proxy, and with API keys for that direction. */
     public void reverse() {
         isReversed = !isReversed;
         source = isReversed ? standby : primary;
         target = isReversed ? primary : standby;
+        apiKeys.replaceAll((cluster, _) -> createKey(cluster, cluster.equals(sourceId()) ? SOURCE_ROLE : TARGET_ROLE));
     }
 
-    public boolean isReversed() {
-        return isReversed;
+    ClusterId sourceId() {
+        return isReversed ? STANDBY : PRIMARY;
+    }
+
+    ClusterId targetId() {
+        return isReversed ? PRIMARY : STANDBY;
     }
 
     public boolean isOpen(ClusterId cluster, String index) {
@@ -155,7 +160,9 @@ public final class Shop implements AutoCloseable {
                 .header("Content-Type", "application/json")
                 .PUT(HttpRequest.BodyPublishers.ofByteArray(document));
         try (var http = NodeCredentials.http().build()) {
-            int status = http.sendAsync(request.build(), HttpResponse.BodyHandlers.discarding()).join().statusCode();
+            var response = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+            // Elasticsearch 8 reports content that it cannot recognize as a server error.
+            int status = response.body().contains("not_x_content_exception") ? 400 : response.statusCode();
             assertThat(status).as("the primary stores the document, or rejects its content").isIn(200, 201, 400);
             return status != 400;
         }

@@ -92,7 +92,7 @@ public final class ShopReplication {
     }
 
     private PerClusterSettings ownSettings(boolean ofSource) {
-        return ownSettings.getOrDefault(ofSource == shop.isReversed() ? STANDBY : PRIMARY, PerClusterSettings.NONE);
+        return ownSettings.getOrDefault(ofSource ? shop.sourceId() : shop.targetId(), PerClusterSettings.NONE);
     }
 
     /** The same with other patterns. */
@@ -166,8 +166,9 @@ public final class ShopReplication {
     public ChildProcess start() {
         var arguments = Stream.concat(Stream.of(shop.source, shop.target).map(URI::toString), patterns.stream());
         return shop.launch(ReplicatorMain.class, arguments.toList(),
-                Map.of(ReplicatorMain.SOURCE_AUTHORIZATION, authorization(PRIMARY), ReplicatorMain.TARGET_AUTHORIZATION,
-                        authorization(STANDBY), ReplicatorMain.ALLOW_CLOSE, String.valueOf(allowsClose)));
+                Map.of(ReplicatorMain.SOURCE_AUTHORIZATION, authorization(shop.sourceId()),
+                        ReplicatorMain.TARGET_AUTHORIZATION, authorization(shop.targetId()), ReplicatorMain.ALLOW_CLOSE,
+                        String.valueOf(allowsClose)));
     }
 
     /** Waits until any started process has reported such a status. */
@@ -268,11 +269,11 @@ public final class ShopReplication {
     }
 
     private ClusterClient connectToSource() {
-        return ReplicatorMain.connect(shop.source, authorization(PRIMARY), "the source");
+        return ReplicatorMain.connect(shop.source, authorization(shop.sourceId()), "the source");
     }
 
     private ClusterClient connectToTarget() {
-        return ReplicatorMain.connect(shop.target, authorization(STANDBY), "the target");
+        return ReplicatorMain.connect(shop.target, authorization(shop.targetId()), "the target");
     }
 
     /** A client with all privileges, which no proxy intercepts. The caller closes it. */
