@@ -62,7 +62,8 @@ final class CompareClustersFaultIT {
     /** With the rights that the documentation names. */
     private static Stream<String> logIn(ClusterId cluster, String prefix) throws IOException {
         if (clusters.certificate(cluster).isEmpty()) {
-            return Stream.empty();
+            // Without the option, the standby would get the key of the primary.
+            return clusters.certificate(PRIMARY).isPresent() ? Stream.of("--standby-no-credentials") : Stream.empty();
         }
         var key = call(cluster, "POST", "/_security/api_key", """
                 {'name': 'compare', 'role_descriptors': {'compare': {'cluster': ['monitor', 'read_security'],
