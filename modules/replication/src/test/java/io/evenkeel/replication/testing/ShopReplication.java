@@ -91,8 +91,8 @@ public final class ShopReplication {
                 .toList());
     }
 
-    private PerClusterSettings ownSettings(boolean ofSource) {
-        return ownSettings.getOrDefault(ofSource ? shop.sourceId() : shop.targetId(), PerClusterSettings.NONE);
+    private PerClusterSettings ownSettings(ClusterId cluster) {
+        return ownSettings.getOrDefault(cluster, PerClusterSettings.NONE);
     }
 
     /** The same with other patterns. */
@@ -146,11 +146,11 @@ public final class ShopReplication {
     private ReplicationStatus settle(List<String> resync, Duration ahead) {
         try (var source = connectToSource();
                 var target = connectToTarget();
-                var replicator =
-                        new Replicator(new Cluster(source, ownSettings(true)), new Cluster(target, ownSettings(false)),
-                                new Replicator.Settings(selection(), resync, ReplicatorMain.PACE, retention,
-                                        new Permit.ByHand(allowsClose)),
-                                InstantSource.offset(InstantSource.system(), ahead), System.out::println)) {
+                var replicator = new Replicator(new Cluster(source, ownSettings(shop.sourceId())),
+                        new Cluster(target, ownSettings(shop.targetId())),
+                        new Replicator.Settings(selection(), resync, ReplicatorMain.PACE, retention,
+                                new Permit.ByHand(allowsClose)),
+                        InstantSource.offset(InstantSource.system(), ahead), System.out::println)) {
             replicator.start();
             var status = await().atMost(limit)
                     .pollInterval(Duration.ofMillis(20))
@@ -212,7 +212,8 @@ public final class ShopReplication {
 
     public DefinitionComparison.Result compareDefinitions() {
         try (var source = connectToSource(); var target = connectToTarget()) {
-            return new DefinitionComparison(source, ownSettings(true), target, ownSettings(false)).compare(patterns);
+            return new DefinitionComparison(source, ownSettings(shop.sourceId()), target, ownSettings(shop.targetId()))
+                    .compare(patterns);
         } catch (ClusterException failed) {
             throw new AssertionError(failed);
         }
