@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A cluster and its expected nodes.
  *
- * @param since null if HEALTH has not evaluated the cluster yet
+ * @param since null if the HEALTH application has not evaluated the cluster yet
  * @param searches null if searches are not measured
  * @param shards null unless an agent has read the shard allocation recently
  */
@@ -45,7 +45,7 @@ public record ClusterRow(String name, ClusterState state, @Nullable Instant sinc
     /**
      * One expected node.
      *
-     * @param since null if HEALTH has not evaluated the node yet
+     * @param since null if the HEALTH application has not evaluated the node yet
      */
     public record Node(String name, NodeState state, @Nullable Instant since, String zone, List<String> roles,
             String reason) {

@@ -52,8 +52,8 @@ public record IndexMatch(String asked, String name, @Nullable IndexGroup primary
     }
 
     /**
-     * Returns whether this is a data stream or a rollover alias in either cluster. The documents must then be read in
-     * the same way in both clusters.
+     * Returns whether this is a data stream or a rollover alias in either cluster. A comparison then treats the name as
+     * a series of append-only indices in both clusters, even if one cluster has only a plain index.
      */
     public boolean rollsOver() {
         return sides().anyMatch(side -> side.index().appends());

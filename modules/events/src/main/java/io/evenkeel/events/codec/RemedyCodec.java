@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the remedies that a gate suggests to and from Avro. */
+/** Converts a {@link Remedy}, the next step that Evenkeel suggests to an operator, to and from Avro. */
 final class RemedyCodec {
 
     private RemedyCodec() {}

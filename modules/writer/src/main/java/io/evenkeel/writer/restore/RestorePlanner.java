@@ -62,7 +62,10 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
         return plans;
     }
 
-    /** Lists the queued indices and those of the newest snapshot, except hidden and system indices (leading dot). */
+    /**
+     * Lists the indices whose writes are queued in Kafka, and those of the newest snapshot, except hidden and system
+     * indices (leading dot).
+     */
     private List<String> allIndices(Collection<IndexCopy> queued, List<Snapshot> snapshots)
             throws InterruptedException {
         var names = new TreeSet<>(snapshots.isEmpty() ? List.<String>of() : snapshots.getFirst().indices());

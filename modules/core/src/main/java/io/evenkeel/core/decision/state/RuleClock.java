@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clock of DECISION and ALERT. Its time is the newest append time of {@code decision-inputs}, and it never goes
- * back, not even after a restart.
+ * The clock of the DECISION and ALERT applications. Its time is the newest append time of {@code decision-inputs}, and
+ * it never goes back, not even after a restart.
  *
  * <p>
  * It also tracks the time of each partition of HEALTH, whose leader may be a different broker (decision 0081). It
@@ -29,13 +29,15 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>A <em>gap</em>: a clock jumps ahead by more than a tick. The skipped time does not count toward any wait before
  * an action.
- * <li>A <em>fault</em>: a clock goes back, or the clock of HEALTH is ahead. All actions are blocked until Kafka reaches
- * that time.
+ * <li>A <em>fault</em>: a clock goes back, or the clock of a HEALTH partition is ahead. All actions are blocked until
+ * Kafka reaches that time.
  * </ul>
  */
 public final class RuleClock {
 
-    /** How far the time of HEALTH or of Kafka may differ from the time of the rules before actions are blocked. */
+    /**
+     * How far Kafka's clock, or that of a HEALTH partition, may differ from {@link #now()} before actions are blocked.
+     */
     public static final Duration TOLERANCE = Duration.ofSeconds(5);
 
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -158,16 +160,17 @@ public final class RuleClock {
     }
 
     /**
-     * Returns the periods in which the pipeline was down or Kafka's clock jumped ahead. They do not count toward a wait
-     * that began at a time of the rules, such as a cool-down.
+     * Returns the gaps: the periods in which the pipeline was down or Kafka's clock jumped ahead. They do not count
+     * toward a wait. Use this method if the start of the wait was read from {@link #now()}, as for a cool-down.
      */
     public Gaps gaps() {
         return new Gaps(gapsOf(OWN));
     }
 
     /**
-     * Like {@link #gaps()}, but also includes the gaps of the cluster's HEALTH partition. Use it for a wait that began
-     * at a time of HEALTH, such as the first failure of this cluster.
+     * Returns the periods of {@link #gaps()}, and also those that the clock of the cluster's HEALTH partition has
+     * skipped. Use this method if the HEALTH application recorded the start of the wait, as for the first failure of
+     * the cluster.
      */
     public Gaps gaps(ClusterId cluster) {
         return new Gaps(
