@@ -153,7 +153,8 @@ final class OneVoteTest {
             assertThat(refusals.recent()).satisfiesExactly(
                     line -> assertThat(line).startsWith(
                             "From an unknown publisher: it has no valid signature, and claims to be from vantage a"),
-                    line -> assertThat(line).startsWith("From vantage c: it is a result of another vantage"));
+                    line -> assertThat(line)
+                            .startsWith("From vantage c: the record claims to come from another vantage"));
             now = now.plus(Duration.ofMinutes(6));
             assertThat(refusals.recent()).isEmpty();
         }

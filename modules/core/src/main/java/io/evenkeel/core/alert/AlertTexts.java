@@ -91,30 +91,30 @@ final class AlertTexts {
     static AlertText following(OperationProgress progress) {
         return AlertText.of(
                 progress.status() == OperationProgress.Status.OVERDUE
-                        ? "clients of " + progress.subject() + " do not reach its active cluster"
-                        : progress.subject() + " has moved. Clients follow when their DNS entry expires",
+                        ? "clients of service " + progress.subject() + " do not reach its active cluster"
+                        : "Traffic of service " + progress.subject()
+                                + " has moved. Clients follow when their DNS entry expires",
                 new Remedy.Explain(new Subject.Named(progress.subject())), progress.reason());
     }
 
     static AlertText notReady(TrafficCheck check) {
-        return AlertText.of("a failover of " + check.service() + " would not work now", check.problems(),
+        return AlertText.of("a failover of service " + check.service() + " would not work now", check.problems(),
                 List.of(new Remedy.CheckFailover(check.service())));
     }
 
     static AlertText healthCheckFails(DecisionPolicy.Service service, ClusterId cluster) {
         String risk = cluster.equals(service.primary())
-                ? "moves " + service.id() + " to " + service.standby()
-                : "cannot fail " + service.id() + " over";
+                ? "will move service " + service.id() + " to " + service.standby()
+                : "cannot fail over service " + service.id();
         return AlertText.of(cluster + " works, but fails Route 53's check of /health", new Remedy.Diagnose(),
-                "While Evenkeel is in dry run or down, Route 53 " + risk,
-                "Fix node-health, its credentials, or the network path from Route 53");
+                "If Evenkeel stops or is in dry run, Route 53 " + risk,
+                "Fix the process 'evenkeel node-health', its credentials, or the network path from Route 53");
     }
 
     static AlertText route53Decides(ServiceStatus status) {
-        return AlertText.of(
-                "Route 53's own checks decide about " + status.service() + ": " + status.steering().reason(),
-                new Remedy.CheckFailover(status.service()),
-                "These checks ignore holds and do not verify the standby's data");
+        return AlertText.of("Route 53 alone routes service " + status.service() + ": " + status.steering().reason(),
+                new Remedy.CheckFailover(status.service()), "Route 53's own health checks decide whether traffic moves."
+                        + " They ignore holds, and do not verify the standby's data");
     }
 
     static AlertText regionUnreachable(DecisionPolicy.Service service) {
@@ -157,7 +157,7 @@ final class AlertTexts {
     static AlertText factsMissing(String cluster, String problem) {
         return AlertText.of("Evenkeel cannot read all the data that it needs to replace nodes of " + cluster,
                 why(new ClusterId(cluster)), problem,
-                "If a node fails, a gate may block its replacement until this can be read");
+                "If a node fails, a safety gate may block its replacement until Evenkeel can read this data");
     }
 
     static AlertText ruleError(String cluster, String error) {
@@ -205,6 +205,14 @@ final class AlertTexts {
             case UNKNOWN_EFFECT ->
                 "The " + action + " may have happened. Evenkeel checks the state in AWS before it retries: ";
         } + outcome.detail();
+    }
+
+    /**
+     * Returns the names with their noun, such as {@code service search} or {@code services ads, search}. Without the
+     * noun, a name in the middle of a sentence reads like an ordinary word.
+     */
+    static String services(List<String> names) {
+        return (names.size() == 1 ? "service " : "services ") + String.join(", ", names);
     }
 
     static Remedy why(ClusterId cluster) {

@@ -35,8 +35,8 @@ final class CleanupAlerts {
             step.resolve(subject, outcome.detail());
         } else if (task.kind() == ClusterTask.Kind.BLOCK_WRITES) {
             var text = AlertText.of(
-                    "A switch of " + task.subject() + " has blocked writes on " + task.cluster()
-                            + ". This also stops replication into it",
+                    "A switch of service " + task.subject() + " has blocked writes and replication into "
+                            + task.cluster(),
                     new Remedy.Unblock(new ServiceId(task.subject())),
                     "The block rejects clients that keep old connections. Remove it when all clients have moved",
                     "Until then, " + task.cluster() + " falls behind. When its lag exceeds maxLag, it cannot take over",
@@ -55,7 +55,8 @@ final class CleanupAlerts {
                     : Labels.of(AlertName.CLEANUP_OVERDUE, Labels.CLUSTER,
                             NodeId.parse(progress.subject()).cluster().value());
             String title = blocksWrites
-                    ? "Writes of " + progress.subject() + " may fail: Evenkeel cannot remove its write block"
+                    ? "Writes to service " + progress.subject()
+                            + " may fail: Evenkeel cannot remove the write block of a switch"
                     : "Evenkeel cannot remove its allocation exclusion of " + progress.subject();
             report(subject, blocksWrites ? Severity.PAGE : Severity.WARN, labels, AlertText.of(title,
                     new Remedy.ExplainIncident(progress.incident()), "Evenkeel keeps trying", progress.reason()));

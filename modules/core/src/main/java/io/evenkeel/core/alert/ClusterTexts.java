@@ -142,8 +142,9 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
         boolean helps = use.allowsSwitch() && use.otherState() == ClusterState.HEALTHY
                 && 2 * searches.errorPercent() > searches.failedPercent() + searches.slowPercent();
         return new FailoverTexts(false, "Traffic stays on " + cluster.cluster(),
-                List.of("Traffic moves only if you have set failOverAtPercent, and errors reach it. " + use.other()
-                        + " is " + use.otherState() + (helps ? ", and all gates allow a switch to it" : "")),
+                List.of("Traffic moves only if you have set failOverAtPercent, and that share of searches fails."
+                        + " Slow searches do not count. " + use.other() + " is " + use.otherState()
+                        + (helps ? ", and all gates allow a switch to it" : "")),
                 List.of(helps ? new Remedy.Switch(use.service(), use.other()) : why()));
     }
 
@@ -159,7 +160,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                 .collect(Collectors.joining(", "));
         var moving = served().stream().map(this::texts).filter(FailoverTexts::isMoving).findFirst();
         return AlertText.of(
-                "Writes fail" + (served().isEmpty() ? "" : " for " + list(served())) + ": " + cluster.cluster()
+                "Writes fail" + (served().isEmpty() ? "" : " for " + servedServices()) + ": " + cluster.cluster()
                         + " has lost its master quorum (" + cluster.voters() + ")",
                 why(), moving.map(FailoverTexts::sentence).orElse("Searches still work, so traffic is not moved"),
                 "Restart the failed masters with their existing disks" + (dead.isEmpty() ? "" : ": " + dead));
@@ -168,7 +169,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
     AlertText overloaded() {
         if (cluster.cause() == ClusterCause.UNANSWERED) {
             return AlertText.of(
-                    (served().isEmpty() ? "" : "Searches of " + list(served()) + " time out: ") + cluster.cluster()
+                    (served().isEmpty() ? "" : "Searches of " + servedServices() + " time out: ") + cluster.cluster()
                             + " hangs or is overloaded",
                     why(),
                     "Evenkeel waits for one slow search to find out which. An update then says whether traffic moves",
@@ -183,7 +184,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                     List.of(advice, reason()));
         }
         return AlertText.of(
-                (served().isEmpty() ? "" : "Searches of " + list(served()) + " time out or are rejected: ")
+                (served().isEmpty() ? "" : "Searches of " + servedServices() + " time out or are rejected: ")
                         + cluster.cluster() + " is overloaded",
                 why(),
                 served().isEmpty() ? "" : "Traffic is not moved, because the other cluster would be overloaded next",
@@ -263,6 +264,10 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
 
     private String reason() {
         return cluster.cluster() + " is " + cluster.state() + ": " + cluster.reason();
+    }
+
+    private String servedServices() {
+        return AlertTexts.services(served().stream().map(use -> use.service().value()).toList());
     }
 
     private static String list(List<ServiceUse> services) {

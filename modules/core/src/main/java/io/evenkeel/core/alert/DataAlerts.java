@@ -136,10 +136,11 @@ final class DataAlerts {
                 && lasting.stream().anyMatch(DefinitionDifference::breaksSearches);
         String title = breaks
                 ? inactive + " would break searches of service " + service.id() + ": "
-                : "The clusters of " + service.id() + " may return different results: ";
-        var effect =
-                Stream.of("Until the indices match, clients send no searches there, and 'evenkeel switch' is refused."
-                        + " A failover from a dead cluster still works").filter(_ -> breaks);
+                : "The clusters of service " + service.id() + " may return different results: ";
+        var effect = Stream
+                .of("Until the indices match, searches do not fall back to " + inactive
+                        + ", and 'evenkeel switch' is refused. A failover from a dead cluster still works")
+                .filter(_ -> breaks);
         var differences = lasting.stream().map(found -> found.describe(service.primary(), service.standby()));
         reportAfter(service.replicated().isEmpty() ? Duration.ZERO : RECOMPARED_WITHIN, name,
                 breaks ? Severity.PAGE : Severity.WARN, service.id(),
@@ -183,7 +184,8 @@ final class DataAlerts {
         } else if (works(service.primary()) && works(service.standby())) {
             reportAfter(COMPARED_WITHIN, name, Severity.WARN, service.id(),
                     AlertText.of(
-                            "The clusters of " + service.id() + " are not compared. A difference would go unnoticed",
+                            "The clusters of service " + service.id()
+                                    + " are not compared. A difference would go unnoticed",
                             reasons, List.of(new Remedy.Compare(service.id(), null))));
         } else {
             state.begun().remove(subject(name, service.id()));
@@ -209,7 +211,7 @@ final class DataAlerts {
         if (written.isPresent()) {
             reportAfter(WRITTEN_FOR, name, Severity.PAGE, service.id(),
                     AlertText.of(
-                            old + " has writes of " + service.id() + " that did not come from " + active
+                            old + " has writes to service " + service.id() + " that did not come from " + active
                                     + ", which is active",
                             new Remedy.Rewind(service.id()), written.get(),
                             "Replication does not overwrite these writes",
@@ -240,17 +242,22 @@ final class DataAlerts {
         var name = AlertName.REPLICATION_STOPPED;
         var active = service.other(inactive);
         var stopped = findReplication(service, inactive, ReplicationReading.State.STOPPED)
-                .map(problem -> AlertText.of("Replication of " + service.id() + " into " + inactive + " is stopped",
-                        new Remedy.Rewind(service.id()), problem,
-                        "It stays stopped until an operator acts. A rewind makes "
-                                + inactive + " match " + active
-                                + " again, and shows its plan before it changes anything"))
-                .or(() -> findReplication(service, inactive, ReplicationReading.State.REFUSED).map(problem -> AlertText
-                        .of("Replication of " + service.id() + " into " + inactive + " cannot copy an index",
+                .map(problem -> AlertText.of(
+                        "Replication of service "
+                                + service.id() + " into " + inactive + " is stopped",
+                        new Remedy.Rewind(
+                                service.id()),
+                        problem,
+                        "It stays stopped until an operator acts. 'evenkeel rewind' makes " + inactive + " match "
+                                + active + " again, and shows its plan before it changes anything"))
+                .or(() -> findReplication(service, inactive, ReplicationReading.State.REFUSED)
+                        .map(problem -> AlertText.of(
+                                "Replication of service " + service.id() + " into " + inactive
+                                        + " cannot copy an index",
                                 new Remedy.CheckFailover(service.id()), problem,
-                                "Fix the cause, or exclude the index from the service. A rewind does not help")));
+                                "Fix the cause, or exclude the index from the service." + " A rewind does not help")));
         var lost = findReplication(service, inactive, ReplicationReading.State.SOURCE_LOST).map(problem -> AlertText.of(
-                active + " has lost data of " + service.id() + ", so replication is stopped",
+                active + " has lost data of service " + service.id() + ", so replication is stopped",
                 new Remedy.CheckFailover(service.id()), problem, inactive + " may have the only good copy. To use it: "
                         + CommandLine.of(state.switchDespiteData(service.id(), inactive))));
         stopped.or(() -> lost)
@@ -281,11 +288,11 @@ final class DataAlerts {
         if (saved == 0) {
             resolve(name, service.id(), "no saved writes remain");
         } else if (findReplication(service, inactive, ReplicationReading.State.REWINDING).isEmpty()) {
-            reportAfter(Duration.ZERO, name, Severity.WARN, service.id(),
-                    AlertText.of(
-                            "A rewind has saved " + Counts.exact(saved, "unreplicated write") + " of " + service.id(),
-                            new Remedy.ListUnreplicated(service.id()),
-                            "The active cluster lacks them. They are kept until you apply or discard them"));
+            reportAfter(Duration.ZERO, name, Severity.WARN, service.id(), AlertText.of(
+                    "The active cluster of service " + service.id() + " lacks "
+                            + Counts.exact(saved, "unreplicated write"),
+                    new Remedy.ListUnreplicated(service.id()), "Evenkeel saved them when it rewound the old cluster."
+                            + " They are kept until you apply or discard them"));
         }
     }
 

@@ -96,13 +96,13 @@ public final class DrillAlerts {
     }
 
     private Problem interrupted(String subject, DrillRun run) {
-        var text =
-                AlertText.of("The drill " + run.drill() + " was interrupted. " + run.target() + " may still be broken",
-                        new Remedy.UndoDrill(),
-                        run.undo() == null
-                                ? "It has no fault to undo. Check where the traffic of " + run.service() + " goes"
-                                : "Its fault " + run.undo() + " is not undone",
-                        "Started by " + run.by());
+        var text = AlertText.of(
+                "The drill " + run.drill() + " was interrupted. " + run.target() + " may still be broken",
+                new Remedy.UndoDrill(),
+                run.undo() == null
+                        ? "It has no fault to undo. Check where the traffic of service " + run.service() + " goes"
+                        : "The drill injected the fault '" + run.undo() + "', and has not undone it",
+                "Started by " + run.by());
         return new Problem(subject, new IncidentId("drill/" + run.id(), step.now()).toString(), Alert.Severity.PAGE,
                 Labels.of(AlertName.DRILL_INTERRUPTED, Labels.SERVICE, run.service().value()), text, step.now());
     }

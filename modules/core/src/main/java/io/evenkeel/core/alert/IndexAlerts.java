@@ -53,7 +53,8 @@ final class IndexAlerts {
                     "no search of the indices of " + service.id() + " is known to fail on " + active);
         } else if (alerts.works(active) && (outage.isPresent() || isLost)) {
             String title = loss.map(what -> service.id() + " lacks data on " + active + ": " + what)
-                    .orElse("Searches of " + service.id() + " fail: " + active + " cannot search one of its indices");
+                    .orElse("Searches of service " + service.id() + " fail: " + active
+                            + " cannot search one of its indices");
             alerts.reportAfter(Duration.ZERO, name, Severity.PAGE, service.id(),
                     Labels.of(name, Labels.CLUSTER, active.value()),
                     AlertText.of(title, new Remedy.CheckFailover(service.id()), outage.orElse(""),
@@ -78,7 +79,8 @@ final class IndexAlerts {
         } else if (warns) {
             alerts.reportAfter(Duration.ZERO, name, Severity.WARN, service.id(),
                     AlertText.of(
-                            "Writes of " + service.id() + " would fail on " + inactive + ": an index has a write block",
+                            "Writes to service " + service.id() + " would fail on " + inactive
+                                    + ": an index has a write block",
                             new Remedy.CheckFailover(service.id()), block.orElseThrow(),
                             "The index receives no new data either. Remove the block"));
         } else if (refusal.isEmpty()) {
@@ -88,15 +90,15 @@ final class IndexAlerts {
 
     private AlertText readOnly(String refusal) {
 
-        String title = "Writes of " + service.id() + " fail: " + active + " refuses them";
+        String title = "Writes to service " + service.id() + " fail: " + active + " refuses them";
         boolean canSwitch = state.allowsSwitch(service.id()) && comparisons.describeReadOnly(service, inactive)
                 .or(() -> comparisons.checks().describeFailure(service, inactive))
                 .isEmpty();
         return canSwitch
                 ? AlertText.of(title + ". You can switch to " + inactive, new Remedy.Switch(service.id(), inactive),
                         refusal)
-                : AlertText.of(title, new Remedy.Explain(Subject.of(service.id())), refusal,
-                        "This alert will show the command as soon as a switch to " + inactive + " is possible");
+                : AlertText.of(title, new Remedy.Explain(Subject.of(service.id())), refusal, "A switch to " + inactive
+                        + " is not possible yet. When it is, this alert shows the switch command");
     }
 
     /**

@@ -237,13 +237,13 @@ final class NodeAlerts {
         }
     }
 
-    /** Returns the comma-separated names of the services for which this node's cluster is active. */
-    private String served(KnownNode node) {
+    /** Returns the names of the services for which this node's cluster is active. */
+    private List<String> served(KnownNode node) {
         var cluster = node.node().cluster();
-        return String.join(", ", step.policy().using(cluster).stream().filter(service -> {
+        return step.policy().using(cluster).stream().filter(service -> {
             var status = state.services().get(service.id().value());
             return (status == null ? service.primary() : status.active()).equals(cluster);
-        }).map(service -> service.id().value()).toList());
+        }).map(service -> service.id().value()).toList();
     }
 
     private void report(KnownNode node, AlertName name, Severity severity, AlertText text) {

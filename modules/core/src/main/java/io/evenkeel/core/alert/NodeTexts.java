@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Builds the texts of node alerts.
  *
  * @param decision the decision on the replacement, or null if there is none yet
- * @param served the comma-separated services that currently use the cluster of the node
+ * @param served the names of the services that currently use the cluster of the node
  */
-record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served, Instant now) {
+record NodeTexts(KnownNode node, @Nullable KnownDecision decision, List<String> served, Instant now) {
 
     /** Returns whether writes would fail if one more master failed, or are already failing. */
     boolean isLastVoter() {
@@ -37,7 +37,7 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
     }
 
     private AlertText masterDown() {
-        String writes = served.isEmpty() ? "writes fail" : "writes fail for " + served;
+        String writes = served.isEmpty() ? "writes fail" : "writes fail for " + AlertTexts.services(served);
         boolean hasQuorum = node.voters().up() >= node.voters().needed();
         String risk = hasQuorum ? "If one more master fails, " + writes : "Too few masters are up, so " + writes;
         String consequence = isLastVoter() ? risk : "Enough other masters are up";
@@ -100,8 +100,8 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, String served
 
     AlertText unhealthy(FailureReason symptom) {
         String title = switch (symptom) {
-            case DISK -> "Writes " + (served.isEmpty() ? "" : "of " + served + " ") + "may fail: the disk of "
-                    + node.node() + " is full";
+            case DISK -> "Writes " + (served.isEmpty() ? "" : "to " + AlertTexts.services(served) + " ")
+                    + "may fail: the disk of " + node.node() + " is full";
             case SLOW -> node.node() + " is slow";
             case OVERLOADED -> node.node() + " is overloaded, and rejects requests";
             default -> node.node() + " responds with errors";

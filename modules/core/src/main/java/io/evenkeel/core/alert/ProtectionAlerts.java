@@ -104,7 +104,7 @@ final class ProtectionAlerts {
             return AlertText.of(title, lines, List.of(new Remedy.Switch(service.id(), service.primary())));
         }
         readiness.ifPresent(gates -> lines.add("The gate " + gates.planned().getFirst().gate()
-                + " still blocks failback. This alert will show the command when it passes"));
+                + " still blocks failback. When it passes, this alert shows the switch command"));
         return AlertText.of(title, lines, List.of());
     }
 

@@ -43,14 +43,14 @@ public record ReplicationProblems(ServiceId service) {
                 ? ProblemReported.resolved(name, source(), "the copies of deleted indices expire, or have enough room")
                 : ProblemReported
                         .firing(name, source(), Severity.WARN,
-                                "copies of deleted indices are filling the passive cluster of " + service,
+                                "copies of deleted indices are filling the passive cluster of service " + service,
                                 List.of(warning), null)
                         .withLabel(Labels.SERVICE, service.value());
     }
 
     private ProblemReported firing(AlertName name, Severity severity, String what, List<String> lines) {
         return ProblemReported
-                .firing(name, source(), severity, "the replicated indices of " + service + " " + what, lines,
+                .firing(name, source(), severity, "the replicated indices of service " + service + " " + what, lines,
                         new Remedy.Compare(service, null))
                 .withLabel(Labels.SERVICE, service.value());
     }

@@ -57,7 +57,7 @@ public final class RunProblems {
     /** @param services the services whose {@code dns} differs from the active policy */
     public static ProblemReported dnsDiffers(String source, String host, List<String> services, Remedy publish) {
         return ProblemReported.firing(AlertName.POLICY_DIFFERS, source, Severity.WARN,
-                "a failover of " + String.join(", ", services) + " may fail: its dns on " + host
+                "a failover of " + AlertTexts.services(services) + " may fail: its dns on " + host
                         + " differs from the policy in force",
                 List.of("Each process calls Route 53 with the settings of its own file. Correct the file, then restart",
                         "If this file is the right one: " + CommandLine.of(publish)),
@@ -86,14 +86,16 @@ public final class RunProblems {
                 List.of("To let Evenkeel act again, delete it on that host"), null);
     }
 
-    /** @param topics each affected topic with its wrong setting; empty if all are correct */
+    /** @param topics the names of the affected topics; empty if all are correct */
     public static ProblemReported wrongTopics(List<String> topics) {
         if (topics.isEmpty()) {
             return ProblemReported.resolved(AlertName.TOPIC_WRONG, "kafka", "All topics have the right cleanup.policy");
         }
         return ProblemReported.firing(AlertName.TOPIC_WRONG, "kafka", Severity.PAGE,
                 "Kafka will delete records that Evenkeel needs: topics have the wrong cleanup.policy",
-                List.of("Correct it with kafka-configs.sh: " + String.join(", ", topics)), new Remedy.ListTopics());
+                List.of("Topics: " + String.join(", ", topics),
+                        "Apply the settings that the next command shows, with kafka-configs.sh"),
+                new Remedy.ListTopics());
     }
 
     /**
@@ -112,7 +114,8 @@ public final class RunProblems {
     /** @param state the state of Kafka Streams, or why its last thread failed */
     public static ProblemReported stalled(String part, String host, List<String> partitions, String state) {
         return stall(part, part.equals(ALERT) ? PAGED_DIRECTLY : Severity.PAGE,
-                upper(part) + " on " + host + " makes no progress, although Kafka is reachable", describeImpact(part),
+                "Component " + upper(part) + " on " + host + " makes no progress, although Kafka is reachable",
+                describeImpact(part),
                 "Evenkeel restarts it. If that does not help, look for a hanging transaction: " + FIND_HANGING,
                 "Kafka Streams: " + state, "Not processed: " + String.join(", ", partitions));
     }
@@ -211,11 +214,13 @@ public final class RunProblems {
             return ProblemReported.resolved(AlertName.FALLBACK_ALIAS_STUCK, source,
                     "Updates of the fallback alias no longer fail");
         }
-        return ProblemReported.firing(AlertName.FALLBACK_ALIAS_STUCK, source, Severity.WARN,
-                "Evenkeel cannot set or remove the fallback alias of " + reading.service() + " on " + reading.cluster(),
-                List.of("Searches cannot fall back to this cluster, or may fall back although it lacks data",
-                        "Reason: " + reading.problem()),
-                new Remedy.Diagnose())
+        return ProblemReported
+                .firing(AlertName.FALLBACK_ALIAS_STUCK, source, Severity.WARN,
+                        "Evenkeel cannot set or remove the fallback alias of service " + reading.service() + " on "
+                                + reading.cluster(),
+                        List.of("Searches cannot fall back to this cluster, or may fall back although it lacks data",
+                                "Reason: " + reading.problem()),
+                        new Remedy.Diagnose())
                 .withLabel(Labels.SERVICE, reading.service().value())
                 .withLabel(Labels.CLUSTER, reading.cluster().value());
     }
@@ -254,8 +259,11 @@ public final class RunProblems {
         return ProblemReported.firing(AlertName.DIRECTION_UNKNOWN, "replication", Severity.PAGE,
                 "Evenkeel neither replicates nor fails over: it does not know which cluster has the current data",
                 Stream.concat(doubts.stream(),
-                        Stream.of("Release the hold only if the DNS name points to the cluster with the current data,"
-                                + " because replication then overwrites the other cluster"))
+                        Stream.of(
+                                "Evenkeel has set a hold. If you release it, replication copies from the"
+                                        + " cluster that the DNS name points to, and overwrites the other cluster",
+                                "First check which cluster has the current data. If the DNS name does not point to it,"
+                                        + " move the traffic manually, as the runbook shows"))
                         .toList(),
                 Remedy.CONFIRM_DIRECTION);
     }

@@ -36,7 +36,7 @@ public record WriterProblems(ServiceId service, ClusterId cluster, String index)
 
     private ProblemReported firing(AlertName name, Severity severity, String what, String reason, Remedy next) {
         return ProblemReported
-                .firing(name, source(), severity, "index " + index + " of " + cluster + " " + what, List.of(reason),
+                .firing(name, source(), severity, "index " + index + " on " + cluster + " " + what, List.of(reason),
                         next)
                 .withLabel(Labels.CLUSTER, cluster.value())
                 .withLabel(Labels.SERVICE, service.value());

@@ -134,10 +134,12 @@ public record IndexData(String name, boolean exists, Documents all, Documents du
                 : Optional.empty());
     }
 
-    /** Returns a description such as {@code orders has 5 of 9 documents, and its newest is 3m older}. */
+    /** Returns a description such as {@code orders has 5 of 9 documents, and its newest document is 3m older}. */
     public String describeAmount(IndexData source) {
         long seconds = lagBehind(source).orElse(Duration.ZERO).toSeconds();
         return name + " has " + all.count() + " of " + source.all.count() + " documents"
-                + (seconds > 0 ? ", and its newest is " + Durations.text(Duration.ofSeconds(seconds)) + " older" : "");
+                + (seconds > 0
+                        ? ", and its newest document is " + Durations.text(Duration.ofSeconds(seconds)) + " older"
+                        : "");
     }
 }

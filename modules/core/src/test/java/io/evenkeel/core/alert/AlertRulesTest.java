@@ -91,7 +91,7 @@ class AlertRulesTest {
         var search = new Service(new ServiceId("search"), DecisionWorld.PRIMARY, DecisionWorld.STANDBY);
         policy = new AlertPolicy(List.of(search), Set.of("pager"));
         node("m1", NodeState.UP, NodeState.DOWN);
-        assertThat(alerts.getLast().title()).contains("writes fail for search");
+        assertThat(alerts.getLast().title()).contains("writes fail for service search");
         apply(new AlertInput.ServiceMoved(
                 new ServiceStatus(search.id(), search.standby(), new ServicePhase.Stable(), T0, 1)));
         assertThat(alerts.getLast().title()).contains("primary/m1").doesNotContain("search");

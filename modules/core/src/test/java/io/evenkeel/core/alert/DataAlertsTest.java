@@ -259,7 +259,7 @@ class DataAlertsTest {
         tickFor(10);
         assertThat(named(AlertName.WRITES_SPLIT).getLast().fires()).isFalse();
         assertThat(named(AlertName.UNREPLICATED_WRITES)).extracting(Alert::title)
-                .containsExactly("A rewind has saved 1,200 unreplicated writes of search");
+                .containsExactly("The active cluster of service search lacks 1,200 unreplicated writes");
     }
 
     @Test

@@ -208,7 +208,7 @@ class FallbackAliasRulesTest {
 
         world.later(1).apply(new DecisionInput.DataCompared(comparison, "a", world.now));
 
-        assertMark(STANDBY, REMOVE, "its newest is 5m older");
+        assertMark(STANDBY, REMOVE, "its newest document is 5m older");
     }
 
     /** The cluster may have been away while Evenkeel was. */

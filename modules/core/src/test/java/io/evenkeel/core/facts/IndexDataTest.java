@@ -18,16 +18,16 @@ class IndexDataTest {
     /** Each number is the age of a document in minutes. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            no new writes               | 90 60    | 90 60 |
-            an insert after a quiet day | 1440 0   | 1440  |
-            recent inserts              | 9 1 0 0  | 9 1   |
-            the copy is ahead           | 9        | 9 5   |
-            both are empty              | ''       | ''    |
-            emptied                     | 1 0      | ''    | orders has 0 of 2 documents
-            the last insert never came  | 61 60    | 61    | orders has 1 of 2 documents, and its newest is 1m older
-            the last update never came  | 60       | 61    | orders has 1 of 1 documents, and its newest is 1m older
-            constant updates never come | 60 0     | 60 9  | orders has 2 of 2 documents, and its newest is 9m older
-            a gap from an outage        | 60 9 8 0 | 60 0  | orders has 2 of 4 documents
+            no new writes       | 90 60    | 90 60 |
+            after a quiet day   | 1440 0   | 1440  |
+            recent inserts      | 9 1 0 0  | 9 1   |
+            the copy is ahead   | 9        | 9 5   |
+            both are empty      | ''       | ''    |
+            emptied             | 1 0      | ''    | orders has 0 of 2 documents
+            last insert is lost | 61 60    | 61    | orders has 1 of 2 documents, and its newest document is 1m older
+            last update is lost | 60       | 61    | orders has 1 of 1 documents, and its newest document is 1m older
+            all updates lost    | 60 0     | 60 9  | orders has 2 of 2 documents, and its newest document is 9m older
+            gap from an outage  | 60 9 8 0 | 60 0  | orders has 2 of 4 documents
             """)
     void aCopyIsBehindIfItLacksMoreThanRecentWrites(String name, String source, String copy, @Nullable String lag) {
         assertThat(index(copy).describeLag(index(source), Duration.ofMinutes(2))).as(name)

@@ -217,28 +217,27 @@ public final class SampleAlerts {
                 sample.cluster(ClusterState.HEALTHY, 3, "", null).onPrimary().compared(null, List.of()).ordersDeleted();
             case HEALTH_CHECK_FAILING -> sample.healthCheckFails();
             case NODE_FLAPPING -> sample.node("data-2", NodeState.FLAPPING, "failed 3 times within 10 min");
-            case NODE_UNKNOWN -> sample.node("data-2", NodeState.UNKNOWN, "1 of 3 vantages votes, 2 needed");
+            case NODE_UNKNOWN -> sample.node("data-2", NodeState.UNKNOWN, "1 of 3 vantages report, 2 needed");
             case FACTS_MISSING -> sample.stop("facts/primary@1795341720000000", StopCause.Kind.FACTS_MISSING, "primary",
                     "ec2:DescribeInstances: UnauthorizedOperation, You are not authorized to perform this operation.");
             case VANTAGE_SILENT -> sample.vantage(VantageState.SILENT, "no results for 94 s");
             case VANTAGE_UNRELIABLE ->
-                sample.vantage(VantageState.UNRELIABLE, "7 of 8 targets fail, and its references too");
+                sample.vantage(VantageState.UNRELIABLE, "has never had a response from this cluster");
             case CLUSTER_OVERLOADED ->
                 sample.cluster(ClusterState.OVERLOADED, 3, "3 of 3 vantages get HTTP 429 for every search", null);
             case CLUSTER_FAILED -> sample.held();
             case CLUSTER_QUORUM_LOST ->
                 sample.cluster(ClusterState.QUORUM_LOST, 1, "3 of 3 vantages see no master", null);
             case CLUSTER_DEGRADED -> sample.cluster(ClusterState.DEGRADED, 3, "searches work, status red", null);
-            case CLUSTER_UNKNOWN -> sample.cluster(ClusterState.UNKNOWN, 0, "1 of 3 vantages votes, 2 needed", null);
+            case CLUSTER_UNKNOWN -> sample.cluster(ClusterState.UNKNOWN, 0, "1 of 3 vantages report, 2 needed", null);
             case RULE_ERROR -> sample.cluster(ClusterState.UNKNOWN, 3, "IllegalStateException: boom", "boom");
             case STORM -> sample.stop("storm/primary@1795342503250000", StopCause.Kind.STORM, "primary",
                     "4 of 6 nodes are DOWN or UNREACHABLE at once");
-            case REPLACEMENT_INCOMPLETE ->
-                sample.progress(DATA_2, "primary/data-2", Action.REPLACE_INSTANCE, OperationStep.LAUNCHING,
-                        OperationProgress.Status.IN_PROGRESS, "the old instance is gone, AWS launches a new one");
+            case REPLACEMENT_INCOMPLETE -> sample.progress(DATA_2, "primary/data-2", Action.REPLACE_INSTANCE,
+                    OperationStep.LAUNCHING, OperationProgress.Status.IN_PROGRESS, OperationStep.LAUNCHING.text());
             case FAILOVER_INCOMPLETE ->
                 sample.progress(INCIDENT, "search", Action.FAIL_OVER, OperationStep.AWAITING_CLIENTS,
-                        OperationProgress.Status.IN_PROGRESS, "AWS has accepted the change, clients follow to standby");
+                        OperationProgress.Status.IN_PROGRESS, OperationStep.AWAITING_CLIENTS.text());
             case FAILOVER_NOT_READY ->
                 sample.on(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("search"), Duration.ZERO,
                         null, null, false, List.of("AccessDenied"), List.of())));
@@ -249,7 +248,7 @@ public final class SampleAlerts {
             case REGION_UNREACHABLE -> sample.cutOff();
             case ROUTE53_DECIDES -> sample.blind().pass(Duration.ofMinutes(3)).blind();
             case POLICY_DIFFERS -> sample.report(RunProblems.policyDiffers("host-1-3f9a", "host-1",
-                    "decision.armed is false in the file and true in force",
+                    "decision.armed is false in the file and true in the policy in force",
                     new Remedy.PublishPolicy("evenkeel.yaml")));
             case HOLD_FILE -> sample.report(RunProblems.holdFile("host-1", "/var/lib/evenkeel/HOLD", true));
             case DRILL_INTERRUPTED ->
@@ -264,10 +263,10 @@ public final class SampleAlerts {
                 sample.report(RunProblems.ordersLost("Evenkeel's Kafka topics are new, or have lost their records"));
             case DIRECTION_UNKNOWN -> sample.report(RunProblems.unknownDirection(
                     List.of("search: Route 53 leads to standby, but replication last copied into standby, which may"
-                            + " therefore lack writes of primary")));
+                            + " therefore lack writes that only primary has")));
             case RECORDS_LOST -> sample.report(RunProblems.recordsLost("evenkeel.standing-orders.v1"));
-            case RECORDS_REFUSED -> sample.report(
-                    RunProblems.refusedRecords("host-1", List.of("From vantage a: it is a result of another vantage")));
+            case RECORDS_REFUSED -> sample.report(RunProblems.refusedRecords("host-1",
+                    List.of("From vantage a: the record claims to come from another vantage")));
             case TOPIC_WRONG -> sample.report(RunProblems.wrongTopics(List.of("evenkeel.standing-orders.v1")));
             case REGISTRY_DOWN -> sample.report(
                     RunProblems.registry("host-1", "registry http://registry:8081/ does not respond within 5000 ms"));
@@ -301,15 +300,16 @@ public final class SampleAlerts {
             case WRITES_REJECTED -> sample.report(PRODUCTS.report(name,
                     "partition 3, offset 812: 400 document_parsing_exception: failed to parse field [price]"));
             case WRITES_STOPPED -> sample.report(PRODUCTS.report(name,
-                    "topic evenkeel.writes.search.products was created again. Set the epoch of the index to 2"));
+                    "topic evenkeel.writes.search.products was created again. Set the epoch of the index to 2"
+                            + " in Evenkeel's configuration"));
             case RESTORE_NEEDED ->
                 sample.report(PRODUCTS.report(name, "the index does not exist, and the writer never creates one"));
             case COMPARISON_FAILING ->
                 sample.report(PRODUCTS.report(name, "the cluster responds with 403 security_exception"));
             case WRITES_LAGGING -> sample.report(BOTH_COPIES.lag(Duration.ofMinutes(2), false));
-            case DOCUMENTS_DIFFER ->
-                sample.report(BOTH_COPIES.differences(new QueueReading.Comparison(Coverage.all(500), 1, 1, null, null),
-                        0, List.of("document 42 is only in primary. According to the queue, primary is correct")));
+            case DOCUMENTS_DIFFER -> sample.report(BOTH_COPIES.differences(
+                    new QueueReading.Comparison(Coverage.all(500), 1, 1, null, null), 0,
+                    List.of("document 42 is only in primary. According to the writes in Kafka, primary is correct")));
             case SNAPSHOT_TOO_OLD -> sample.report(BOTH_COPIES.snapshots(Duration.ofHours(84), List
                     .of("primary: the newest is from 2026-11-17T02:00:00Z", "standby: no complete snapshot found")));
             case SERVICE_UNPROTECTED -> sample.cluster(ClusterState.HEALTHY, 3, "", null).onStandby();

@@ -132,7 +132,7 @@ public final class Admission {
         switch (event) {
             // There is no need to check the cluster, because HEALTH keeps no state for unexpected clusters and nodes.
             case ProbeResult result ->
-                require(result.source().vantage().equals(vantage), "it is a result of another vantage");
+                require(result.source().vantage().equals(vantage), "the record claims to come from another vantage");
             case ClusterFacts facts -> {
                 require(clusters.contains(facts.cluster()), "its cluster is not in the pipeline's configuration");
                 facts.ages().values().forEach(Admission::checkAge);

@@ -29,8 +29,8 @@ public record StoredDirection(IndexRules forward, Registry back, boolean hadWrit
      */
     public Optional<String> findConflict(ClusterId source, ClusterId target) {
         if (!selected(back).isEmpty()) {
-            return Optional
-                    .of("replication last copied into " + source + ", which may therefore lack writes of " + target);
+            return Optional.of("replication last copied into " + source + ", which may therefore lack writes that only "
+                    + target + " has");
         }
         var links = selected(forward.registry());
         if (links.isEmpty() && hadWriter) {

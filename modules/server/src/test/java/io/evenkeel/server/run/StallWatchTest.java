@@ -113,8 +113,8 @@ final class StallWatchTest {
 
         pass(100, 0, owner, other);
         assertThat(happened).containsExactly(PAGE, "restart");
-        assertThat(List.of(owner, other)).allSatisfy(process -> assertThat(process.readiness.reasons())
-                .containsExactly("progress of alert: ALERT on host-1 makes no progress, although Kafka is reachable"));
+        assertThat(List.of(owner, other)).allSatisfy(process -> assertThat(process.readiness.reasons()).containsExactly(
+                "progress of alert: Component ALERT on host-1 makes no progress, although Kafka is reachable"));
 
         pass(100, 1, owner, other);
         assertThat(happened).containsExactly(PAGE, "restart", RESOLVED);

@@ -21,7 +21,7 @@ public final class PolicyDifference {
 
     private PolicyDifference() {}
 
-    /** Returns a text such as {@code decision.armed is true in the file and false in force}. */
+    /** Returns a text such as {@code decision.armed is true in the file and false in the policy in force}. */
     public static String between(PolicySet file, PolicySet inForce) {
         var mine = settings(file);
         var theirs = settings(inForce);
@@ -32,7 +32,7 @@ public final class PolicyDifference {
             String here = mine.getOrDefault(key, "not set");
             String there = theirs.getOrDefault(key, "not set");
             if (!here.equals(there)) {
-                lines.add(key + " is " + here + " in the file and " + there + " in force");
+                lines.add(key + " is " + here + " in the file and " + there + " in the policy in force");
             }
         }
         return String.join("; ", lines.subList(0, Math.min(NAMED, lines.size())))

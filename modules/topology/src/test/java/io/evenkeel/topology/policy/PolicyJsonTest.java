@@ -46,8 +46,8 @@ class PolicyJsonTest {
         assertThat(PolicyDifference.between(inForce, inForce)).isEmpty();
         assertThat(PolicyDifference.between(policies(Duration.ofMinutes(5)),
                 new PolicySet(inForce.others(), inForce.clusters(), inForce.decision().withArmed(true))))
-                .isEqualTo("decision.armed is false in the file and true in force; "
-                        + "decision.replaceAfter is 5m in the file and 1m in force");
+                .isEqualTo("decision.armed is false in the file and true in the policy in force; "
+                        + "decision.replaceAfter is 5m in the file and 1m in the policy in force");
     }
 
     @Test

@@ -97,7 +97,7 @@ public final class CheckpointRules {
             boolean isNew = !topic.id().equals(last.topicId());
             boolean isTruncated = topic.truncated(topic.reached(last)) > 0;
             boolean isRaised = queued.epoch() > last.epoch();
-            String raise = "the epoch of the index to " + (last.epoch() + 1);
+            String raise = "the epoch of the index to " + (last.epoch() + 1) + " in Evenkeel's configuration";
             require(isRaised || !isNew, UNSAFE, name + " was created again. Set " + raise
                     + ". Then compare the clusters, which may have applied different parts of the old topic");
             require(isRaised || !isTruncated, UNSAFE,
@@ -121,7 +121,7 @@ public final class CheckpointRules {
     public static String describeForeign(long version) {
         return "version " + version
                 + ", which is not from the topic. Stop other programs that write to the index, and set its epoch to "
-                + (QueuedIndex.epochOf(version) + 1);
+                + (QueuedIndex.epochOf(version) + 1) + " in Evenkeel's configuration";
     }
 
     private static void require(boolean condition, WriteFailure.Kind kind, String otherwise) throws ClusterException {

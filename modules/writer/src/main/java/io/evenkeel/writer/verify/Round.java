@@ -241,6 +241,6 @@ final class Round {
                 .findFirst()
                 .orElse("neither");
         return finding.difference().describe(index.primary(), index.standby())
-                + (finding.truth() == null ? "" : ". According to the queue, " + right + " is correct");
+                + (finding.truth() == null ? "" : ". According to the writes in Kafka, " + right + " is correct");
     }
 }
