@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reconciles the fallback alias of one service in one cluster with what DECISION wants. Every {@code run} process does
- * this. The processes do not undo each other's changes, because each one follows only a service state that has not
- * expired.
+ * Reconciles the fallback alias of one service in one cluster with what the DECISION application wants. Every
+ * {@code run} process does this. The processes do not undo each other's changes, because each one follows only a
+ * service state that has not expired.
  *
  * <p>
  * A cluster may come back with a stale alias before DECISION has noticed its outage, or while Kafka is down. So this
@@ -167,8 +167,8 @@ public final class FallbackAliasReconciler implements AutoCloseable {
     }
 
     /**
-     * Returns DECISION's instruction for the fallback alias in this cluster, if it is the given wish. Empty if DECISION
-     * wants something else, or if the service state is unknown or has expired.
+     * Returns the DECISION application's instruction for the fallback alias in this cluster, if it is the given wish.
+     * Empty if DECISION wants something else, or if the service state is unknown or has expired.
      */
     private Optional<Mark> wanted(Mark.Wish wish) {
         var known = inputs.states().of(service);

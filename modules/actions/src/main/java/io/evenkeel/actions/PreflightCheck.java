@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pre-flight check. Immediately before an action calls AWS, it reads the cluster again and evaluates DECISION's
- * gates on the fresh facts.
+ * The pre-flight check. Immediately before an action calls AWS, it reads the cluster again and evaluates the DECISION
+ * application's gates on the fresh facts.
  *
  * <p>
  * The policy that the action request was decided with determines whether facts are required
@@ -108,7 +108,7 @@ public final class PreflightCheck {
 
     /**
      * Checks, in parallel with the cluster probes, whether the failover would lose queued writes. A check that times
-     * out does not block the failover, because DECISION has already evaluated the queues.
+     * out does not block the failover, because the DECISION application has already evaluated the queues.
      */
     private CompletableFuture<Optional<String>> findLoss(FailOver over, Duration timeout) {
         return CompletableFuture.supplyAsync(() -> queues.findLoss(over), Thread::startVirtualThread)

@@ -112,8 +112,8 @@ public final class RoutingCheckLoop implements RestartingWorker.Task {
     }
 
     /**
-     * Schedules an immediate routing check if the service's state has changed. The comparison is needed because
-     * DECISION also republishes unchanged states.
+     * Schedules an immediate routing check if the service's state has changed. The comparison is needed because the
+     * DECISION application also republishes unchanged states.
      */
     private void onStatus(ServiceStatus status) {
         var before = states.put(status.service(), status);

@@ -91,7 +91,7 @@ public final class FleetView {
         return clock.instant();
     }
 
-    /** Returns the age of the states and alerts, measured at the slowest partition of HEALTH. */
+    /** Returns the age of the states and alerts, measured at the slowest partition of the HEALTH application. */
     public DataAge age() {
         var times = progress().stream().map(HealthProgress::evaluatedUpTo).toList();
         return new DataAge(times.size() < Topics.SPREAD ? null : Collections.min(times), clock.instant());
@@ -103,7 +103,8 @@ public final class FleetView {
     }
 
     /**
-     * Returns the broker's timestamp of the latest input of DECISION. Each pipeline process publishes one every second.
+     * Returns the broker's timestamp of the latest input of the DECISION application. Each pipeline process publishes a
+     * tick every second, so this time is normally recent.
      */
     public Optional<Instant> newestInputAt() {
         return newestTime(TopicTable.tail(log, topics.decisionInputs(), clock).records().stream());
@@ -220,7 +221,9 @@ public final class FleetView {
         return find(topics.serviceStates(), service.value());
     }
 
-    /** Like {@link #service}, but also returns empty if DECISION has not republished the state recently. */
+    /**
+     * Like {@link #service}, but also returns empty if the DECISION application has not republished the state recently.
+     */
     public Optional<ServiceStatus> currentService(ServiceId service) {
         return table(topics.serviceStates()).find(service.value())
                 .filter(record -> record.appendedAt().plus(ServiceStatus.MAX_AGE).isAfter(clock.instant()))
@@ -228,9 +231,9 @@ public final class FleetView {
     }
 
     /**
-     * Returns the nodes that a cluster lists as its members. They come from the state of DECISION, because the topic of
-     * cluster facts also contains rejected records. Returns an empty set if the membership is stale compared with the
-     * cluster's other facts.
+     * Returns the nodes that a cluster lists as its members. They come from the state of the DECISION application,
+     * because the topic of cluster facts also contains rejected records. Returns an empty set if the membership is
+     * stale compared with the cluster's other facts.
      */
     public Set<String> members(ClusterId cluster) {
         var known = storedDecisionState().facts(cluster);
@@ -276,8 +279,8 @@ public final class FleetView {
     }
 
     /**
-     * Returns a copy of DECISION's state. It is restored from the changelog, in the same way as by a process that takes
-     * over.
+     * Returns a copy of the DECISION application's state. It is restored from the changelog, in the same way as by a
+     * process that takes over.
      */
     public DecisionSnapshot decision() {
         var askedAt = clock.instant();
@@ -313,7 +316,10 @@ public final class FleetView {
                 .toList();
     }
 
-    /** Returns the stall reports of the pipeline. They are read directly, because ALERT itself may be stalled. */
+    /**
+     * Returns the stall reports of the pipeline. They are read directly, because the ALERT application itself may be
+     * stalled.
+     */
     public List<ProblemReported> stalls() {
         return tail(topics.problems()).retain(
                 problem -> problem.name() == AlertName.PIPELINE_STALLED && problem.status() == Alert.Status.FIRING);

@@ -164,7 +164,7 @@ public final class History {
     }
 
     /**
-     * Returns the past inputs of HEALTH.
+     * Returns the past inputs of the HEALTH application.
      *
      * @param clusters the ids of the clusters to include; empty for all
      */

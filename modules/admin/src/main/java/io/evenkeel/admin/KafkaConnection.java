@@ -63,8 +63,8 @@ final class KafkaConnection implements Connection {
     }
 
     /**
-     * Decodes a record. Probe results pass the same admission check as in HEALTH, so that a replay does not count
-     * results that HEALTH rejected.
+     * Decodes a record. Probe results pass the same admission check as in the HEALTH application, so that a replay does
+     * not count results that HEALTH rejected.
      */
     private Object decode(ConsumerRecord<byte[], byte[]> record) {
         if (!record.topic().equals(results) || !admission().guards(results)) {

@@ -14,8 +14,8 @@ import java.util.Optional;
 public record OperationDraft(OneTimeOrder order, OperationPlan plan) {
 
     /**
-     * After this time, DECISION has responded to the command, or the command has expired. It includes time for the
-     * response to arrive.
+     * After this time, the DECISION application has responded to the command, or the command has expired. It includes
+     * time for the response to arrive.
      */
     public static final Duration ANSWERED_WITHIN = OneTimeOrder.STARTS_WITHIN.plusSeconds(15);
 

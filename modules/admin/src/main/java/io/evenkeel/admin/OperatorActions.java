@@ -269,8 +269,8 @@ public final class OperatorActions {
     }
 
     /**
-     * Returns why Evenkeel has suspended actions, or empty if the state of DECISION cannot be read. A failed read must
-     * not block the operator's command.
+     * Returns why Evenkeel has suspended actions, or empty if the state of the DECISION application cannot be read. A
+     * failed read must not block the operator's command.
      */
     private Optional<List<String>> ownStops(Subject subject) {
         try {
@@ -354,8 +354,8 @@ public final class OperatorActions {
     }
 
     /**
-     * Publishes the command. DECISION evaluates the gates again, and publishes its verdict and each step as decisions
-     * of the command's incident.
+     * Publishes the command. The DECISION application evaluates the gates again, and publishes its verdict and each
+     * step as decisions of the command's incident.
      */
     public void start(OperationDraft draft) throws InterruptedException {
         log.give(draft.order());
@@ -448,7 +448,8 @@ public final class OperatorActions {
     }
 
     /**
-     * Approves the action of exactly this decision. If the failure has changed since, DECISION requires a new approval.
+     * Approves the action of exactly this decision. If the failure has changed since, the DECISION application requires
+     * a new approval.
      */
     public void approveAsSeen(ActionVerdict seen, Duration lasting, Attribution attribution)
             throws InterruptedException {

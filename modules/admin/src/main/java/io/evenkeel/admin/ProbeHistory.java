@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the past inputs of HEALTH for selected clusters. Like HEALTH, it skips records that cannot be decoded. */
+/**
+ * Reads the past inputs of the HEALTH application for selected clusters. Like HEALTH, it skips records that cannot be
+ * decoded.
+ */
 public final class ProbeHistory {
     /** The key prefix that distinguishes the pipeline's ticks from probe results, which are on the same topic. */
     private static final String TICK_WRITERS = "run-";

@@ -60,8 +60,8 @@ public final class Recovery {
 
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
     /**
-     * Only states older than this are checked for loss, because a more recent record may still be in flight from HEALTH
-     * to DECISION or ALERT.
+     * Only states older than this are checked for loss, because a more recent record may still be in flight from the
+     * HEALTH application to DECISION or ALERT.
      */
     private static final Duration SETTLED = Duration.ofSeconds(10);
 
@@ -108,9 +108,9 @@ public final class Recovery {
     }
 
     /**
-     * Detects overrides that DECISION applies, but that are missing from their topic. It then puts Evenkeel in dry run.
-     * A lost {@code arm} command is canceled, so an operator must repeat it. Other lost overrides, such as holds, are
-     * published again.
+     * Detects overrides that the DECISION application applies, but that are missing from their topic. It then puts
+     * Evenkeel in dry run. A lost {@code arm} command is canceled, so an operator must repeat it. Other lost overrides,
+     * such as holds, are published again.
      */
     public void checkOrders() {
         var followed = decisionState().standingOrders().values();
@@ -141,7 +141,8 @@ public final class Recovery {
     }
 
     /**
-     * Restores the overrides and a tripped circuit breaker in the state of DECISION. Call this before DECISION starts.
+     * Restores the overrides and a tripped circuit breaker in the state of the DECISION application. Call this before
+     * DECISION starts.
      *
      * @param changelog a publisher that sends raw bytes
      */
@@ -173,8 +174,8 @@ public final class Recovery {
     }
 
     /**
-     * Republishes the probe targets (nodes and clusters) that are missing from either HEALTH's state or the
-     * {@code targets} topic.
+     * Republishes the probe targets (nodes and clusters) that are missing from either the HEALTH application's state or
+     * the {@code targets} topic.
      */
     public void repeatTargets() {
         var upTo = fleet.age().asOf();
@@ -209,8 +210,8 @@ public final class Recovery {
     }
 
     /**
-     * Makes HEALTH republish the states of each cluster for which DECISION, ALERT or a state topic has missed an
-     * update.
+     * Makes the HEALTH application republish the states of each cluster for which DECISION, ALERT or a state topic has
+     * missed an update.
      */
     public void repeatStates() {
         var health = healthState();
@@ -245,9 +246,9 @@ public final class Recovery {
     }
 
     /**
-     * Makes the {@code alerts} topic, which commands and the dashboard show, agree with ALERT's state. Otherwise an
-     * alert whose resolution was lost would be shown forever, with a command for a closed incident. No notification is
-     * sent.
+     * Makes the {@code alerts} topic, which commands and the dashboard show, agree with the ALERT application's state.
+     * Otherwise an alert whose resolution was lost would be shown forever, with a command for a closed incident. No
+     * notification is sent.
      */
     public void repeatAlerts() {
         // Read the state before the topic. A record that was settled by then is in that state, unless one of them has

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param writer the process that wrote the tick, for information only
  * @param sequence a counter that starts at 1 for each writer
  * @param policy the newest policy that the writer knows, or null if it knows none
- * @param repeat the ID of a cluster whose states HEALTH must publish again. Usually null
+ * @param repeat the ID of a cluster whose states the HEALTH application must publish again. Usually null
  */
 public record Tick(String writer, long sequence, @Nullable PolicyPointer policy, @Nullable String repeat) {
 
@@ -33,7 +33,7 @@ public record Tick(String writer, long sequence, @Nullable PolicyPointer policy,
         }
     }
 
-    /** Creates a normal tick, which does not ask HEALTH to repeat any states. */
+    /** Creates a normal tick, which does not ask the HEALTH application to repeat any states. */
     public Tick(String writer, long sequence, @Nullable PolicyPointer policy) {
         this(writer, sequence, policy, null);
     }

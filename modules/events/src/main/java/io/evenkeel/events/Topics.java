@@ -141,7 +141,7 @@ public record Topics(String prefix) {
         return kept("vantage-transitions", VantageTransition.class, SPREAD, 90);
     }
 
-    /** The time up to which HEALTH has evaluated each partition of {@link #probeResults}. Internal. */
+    /** The time up to which the HEALTH application has evaluated each partition of {@link #probeResults}. Internal. */
     public TopicSpec<HealthProgress> healthProgress() {
         return kept("health-progress", HealthProgress.class, SPREAD, 1);
     }
@@ -154,7 +154,7 @@ public record Topics(String prefix) {
         return compacted("service-states", ServiceStatus.class, 1, 0);
     }
 
-    /** All inputs of DECISION, copied into one partition so that they have a total order. Internal. */
+    /** All inputs of the DECISION application, copied into one partition so that they have a total order. Internal. */
     public TopicSpec<Object> decisionInputs() {
         return kept(DECISION_INPUTS, Object.class, 1, 90);
     }
@@ -164,8 +164,8 @@ public record Topics(String prefix) {
     }
 
     /**
-     * The actions that DECISION requests, such as a failover. Partitioned by serial key: requests with the same serial
-     * key run one at a time.
+     * The actions that the DECISION application requests, such as a failover. Partitioned by serial key: requests with
+     * the same serial key run one at a time.
      */
     public TopicSpec<ActionRequest> actionRequests() {
         return kept("action-requests", ActionRequest.class, SPREAD, 30);
@@ -179,7 +179,7 @@ public record Topics(String prefix) {
         return compacted("action-outcomes", ActionOutcome.class, SPREAD, 30);
     }
 
-    /** Problems that processes report. ALERT turns them into alerts. */
+    /** Problems that processes report. The ALERT application turns them into alerts. */
     public TopicSpec<ProblemReported> problems() {
         return kept("problems", ProblemReported.class, 1, 30);
     }
@@ -232,7 +232,7 @@ public record Topics(String prefix) {
         return prefix + "writes.";
     }
 
-    /** The consumer group of DECISION, whose offsets show how far DECISION has read. */
+    /** The consumer group of the DECISION application, whose offsets show how far DECISION has read. */
     public String decisionGroup() {
         return prefix + DECISION;
     }

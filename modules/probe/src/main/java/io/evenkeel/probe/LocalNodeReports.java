@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reports the health of the Elasticsearch node on the agent's own host, if that node belongs to this cluster. The
  * cluster name and node name in its response determine which node is reported. If it stops responding, the node that
- * last responded is reported as failing. HEALTH does not count these reports as votes on the node's state.
+ * last responded is reported as failing. The HEALTH application does not count these reports as votes on the node's
+ * state.
  */
 final class LocalNodeReports implements AutoCloseable {
 

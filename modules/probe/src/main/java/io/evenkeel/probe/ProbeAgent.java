@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p>
  * The agent consumes the targets of its clusters and splits them with the other agents of the same vantage point. It
  * probes its own share and publishes the results to {@code probe-results}. It also publishes cluster facts and data
- * comparisons, and can serve a health endpoint for the node on its host. HEALTH evaluates the results.
+ * comparisons, and can serve a health endpoint for the node on its host. The HEALTH application evaluates the results.
  *
  * <p>
  * While Kafka is down, the agent keeps probing, but the results are lost. The topics must already exist (see

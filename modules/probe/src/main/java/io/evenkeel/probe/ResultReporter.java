@@ -53,7 +53,7 @@ final class ResultReporter {
 
     /**
      * Maximum number of consecutive results per target that are discarded because of pauses. More than this means that
-     * the agent is starved, which HEALTH must know.
+     * the agent is starved, which the HEALTH application must know.
      */
     private static final int MAX_DISCARDED = 2;
 
@@ -215,7 +215,7 @@ final class ResultReporter {
 
     /**
      * Returns whether to discard a probe result because the agent was paused or started the probe late. Publishing the
-     * result would cost the vantage point its votes in HEALTH.
+     * result would cost the vantage point its votes in the HEALTH application.
      */
     private boolean discards(String target, ProbePace pace, boolean healthy, Span span) {
         if (span.late().compareTo(HealthDefaults.MAX_LATENESS) <= 0

@@ -191,7 +191,7 @@ public final class WhyCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns empty if the state of DECISION cannot be read, so that the alerts are still shown. */
+    /** Returns empty if the state of the DECISION application cannot be read, so that the alerts are still shown. */
     private static Optional<FallbackRow> fallback(AdminSession session, ServiceId service) {
         try {
             var decision = session.fleet().decision();

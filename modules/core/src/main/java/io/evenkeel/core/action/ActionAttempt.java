@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * A call that gets no response is always followed by a read, and is never repeated blindly. If the read fails too, the
- * attempt ends as UNKNOWN_EFFECT. No call starts if it could outlast the lease. After AWS has accepted a call, DECISION
- * tracks what happens next.
+ * attempt ends as UNKNOWN_EFFECT. No call starts if it could outlast the lease. After AWS has accepted a call, the
+ * DECISION application tracks what happens next.
  *
  * <p>
  * Create an instance for each attempt. It is not thread-safe.
@@ -34,7 +34,7 @@ public final class ActionAttempt {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
     /**
      * How long an attempt retries a failing read or call. After that, the attempt ends as POSTPONED, so that an alert
-     * names the cause and DECISION evaluates its gates again.
+     * names the cause and the DECISION application evaluates its gates again.
      */
     private static final Duration TRY_FOR = Duration.ofSeconds(10);
 

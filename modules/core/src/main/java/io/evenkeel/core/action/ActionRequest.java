@@ -5,8 +5,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action that DECISION requests. Each request must take effect exactly once, or have a recorded reason why it did
- * not.
+ * An action that the DECISION application requests. Each request must take effect exactly once, or have a recorded
+ * reason why it did not.
  *
  * @param id derived from the incident and the attempt, so that a repeated decision has the same id
  * @param incident the incident that the request belongs to

@@ -114,7 +114,7 @@ public final class AlertState {
         return services;
     }
 
-    /** Returns the readiness of the service, or empty until DECISION has published it. */
+    /** Returns the readiness of the service, or empty until the DECISION application has published it. */
     Optional<Readiness> readiness(ServiceId service) {
         return Optional.ofNullable(services.get(service.value())).map(ServiceStatus::readiness);
     }
@@ -174,7 +174,7 @@ public final class AlertState {
         return holdFiles;
     }
 
-    /** Returns the known clusters that HEALTH has not evaluated up to {@code limit}. */
+    /** Returns the known clusters that the HEALTH application has not evaluated up to {@code limit}. */
     List<String> unchecked(Instant limit) {
         return clusters.values()
                 .stream()

@@ -12,8 +12,8 @@ final class AlertStep {
     private static final Duration RESTARTED_WITHIN = Duration.ofMinutes(2);
 
     /**
-     * How long {@link #pageUnlessExplained} delays a page, so that a cluster failure can explain the problem first.
-     * HEALTH detects that a whole cluster is down up to 15 s after it detects the first failed node.
+     * How long {@link #pageUnlessExplained} delays a page, so that a cluster failure can explain the problem first. The
+     * HEALTH application detects that a whole cluster is down up to 15 s after it detects the first failed node.
      */
     private static final Duration EXPLAINED_WITHIN = Duration.ofSeconds(20);
 

@@ -222,8 +222,8 @@ final class ClusterAlerts {
     }
 
     /**
-     * Returns the cluster as QUORUM_LOST if too many of its master-eligible nodes are dead, even before HEALTH has
-     * detected that no master is elected.
+     * Returns the cluster as QUORUM_LOST if too many of its master-eligible nodes are dead, even before the HEALTH
+     * application has detected that no master is elected.
      */
     private KnownCluster withVoters(KnownCluster cluster) {
         if (cluster.state() != ClusterState.HEALTHY && cluster.state() != ClusterState.DEGRADED) {
@@ -294,8 +294,9 @@ final class ClusterAlerts {
     }
 
     /**
-     * Returns whether an alert about failing or slow searches should wait for DECISION, because a service may fail over
-     * at this error rate. Until the new decision arrives, the stored decision may refer to an earlier state.
+     * Returns whether an alert about failing or slow searches should wait for the DECISION application, because a
+     * service may fail over at this error rate. Until the new decision arrives, the stored decision may refer to an
+     * earlier state.
      */
     private boolean awaitsDecision(KnownCluster cluster) {
         return cluster.state() == ClusterState.DEGRADED && Finding.of(cluster.searches()).harmsClients()
@@ -304,8 +305,8 @@ final class ClusterAlerts {
 
     /**
      * Returns whether a page about the error rate may soon be superseded. Searches also fail while a cluster is going
-     * down, and such a page would be outdated on arrival. So the page waits if a node has just failed, or if HEALTH has
-     * not evaluated the newest probe results.
+     * down, and such a page would be outdated on arrival. So the page waits if a node has just failed, or if the HEALTH
+     * application has not evaluated the newest probe results.
      */
     private boolean mayBeOvertaken(KnownCluster cluster) {
         var open = state.open().get(cluster.cluster().value());
@@ -326,7 +327,8 @@ final class ClusterAlerts {
 
     /**
      * Returns whether the page about a cluster should still wait for the failover decision. The wait counts from the
-     * time at which ALERT received the failure, because after a Kafka outage DECISION receives it equally late.
+     * time at which the ALERT application received the failure, because after a Kafka outage DECISION receives it
+     * equally late.
      */
     private boolean isUndecided(KnownCluster cluster, List<ServiceUse> uses) {
         var arrivedAt = state.begun().get(planOf(cluster.cluster()));

@@ -94,8 +94,8 @@ public record IndexProblems(ServiceId service, String index) {
     }
 
     /**
-     * Returns the source by which ALERT identifies these problems. The prefix keeps it distinct from the sources of
-     * {@link WriterProblems}, even if a cluster is named like the service.
+     * Returns the source by which the ALERT application identifies these problems. The prefix keeps it distinct from
+     * the sources of {@link WriterProblems}, even if a cluster is named like the service.
      */
     private String source() {
         return "service/" + service + "/" + index;

@@ -26,8 +26,8 @@ public record KnownCluster(ClusterId cluster, ClusterState from, ClusterState st
     }
 
     /**
-     * Handles a restart of HEALTH without its state. The first transition of the cluster then comes from UNKNOWN, so
-     * this method restores the last known state as {@code from}.
+     * Handles a restart of the HEALTH application without its state. The first transition of the cluster then comes
+     * from UNKNOWN, so this method restores the last known state as {@code from}.
      */
     KnownCluster after(KnownCluster before) {
         return from == ClusterState.UNKNOWN && cause == ClusterCause.NEVER_ANSWERED
@@ -67,7 +67,10 @@ public record KnownCluster(ClusterId cluster, ClusterState from, ClusterState st
         return state == ClusterState.UNKNOWN && ruleError == null;
     }
 
-    /** Returns whether the cluster has recovered from an outage, but HEALTH does not consider it stable yet. */
+    /**
+     * Returns whether the cluster has recovered from an outage, but the HEALTH application does not consider it stable
+     * yet.
+     */
     boolean isRecovering() {
         return state == ClusterState.DEGRADED
                 && (from == ClusterState.FAILED || from == ClusterState.OVERLOADED || from == ClusterState.QUORUM_LOST);

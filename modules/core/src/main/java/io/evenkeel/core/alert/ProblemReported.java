@@ -10,8 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process's report that a problem only it can see has started or ended. ALERT keeps one alert per name and source.
- * Reports are idempotent: repeating one has no effect, and neither does resolving a problem that has no alert.
+ * A process's report that a problem only it can see has started or ended. The ALERT application keeps one alert per
+ * name and source. Reports are idempotent: repeating one has no effect, and neither does resolving a problem that has
+ * no alert.
  *
  * @param source what has the problem, such as a host. It must be stable across restarts, so that a new process can
  *     resolve the alert of the old one

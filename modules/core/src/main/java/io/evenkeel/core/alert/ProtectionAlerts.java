@@ -22,7 +22,7 @@ import java.util.Set;
 
 /**
  * Maintains the alerts about a service that runs on its standby or cannot fail over. Their statements about a failover
- * or a switch come from the {@link Readiness} that DECISION publishes.
+ * or a switch come from the {@link Readiness} that the DECISION application publishes.
  */
 final class ProtectionAlerts {
     private static final Duration PAGES_AFTER = Duration.ofMinutes(30);

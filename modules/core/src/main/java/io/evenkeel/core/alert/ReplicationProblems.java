@@ -56,8 +56,8 @@ public record ReplicationProblems(ServiceId service) {
     }
 
     /**
-     * Returns the source by which ALERT identifies these problems. No index can be named {@code _replicated}, so it
-     * differs from the sources of {@link IndexProblems}.
+     * Returns the source by which the ALERT application identifies these problems. No index can be named
+     * {@code _replicated}, so it differs from the sources of {@link IndexProblems}.
      */
     private String source() {
         return "service/" + service + "/_replicated";

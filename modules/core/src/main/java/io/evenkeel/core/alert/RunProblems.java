@@ -24,7 +24,7 @@ public final class RunProblems {
 
     /**
      * The severity of a stall for which {@code run} sends the page itself, bypassing Kafka. It is only WARN, so that
-     * ALERT does not page a second time when it recovers.
+     * the ALERT application does not page a second time when it recovers.
      */
     private static final Severity PAGED_DIRECTLY = Severity.WARN;
     private static final String FIND_HANGING = "kafka-transactions.sh find-hanging";
@@ -99,8 +99,8 @@ public final class RunProblems {
     }
 
     /**
-     * Reports that Kafka has lost records of a topic. They cannot come back, so no process resolves this problem. ALERT
-     * resolves it after an hour.
+     * Reports that Kafka has lost records of a topic. They cannot come back, so no process resolves this problem. The
+     * ALERT application resolves it after an hour.
      */
     public static ProblemReported recordsLost(String topic) {
         return ProblemReported.firing(AlertName.RECORDS_LOST, topic, Severity.WARN,

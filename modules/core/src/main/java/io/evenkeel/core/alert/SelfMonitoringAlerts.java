@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 final class SelfMonitoringAlerts {
 
     /**
-     * How long HEALTH may lag before PipelineStalled pages. This gives HEALTH time to catch up after a total outage.
+     * How long the HEALTH application may lag before PipelineStalled pages. This gives HEALTH time to catch up after a
+     * total outage.
      */
     private static final Duration CATCH_UP = Duration.ofSeconds(60);
     private static final Duration BLIND_AFTER = Duration.ofMinutes(2);
@@ -160,8 +161,8 @@ final class SelfMonitoringAlerts {
     }
 
     /**
-     * Pages if HEALTH has never published a state for a configured cluster. No other alert would mention such a
-     * cluster.
+     * Pages if the HEALTH application has never published a state for a configured cluster. No other alert would
+     * mention such a cluster.
      */
     private void checkVerdicts() {
         String subject = "*/verdicts";
@@ -240,7 +241,10 @@ final class SelfMonitoringAlerts {
         }
     }
 
-    /** Pages if HEALTH is stalled. A stalled HEALTH publishes no transitions, so nothing else would reveal it. */
+    /**
+     * Pages if the HEALTH application is stalled. A stalled HEALTH publishes no transitions, so nothing else would
+     * reveal it.
+     */
     private void checkHealth() {
         String subject = "*/health";
         var limit = step.now().minus(RuleClock.TOLERANCE);

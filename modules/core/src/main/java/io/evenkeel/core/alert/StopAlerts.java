@@ -94,8 +94,8 @@ final class StopAlerts {
     }
 
     /**
-     * Resolves the storm and zone alerts when at most one node still fails, because that node has its own alert.
-     * DECISION keeps blocking replacements until its cool-down ends.
+     * Resolves the storm and zone alerts when at most one node still fails, because that node has its own alert. The
+     * DECISION application keeps blocking replacements until its cool-down ends.
      */
     void update(ClusterId cluster, String zone) {
         long failing = failing().filter(node -> node.node().cluster().equals(cluster)).count();

@@ -86,8 +86,8 @@ public sealed interface DecisionInput {
     record RuleFailed(ClusterId cluster, String error) implements DecisionInput {}
 
     /**
-     * A partition of HEALTH has reported up to which time it has evaluated probe results. Many of these records arrive
-     * per second, so the gates are evaluated only at the next tick.
+     * A partition of the HEALTH application has reported up to which time it has evaluated probe results. Many of these
+     * records arrive per second, so the gates are evaluated only at the next tick.
      */
     record HealthProgressed(HealthProgress progress) implements DecisionInput {}
 

@@ -37,8 +37,8 @@ import java.util.List;
  * <p>
  * <b>Automatic stops.</b> The rules stop their own actions in four cases:
  * <ul>
- * <li>Isolation: a rule threw an exception for a cluster, here or in HEALTH. The cluster stays isolated until an
- * operator resumes it.
+ * <li>Isolation: a rule threw an exception for a cluster, here or in the HEALTH application. The cluster stays isolated
+ * until an operator resumes it.
  * <li>Storm: too many nodes of a cluster fail. The storm becomes calm when few enough nodes fail, and ends
  * {@code coolDown} later. If an operator resumes it, the storm blocks nothing, and its nodes do not block each other's
  * replacement.
@@ -98,7 +98,7 @@ public final class DecisionRules {
 
     /**
      * Returns whether the input can change the fallback aliases or the failover readiness of the service. Evaluating
-     * every service at every input would make DECISION slow.
+     * every service at every input would make the DECISION application slow.
      */
     private static boolean concerns(DecisionInput input, DecisionPolicy.Service service, Instant now) {
         return switch (input) {
@@ -181,8 +181,8 @@ public final class DecisionRules {
     }
 
     /**
-     * Records how far HEALTH has progressed. A transition shows that HEALTH has processed the cluster's partition at
-     * least up to the time of that transition.
+     * Records how far the HEALTH application has progressed. A transition shows that HEALTH has processed the cluster's
+     * partition at least up to the time of that transition.
      */
     private static void advanceWatermark(DecisionState state, ClusterId cluster, Instant upTo) {
         state.watermarks().advance(state.watermarks().partition(cluster), upTo);

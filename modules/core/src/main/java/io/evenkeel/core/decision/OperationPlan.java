@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator command would do now. DECISION and {@code --dry-run} both use this plan, so they always agree.
+ * What an operator command would do now. The DECISION application and {@code --dry-run} both use this plan, so they
+ * always agree.
  *
  * @param context null if the subject of the command is unknown
  * @param gates the result of each gate. A gate that the operator forces passes, and its detail says that it was forced

@@ -17,8 +17,8 @@ final class OperatorInputs {
      */
     private static final Duration RESUMED_FOR = Duration.ofDays(7);
     /**
-     * How long DECISION remembers when a hold or another stop ended. The delay {@code replaceAfter} restarts at that
-     * time, so this is longer than the longest possible {@code replaceAfter}.
+     * How long the DECISION application remembers when a hold or another stop ended. The delay {@code replaceAfter}
+     * restarts at that time, so this is longer than the longest possible {@code replaceAfter}.
      */
     private static final Duration ENDED_STOPS_KEPT = Duration.ofDays(2);
 

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  */
 final class SteeringRules {
     /**
-     * If HEALTH lags by more than this, Evenkeel cannot assess the cluster and leaves the traffic to Route 53's own
-     * checks. This is longer than another process needs to take over HEALTH.
+     * If the HEALTH application lags by more than this, Evenkeel cannot assess the cluster and leaves the traffic to
+     * Route 53's own checks. This is longer than another process needs to take over HEALTH.
      */
     private static final Duration MAX_HEALTH_LAG = Duration.ofSeconds(30);
     /**

@@ -71,9 +71,9 @@ public record DrillRun(String id, String drill, Author by, ServiceId service, Ta
         NODE,
         CLUSTER,
         REGION,
-        /** Evenkeel moves the traffic. */
+        /** The drill asks the pipeline to move the traffic. */
         SWITCH,
-        /** Traffic is moved without Evenkeel. */
+        /** The drill moves the traffic by calling AWS directly, which bypasses the pipeline. */
         DNS
     }
 

@@ -33,9 +33,9 @@ public record ClusterCounts(int gone, int unusable, int failing, int usable, int
     }
 
     /**
-     * Returns how many consecutive probe results show that the cluster has failed. HEALTH and the pre-flight check both
-     * use this method. Overload never counts as a failure. Timeouts count only after a search with a long timeout has
-     * failed too.
+     * Returns how many consecutive probe results show that the cluster has failed. The HEALTH application and the
+     * pre-flight check both use this method. Overload never counts as a failure. Timeouts count only after a search
+     * with a long timeout has failed too.
      *
      * @param dataNodesDead whether all data nodes are dead, in which case a rejection by a master is not a sign of life
      */

@@ -139,7 +139,7 @@ final class ClusterRules {
 
     /**
      * Returns whether the search quality of a DEGRADED cluster has changed. Such a change needs a transition, because
-     * DECISION and ALERT consume only transitions and need its numbers.
+     * the DECISION and ALERT applications consume only transitions and need its numbers.
      */
     private boolean hasOtherFinding() {
         var finding = Finding.of(searches);

@@ -90,9 +90,9 @@ public record NotificationPolicy(List<Route> routes, Route defaultRoute, Optiona
     }
 
     /**
-     * Builds a page, or its resolution, that a process sends directly, bypassing ALERT. No state is available to count
-     * notifications, so the sequence is derived from the current minute. Two processes therefore send the same
-     * notification, while a later stall produces a new one.
+     * Builds a page, or its resolution, that a process sends directly, bypassing the ALERT application. No state is
+     * available to count notifications, so the sequence is derived from the current minute. Two processes therefore
+     * send the same notification, while a later stall produces a new one.
      *
      * @param incident must be the same in every process, so that any of them can resolve the page
      */

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A snapshot of the state of DECISION, together with the policies in force.
+ * A snapshot of the state of the DECISION application, together with the policies in force.
  *
  * @param asOf the append time of the newest record that DECISION has processed, on the broker's clock
  * @param obstacles why no action would be carried out now, even if all gates pass

@@ -22,8 +22,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates the probe results that the vantage points of one cluster would report, and applies the rules of HEALTH to
- * them. A vantage point that has no vote now reports nothing.
+ * Generates the probe results that the vantage points of one cluster would report, and applies the rules of the HEALTH
+ * application to them. A vantage point that has no vote now reports nothing.
  */
 final class WatchedCluster {
 

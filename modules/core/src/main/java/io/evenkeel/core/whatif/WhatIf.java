@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  *
  * <p>
  * The simulation generates the probe results that the remaining vantage points would report. It feeds them to the real
- * rules of HEALTH, and their outputs to the real rules of DECISION. It advances by one second for the first two
- * minutes, and then in steps of up to 5 s. Action requests get no outcome, so they stay in flight.
+ * rules of the HEALTH application, and their outputs to the real rules of DECISION. It advances by one second for the
+ * first two minutes, and then in steps of up to 5 s. Action requests get no outcome, so they stay in flight.
  *
  * <p>
  * Each simulation uses a new instance, and works on a copy of the state.
@@ -129,7 +129,10 @@ public final class WhatIf {
         }
     }
 
-    /** Reports that HEALTH has evaluated all partitions up to now. HEALTH itself is assumed to survive the loss. */
+    /**
+     * Reports that the HEALTH application has evaluated all partitions up to now. HEALTH itself is assumed to survive
+     * the loss.
+     */
     private void advanceHealth(Instant now, long since) {
         state.clusters()
                 .values()

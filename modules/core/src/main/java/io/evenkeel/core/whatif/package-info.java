@@ -1,6 +1,6 @@
 /**
- * Simulates a loss by running the rules of HEALTH and DECISION ahead on a copy of the current state. Start at
- * {@link io.evenkeel.core.whatif.WhatIf}.
+ * Simulates a loss by running the rules of the HEALTH and DECISION applications ahead on a copy of the current state.
+ * Start at {@link io.evenkeel.core.whatif.WhatIf}.
  */
 @NullMarked
 package io.evenkeel.core.whatif;

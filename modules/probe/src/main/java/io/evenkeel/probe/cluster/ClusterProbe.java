@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * It sends only requests that a node can serve alone or that stop at the deadline. A single probe can be wrong: for a
- * second after a master has died, nodes may still report green. That is why HEALTH applies thresholds. Thread-safe.
+ * second after a master has died, nodes may still report green. That is why the HEALTH application applies thresholds.
+ * Thread-safe.
  */
 public final class ClusterProbe implements AutoCloseable {
 

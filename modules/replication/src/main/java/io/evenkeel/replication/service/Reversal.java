@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * After a verified switchover, a cluster that is still unchanged is reversed immediately. Otherwise the cluster must
- * first receive no writes for a quiet period, and the plan must not need an operator. In both cases, DECISION must
- * permit an automatic rewind, and that permit is checked again between pages.
+ * first receive no writes for a quiet period, and the plan must not need an operator. In both cases, the DECISION
+ * application must permit an automatic rewind, and that permit is checked again between pages.
  */
 final class Reversal {
     private static final Duration REPORT_EVERY = Duration.ofSeconds(5);
@@ -161,8 +161,8 @@ final class Reversal {
     }
 
     /**
-     * Runs between two pages of documents while a rewind counts or saves writes. It checks that DECISION still permits
-     * the rewind, and periodically stores a report.
+     * Runs between two pages of documents while a rewind counts or saves writes. It checks that the DECISION
+     * application still permits the rewind, and periodically stores a report.
      */
     private void proceed(Report step, boolean isProgress) throws ClusterException {
         requirePermit();

@@ -28,15 +28,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * The writer does not remove the fallback alias itself, because every {@code evenkeel run} would set it again. Instead,
- * it announces a temporary close in its report. DECISION withdraws the alias for as long as the announcement lasts, and
- * the writer waits until it sees the result.
+ * it announces a temporary close in its report. The DECISION application withdraws the alias for as long as the
+ * announcement lasts, and the writer waits until it sees the result.
  */
 final class ServicePermit implements Permit {
 
     /**
-     * How long the fallback alias must have been gone before a copy is closed. By then, DECISION has read the
-     * announcement of this close, even if an earlier announcement caused the withdrawal. Clients, which cache the alias
-     * for 5 s, have noticed the withdrawal too.
+     * How long the fallback alias must have been gone before a copy is closed. By then, the DECISION application has
+     * read the announcement of this close, even if an earlier announcement caused the withdrawal. Clients, which cache
+     * the alias for 5 s, have noticed the withdrawal too.
      */
     private static final Duration WITHDRAWN_FOR = ReplicationReading.INTERVAL.plusSeconds(5);
 
@@ -56,8 +56,8 @@ final class ServicePermit implements Permit {
     }
 
     /**
-     * Returns what DECISION currently permits in the passive cluster. Without a recent routing state, nothing is
-     * permitted, because the traffic may have moved again.
+     * Returns what the DECISION application currently permits in the passive cluster. Without a recent routing state,
+     * nothing is permitted, because the traffic may have moved again.
      */
     RewindPermit rewind() {
         return current.get()
@@ -77,7 +77,10 @@ final class ServicePermit implements Permit {
         return rewind().expiryBlocker() == null;
     }
 
-    /** Adds any pending temporary close of a copy to the report, so that DECISION withdraws the fallback alias. */
+    /**
+     * Adds any pending temporary close of a copy to the report, so that the DECISION application withdraws the fallback
+     * alias.
+     */
     Report announce(Report report) {
         var data = report.data();
         var flaw = announced.stream().findFirst().map(index -> new Flaw(Cause.CLOSING, index));

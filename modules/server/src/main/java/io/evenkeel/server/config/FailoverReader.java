@@ -49,8 +49,8 @@ final class FailoverReader {
 
     /**
      * Requires {@code maxBadPercent}, the percentage of bad searches that pages, to be below the
-     * {@code failOverAtPercent} of each service that uses the cluster. HEALTH reports no percentage below
-     * {@code maxBadPercent}, so a lower failover threshold could not take effect.
+     * {@code failOverAtPercent} of each service that uses the cluster. The HEALTH application reports no percentage
+     * below {@code maxBadPercent}, so a lower failover threshold could not take effect.
      */
     void checkShares(ClusterId cluster, List<EvenkeelConfig.Service> services, Section health, int maxBadPercent) {
         using(cluster, services).flatMap(policy -> Stream.ofNullable(policy.atFailedPercent()))

@@ -111,7 +111,7 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
             return running.get(Math.max(1, nanos), TimeUnit.NANOSECONDS);
         } catch (TimeoutException late) {
             String text = "no response within " + timeout.toSeconds() + " s";
-            // The other checks depend on Kafka, so a Kafka timeout is reported as the failure to fix.
+            // The other checks depend on Kafka, so a Kafka timeout is reported as the root cause.
             return List.of(group.equals(KAFKA)
                     ? Finding.failed("Kafka at " + config.kafka().bootstrapServers() + ": " + text,
                             "correct kafka.bootstrapServers, or start Kafka. On a busy host, add: --timeout 1m")

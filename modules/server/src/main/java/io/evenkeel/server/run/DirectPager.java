@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends pages directly from this process to all channels, bypassing ALERT and Kafka. It reports failures that could
- * prevent the normal delivery of alerts.
+ * Sends pages directly from this process to all channels, bypassing the ALERT application and Kafka. It reports
+ * failures that could prevent the normal delivery of alerts.
  */
 public final class DirectPager {
 

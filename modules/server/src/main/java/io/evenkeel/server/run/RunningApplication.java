@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A running instance of HEALTH, DECISION or ALERT. Its progress is measured by the committed offsets of its consumer
- * group.
+ * A running instance of the HEALTH, DECISION or ALERT application. Its progress is measured by the committed offsets of
+ * its consumer group.
  */
 final class RunningApplication implements WatchedPart, AutoCloseable {
 

@@ -12,7 +12,8 @@ import java.util.Map;
 
 /**
  * Watches that this process keeps publishing ticks, the records that advance the pipeline's clock. Ticks need their own
- * check: without them, HEALTH, DECISION and ALERT have no input, so none of them would count as stalled.
+ * check: without them, the HEALTH, DECISION and ALERT applications have no input, so none of them would count as
+ * stalled.
  */
 record RunningTicks(TickWriter writer, List<TopicSpec<?>> topics, TopicWatch watch) implements WatchedPart {
 

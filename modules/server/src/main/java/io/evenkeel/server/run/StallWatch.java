@@ -143,8 +143,8 @@ final class StallWatch implements AutoCloseable {
     }
 
     /**
-     * Sends a page directly to the channels, and then stops the process. It bypasses ALERT, because the next process
-     * may fail in the same way before ALERT can send anything.
+     * Sends a page directly to the channels, and then stops the process. It bypasses the ALERT application, because the
+     * next process may fail in the same way before ALERT can send anything.
      */
     void end(String part, String reason) {
         try {

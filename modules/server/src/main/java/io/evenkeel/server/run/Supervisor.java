@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Starts the ticks, HEALTH, DECISION and ALERT under a {@link StallWatch}. It watches for open transactions as soon as
- * it is created.
+ * Starts the ticks, the HEALTH, DECISION and ALERT applications under a {@link StallWatch}. It watches for open
+ * transactions as soon as it is created.
  */
 final class Supervisor implements AutoCloseable {
 
@@ -44,7 +44,8 @@ final class Supervisor implements AutoCloseable {
     }
 
     /**
-     * Pages if the previous process exited while HEALTH or DECISION was far behind. Call this before the first tick.
+     * Pages if the previous process exited while the HEALTH or DECISION application was far behind. Call this before
+     * the first tick.
      */
     void pageIfLeftBehind() {
         Watchdog.attempt(() -> {

@@ -34,8 +34,8 @@ final class Watchdog implements AutoCloseable {
     private static final Duration OFTEN = Duration.ofSeconds(5);
     private static final Duration MINUTE = Duration.ofMinutes(1);
     /**
-     * The delay before the first check for lost state. After a start, HEALTH needs this long to evaluate the
-     * republished records.
+     * The delay before the first check for lost state. After a start, the HEALTH application needs this long to
+     * evaluate the republished records.
      */
     private static final Duration FIRST_COMPARISON = Duration.ofSeconds(20);
     /**

@@ -128,7 +128,7 @@ final class DirectionCheck {
 
     /**
      * Returns whether the service's DNS name leads to this cluster. It reads Route 53 directly, because the state in
-     * DECISION may be minutes old, or from before a restart.
+     * the DECISION application may be minutes old, or from before a restart.
      */
     private boolean leadsTo(ServiceId id, ClusterId cluster) throws InterruptedException {
         var service = config.services().stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();

@@ -13,8 +13,8 @@ import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.processor.api.ProcessorSupplier;
 
 /**
- * The part of DECISION that merges its input topics into the single partition of {@code decision-inputs}, which gives
- * all inputs one total order.
+ * The part of the DECISION application that merges its input topics into the single partition of
+ * {@code decision-inputs}, which gives all inputs one total order.
  *
  * <pre>
  * node-, cluster- and vantage-transitions, health-progress, action-outcomes, standing-orders, one-time-orders,
@@ -32,7 +32,7 @@ public final class CopyTopology {
     private CopyTopology() {}
 
     /**
-     * Adds the source, processors and sink that copy DECISION's inputs to {@code decision-inputs}.
+     * Adds the source, processors and sink that copy the DECISION application's inputs to {@code decision-inputs}.
      *
      * @param admission drops the records that must not be copied, such as agent records without a valid signature
      */

@@ -1,4 +1,7 @@
-/** Copies all inputs of DECISION and ALERT into one partition, so that every process sees them in the same order. */
+/**
+ * Copies all inputs of the DECISION and ALERT applications into one partition, so that every process sees them in the
+ * same order.
+ */
 @NullMarked
 package io.evenkeel.topology.copy;
 

@@ -32,7 +32,7 @@ public final class DecisionInputs {
 
     /**
      * Converts a record to an input of the decision rules. Returns empty for a record type from a newer Evenkeel
-     * version, and for a tombstone that releases no override.
+     * version, and for a tombstone, unless the tombstone releases an override such as a hold.
      */
     public static Optional<DecisionInput> of(Record<String, Object> record) {
         return switch (record.value()) {

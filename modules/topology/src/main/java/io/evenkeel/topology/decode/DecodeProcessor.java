@@ -82,8 +82,8 @@ public final class DecodeProcessor extends ContextualProcessor<byte[], byte[], O
     public record Results(String reroute, TopologyMeters meters, Partitioning partitioning) {}
 
     /**
-     * Starts measuring HEALTH's lag for this task. It first ends any earlier measurement, because Kafka Streams also
-     * calls this when it revives a task.
+     * Starts measuring the HEALTH application's lag for this task. It first ends any earlier measurement, because Kafka
+     * Streams also calls this when it revives a task.
      */
     @Override
     public void init(ProcessorContext<Object, Object> context) {

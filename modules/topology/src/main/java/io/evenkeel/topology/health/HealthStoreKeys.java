@@ -3,7 +3,7 @@ package io.evenkeel.topology.health;
 import io.evenkeel.core.cluster.ClusterId;
 import java.util.Optional;
 
-/** The keys in HEALTH's store. The state of a cluster has the keys {@code CLUSTER/TABLE/ROW}. */
+/** The keys in the HEALTH application's store. The state of a cluster has the keys {@code CLUSTER/TABLE/ROW}. */
 public final class HealthStoreKeys {
 
     private HealthStoreKeys() {}

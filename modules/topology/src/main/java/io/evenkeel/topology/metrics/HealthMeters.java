@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
 
-/** The metrics of HEALTH. Thread-safe. */
+/** The metrics of the HEALTH application. Thread-safe. */
 public final class HealthMeters {
 
     private final LongAdder results = new LongAdder();
@@ -35,7 +35,7 @@ public final class HealthMeters {
                 .register(registry);
     }
 
-    /** Counts a probe result that HEALTH has processed. */
+    /** Counts a probe result that the HEALTH application has processed. */
     public void result() {
         results.increment();
     }
@@ -75,8 +75,8 @@ public final class HealthMeters {
     }
 
     /**
-     * Tracks the append time of the newest tick that HEALTH has processed in one partition. The lag metric is the wall
-     * clock minus this time.
+     * Tracks the append time of the newest tick that the HEALTH application has processed in one partition. The lag
+     * metric is the wall clock minus this time.
      */
     public final class InputClock implements AutoCloseable {
 

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes the backlog and the state of each copy of a queued index for DECISION every few seconds, and checks that
- * each index has a recent snapshot. Each copy has its own thread, so a hanging cluster does not delay the readings of
- * the working one.
+ * Publishes the backlog and the state of each copy of a queued index for the DECISION application every few seconds,
+ * and checks that each index has a recent snapshot. Each copy has its own thread, so a hanging cluster does not delay
+ * the readings of the working one.
  */
 public final class QueueWatch implements AutoCloseable {
 

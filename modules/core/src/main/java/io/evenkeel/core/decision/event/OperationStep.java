@@ -1,6 +1,9 @@
 package io.evenkeel.core.decision.event;
 
-/** The steps of all operations, in execution order. DECISION publishes a progress report when a step begins. */
+/**
+ * The steps of all operations, in execution order. The DECISION application publishes a progress report when a step
+ * begins.
+ */
 public enum OperationStep {
 
     /** The first step of a replacement. The steps up to {@link #JOINING} follow it. */

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The current state of a service, above all which cluster serves it. DECISION publishes it on the
+ * The current state of a service, above all which cluster serves it. The DECISION application publishes it on the
  * {@code service-states} topic.
  *
  * @param since the time of the last change of {@code active} or {@code phase}. For a service with a metric, only
@@ -24,8 +24,8 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
         Steering steering, List<Mark> marks, @Nullable RewindPermit rewind, @Nullable TrafficMove move,
         @Nullable Readiness readiness) {
     /**
-     * The age after which the published state of a service is no longer trusted. DECISION republishes each state every
-     * 10 s, so an older state means that DECISION or Kafka is down.
+     * The age after which the published state of a service is no longer trusted. The DECISION application republishes
+     * each state every 10 s, so an older state means that DECISION or Kafka is down.
      */
     public static final Duration MAX_AGE = Duration.ofSeconds(25);
 

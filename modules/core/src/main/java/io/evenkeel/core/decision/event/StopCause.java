@@ -1,7 +1,7 @@
 package io.evenkeel.core.decision.event;
 
 /**
- * Why DECISION has stopped actions automatically.
+ * Why the DECISION application has stopped actions automatically.
  *
  * @param scope the cluster; the zone for {@link Kind#ZONE}; {@code *} for {@link Kind#BRAKE}
  * @param finding what was observed, for operators

@@ -1,4 +1,7 @@
-/** The records that DECISION publishes: decisions with the results of their gates, and the states of services. */
+/**
+ * The records that the DECISION application publishes: decisions with the results of their gates, and the states of
+ * services.
+ */
 @NullMarked
 package io.evenkeel.core.decision.event;
 

@@ -86,7 +86,7 @@ final class EvidenceGates {
 
     /**
      * Checks that a majority of the vantage points sees the cluster's searches fail. QUORUM_LOST needs no check here,
-     * because HEALTH decides it from different votes: those of vantage points that see no master.
+     * because the HEALTH application decides it from different votes: those of vantage points that see no master.
      */
     static GateAnswer clusterVotes(GateContext.Failover context) {
         var cluster = context.cluster();
@@ -130,8 +130,8 @@ final class EvidenceGates {
     }
 
     /**
-     * Counts the votes of HEALTH's newest transition, without the vantage points that have since become SILENT or
-     * UNRELIABLE. HEALTH repeats the transition if other vantage points vote in their place.
+     * Counts the votes of the HEALTH application's newest transition, without the vantage points that have since become
+     * SILENT or UNRELIABLE. HEALTH repeats the transition if other vantage points vote in their place.
      */
     private static GateAnswer votes(List<Vote> votes, Map<String, VantageState> vantages) {
         var ballot = Ballot.of(votes);
@@ -145,8 +145,8 @@ final class EvidenceGates {
     }
 
     /**
-     * Defers while HEALTH is behind, because an unprocessed probe result may show a recovery. It also defers during a
-     * clock fault, because the lag is then unknown.
+     * Defers while the HEALTH application is behind, because an unprocessed probe result may show a recovery. It also
+     * defers during a clock fault, because the lag is then unknown.
      */
     static GateAnswer inputLag(GateContext context) {
         var fault = context.state().clock().fault();

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gates that check the facts about one node. If a fact is missing or too old, its gate blocks, or is skipped if facts
- * are optional. DECISION and the pre-flight check share these gates.
+ * are optional. The DECISION application and the pre-flight check share these gates.
  *
  * @param node the name of the node
  * @param autoScalingGroup null if the node is in no Auto Scaling group

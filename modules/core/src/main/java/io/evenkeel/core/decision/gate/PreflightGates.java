@@ -75,7 +75,7 @@ final class PreflightGates {
                 : unknown(GateName.STANDBY, view.summary(), use);
     }
 
-    /** Returns whether HEALTH would consider the cluster neither FAILED, OVERLOADED nor QUORUM_LOST. */
+    /** Returns whether the HEALTH application would consider the cluster neither FAILED, OVERLOADED nor QUORUM_LOST. */
     private static boolean isUsable(ClusterView view, boolean dataNodesDead) {
         var counts = ClusterCounts.of(view);
         return counts.failed(dataNodesDead) == 0 && counts.failing() == 0 && counts.masterless() == 0;

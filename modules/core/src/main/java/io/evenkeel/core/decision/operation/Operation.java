@@ -11,8 +11,8 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action with several steps: a replacement, a switch or a cleanup. Operations are immutable. DECISION stores them in
- * its state, so they survive the crash of a process.
+ * An action with several steps: a replacement, a switch or a cleanup. Operations are immutable. The DECISION
+ * application stores them in its state, so they survive the crash of a process.
  */
 public sealed interface Operation {
 

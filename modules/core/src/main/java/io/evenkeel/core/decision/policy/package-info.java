@@ -1,4 +1,4 @@
-/** The configuration of DECISION: services and their indices, delays, and safety limits. */
+/** The configuration of the DECISION application: services and their indices, delays, and safety limits. */
 @NullMarked
 package io.evenkeel.core.decision.policy;
 

@@ -22,7 +22,8 @@ public record Absences(List<Gaps.Gap> ended, @Nullable Instant since) {
     }
 
     /**
-     * Applies a transition. An outage begins at the first failed probe, because HEALTH needs some time to confirm it.
+     * Applies a transition. An outage begins at the first failed probe, because the HEALTH application needs some time
+     * to confirm it.
      */
     Absences after(ClusterTransition transition) {
         if (transition.to().acceptsNoWrites()) {

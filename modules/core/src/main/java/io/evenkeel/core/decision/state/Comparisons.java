@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores what the agents and {@code run} have read about the data of each service, and decides from it whether a
- * cluster has the data to take the traffic. DECISION and ALERT each keep their own instance, so both reach the same
- * verdict.
+ * cluster has the data to take the traffic. The DECISION and ALERT applications each keep their own instance, so both
+ * reach the same verdict.
  *
  * <p>
  * The comparisons of each vantage point are evaluated separately, and the median verdict wins. So one vantage point of

@@ -61,7 +61,7 @@ public final class DecisionState {
     /**
      * Creates an empty state.
      *
-     * @param partitions maps a cluster to the partition of HEALTH that evaluates it
+     * @param partitions maps a cluster to the partition of the HEALTH application that evaluates it
      */
     public DecisionState(ToIntFunction<ClusterId> partitions) {
         watermarks = new HealthWatermarks(tables, partitions);

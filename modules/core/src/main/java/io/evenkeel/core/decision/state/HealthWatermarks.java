@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /**
- * The broker time up to which each partition of HEALTH has processed its inputs.
+ * The broker time up to which each partition of the HEALTH application has processed its inputs.
  *
  * <p>
  * Watermarks are never stored. Each takeover would have to restore 12 updates per second, and the next update arrives
@@ -23,7 +23,7 @@ public final class HealthWatermarks {
     /**
      * Registers the table of watermarks.
      *
-     * @param partitions maps a cluster to the partition of HEALTH that evaluates it
+     * @param partitions maps a cluster to the partition of the HEALTH application that evaluates it
      */
     public HealthWatermarks(Tables tables, ToIntFunction<ClusterId> partitions) {
         this.evaluatedUpTo = tables.table("health-watermark", Instant.class);
@@ -40,8 +40,8 @@ public final class HealthWatermarks {
     }
 
     /**
-     * Returns up to when HEALTH has evaluated this cluster, or empty if no watermark has arrived since the process
-     * started.
+     * Returns up to when the HEALTH application has evaluated this cluster, or empty if no watermark has arrived since
+     * the process started.
      */
     public Optional<Instant> of(ClusterId cluster) {
         return Optional.ofNullable(evaluatedUpTo.get(key(partition(cluster))));

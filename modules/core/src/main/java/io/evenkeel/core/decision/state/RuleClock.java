@@ -78,7 +78,7 @@ public final class RuleClock {
     /**
      * Registers the tables of the clock.
      *
-     * @param partitions maps a cluster to the partition of HEALTH that evaluates it
+     * @param partitions maps a cluster to the partition of the HEALTH application that evaluates it
      */
     public RuleClock(Tables tables, ToIntFunction<ClusterId> partitions) {
         this.readings = tables.table("clock", Readings.class);
@@ -178,8 +178,8 @@ public final class RuleClock {
     }
 
     /**
-     * Returns the current clock fault, or empty while the clocks agree. A partition of HEALTH whose clock is behind
-     * looks like lag, and is handled as lag.
+     * Returns the current clock fault, or empty while the clocks agree. A partition of the HEALTH application whose
+     * clock is behind looks like lag, and is handled as lag.
      */
     public Optional<ClockFault> fault() {
         var own = reading(OWN);

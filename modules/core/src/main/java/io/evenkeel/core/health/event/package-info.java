@@ -1,4 +1,4 @@
-/** The records that HEALTH publishes: transitions and current states, with their votes and evidence. */
+/** The records that the HEALTH application publishes: transitions and current states, with their votes and evidence. */
 @NullMarked
 package io.evenkeel.core.health.event;
 

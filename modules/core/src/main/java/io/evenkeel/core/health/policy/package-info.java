@@ -1,4 +1,4 @@
-/** The thresholds and durations that HEALTH uses to evaluate nodes and clusters. */
+/** The thresholds and durations that the HEALTH application uses to evaluate nodes and clusters. */
 @NullMarked
 package io.evenkeel.core.health.policy;
 
