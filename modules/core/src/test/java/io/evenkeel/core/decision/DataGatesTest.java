@@ -187,6 +187,14 @@ class DataGatesTest {
         assertFailoverIsBlocked("orders has 5 of 9 documents");
     }
 
+    /** Agents that sign nothing count as one vantage point, so their first comparisons can overtake each other. */
+    @Test
+    void theFirstCompleteComparisonMayArriveAfterANewerPartialOne() {
+        compare(side(PRIMARY, 9), side(STANDBY, 9, "old", true));
+        compareAt(world.now.minusSeconds(1), side(PRIMARY, 9), side(STANDBY, 9));
+        assertFailoverIsBlocked("shards of standby cannot be read");
+    }
+
     @Test
     void aComparisonBeforeAnOutageOfTheTargetBlocks() {
         compare(side(PRIMARY, 9), side(STANDBY, 9)).later(1)

@@ -167,8 +167,14 @@ public final class Comparisons {
     private void add(String key, Side side, Reading reading) {
         var whole = bySide.get(key);
         var before = partial.get(key);
-        if ((whole != null && reading.at().isBefore(whole.at()))
-                || (before != null && reading.at().isBefore(before.last().at()))) {
+        if (whole != null && reading.at().isBefore(whole.at())) {
+            return;
+        }
+        if (before != null && reading.at().isBefore(before.last().at())) {
+            // The shards are still missing. But the rules expect a whole reading for each complete comparison.
+            if (whole == null && !side.partial()) {
+                bySide.put(key, reading);
+            }
             return;
         }
         if (side.partial()) {
