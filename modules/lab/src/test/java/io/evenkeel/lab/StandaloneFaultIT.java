@@ -119,9 +119,29 @@ final class StandaloneFaultIT {
         return site.awaitAlert(AlertName.CLUSTER_FAILED, alert -> alert.command().startsWith("evenkeel approve"));
     }
 
-    /** Worse than a power loss, because the broker fsyncs most of these logs too. */
+    /** Case 246. The process gets a third of its time, and is frozen for longer than the usual timeouts of Kafka. */
     @Test
     @Order(3)
+    void aStarvedProcessContinuesWithoutARestart() throws IOException, InterruptedException {
+        var process = site.process();
+        for (int second = 1; second <= 45; second++) {
+            process.pause();
+            Thread.sleep(second % 15 == 0 ? 7_000 : 700);
+            process.resume();
+            Thread.sleep(300);
+        }
+
+        Indices.call(site.primary.url(), "PUT", "/shop/_doc/after-starvation", "{}");
+        site.awaitProtected("primary");
+        patiently().until(() -> ids(site.standby).contains("after-starvation"));
+        assertThat(process.log()).content()
+                .doesNotContain("OutOfOrderSequenceException", "stream thread failed", "part is stalled");
+        assertThat(site.aws.journal().calls("UpdateHealthCheck")).isEmpty();
+    }
+
+    /** Worse than a power loss, because the broker fsyncs most of these logs too. */
+    @Test
+    @Order(4)
     void itContinuesWithItsOrdersAfterAllOtherLogsHaveLostTheirTails() throws IOException {
         site.succeed("hold standby --reason survives");
         var before = site.status().orders().stream().map(OverrideRow::id).toList();
@@ -159,7 +179,7 @@ final class StandaloneFaultIT {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void aDamagedDirectoryOrAFullDiskStopsItWithAPage() throws IOException {
         site.kill();
         var schemas = site.directory.resolve("schemas.json");
@@ -196,7 +216,7 @@ final class StandaloneFaultIT {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void thereAndBackWithTenKillsLosesNoAcknowledgedWrite() throws InterruptedException {
         var orders = site.status().orders();
         var ledger = ConcurrentHashMap.<String>newKeySet();
@@ -258,7 +278,7 @@ final class StandaloneFaultIT {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void anEmptyDirectoryResumesOnlyIfRoute53AgreesWithTheClusters() throws IOException {
         long copied = countWrites(site.standby);
         site.loseDirectory();
@@ -302,7 +322,7 @@ final class StandaloneFaultIT {
     }
 
     @Test
-    @Order(7)
+    @Order(8)
     void anEmptiedLogOfOrdersCountsAsAnEmptyDirectory() throws IOException {
         site.kill();
         for (var log : listLogs(name -> name.contains("standing-orders") || name.contains("decision-state"))) {

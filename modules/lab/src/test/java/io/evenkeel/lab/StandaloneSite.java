@@ -139,6 +139,11 @@ final class StandaloneSite implements AutoCloseable {
                 processes.directory(), processes.log(name)));
     }
 
+    /** The process of the last {@link #start}. */
+    ChildProcess process() {
+        return process;
+    }
+
     void kill() {
         process.kill9();
     }

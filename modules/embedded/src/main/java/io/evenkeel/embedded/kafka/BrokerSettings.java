@@ -71,9 +71,9 @@ public record BrokerSettings(int id, int port, List<Integer> controllerPorts, Li
                 // Consumers are blocked until the broker aborts the open transaction of a killed process. By default,
                 // it checks only every 10 s.
                 Map.entry("transaction.abort.timed.out.transaction.cleanup.interval.ms", "500"),
-                // A restarted broker waits until the session of its killed predecessor has timed out. With the default
-                // of 9 s, we measured a wait of 13 s.
-                Map.entry("broker.session.timeout.ms", "3000"), Map.entry("broker.heartbeat.interval.ms", "500"),
+                // A new transaction waits for the end of the producer's previous one. A starved broker needs longer
+                // than the default of 100 ms, and would reject the write (decision 0120).
+                Map.entry("add.partitions.to.txn.retry.backoff.max.ms", "3000"),
                 // With the default of 5 MiB, a restarted broker can return old offsets (decision 0083).
                 Map.entry("offsets.load.buffer.size", "65536"),
                 // The default of 128 MiB is too much for a small heap.

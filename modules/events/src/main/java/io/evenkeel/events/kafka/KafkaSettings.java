@@ -24,6 +24,24 @@ public record KafkaSettings(Map<String, String> common) {
      * the lowest value that brokers accept by default.
      */
     public static final String SESSION_TIMEOUT_MS = "6000";
+    /**
+     * The limit of requests in flight for a transactional producer. A slow broker rejects the first batch of a
+     * transaction while it still completes the previous transaction. It then rejects each batch behind that one with an
+     * {@code OutOfOrderSequenceException}, and the producer backs off for each of them (decision 0120).
+     */
+    public static final String TRANSACTIONAL_MAX_IN_FLIGHT = "1";
+    /**
+     * Long timeouts for the clients of a single broker on their own host. The usual timeouts are short, so that another
+     * broker or process takes over quickly. Here there is none, and a timeout only means that the host is starved. Each
+     * reconnect, rebalance or aborted transaction would then take more of the CPU that is missing (decision 0120).
+     */
+    public static final Map<String, String> SAME_HOST_TIMEOUTS =
+            Map.of("socket.connection.setup.timeout.ms", "10000", "socket.connection.setup.timeout.max.ms", "30000",
+                    "consumer.request.timeout.ms", "30000", "consumer.session.timeout.ms", "30000",
+                    "consumer.heartbeat.interval.ms", "1000", "producer.transaction.timeout.ms", "60000",
+                    // No longer than the time in which an agent must deliver a probe result.
+                    "producer.request.timeout.ms", "10000");
+
     private static final String HEARTBEAT_INTERVAL_MS = "1000";
 
     /**
@@ -100,6 +118,7 @@ public record KafkaSettings(Map<String, String> common) {
         var properties = producer(clientId);
         properties.put("transactional.id", transactionalId);
         properties.putIfAbsent("transaction.timeout.ms", "10000");
+        properties.putIfAbsent("max.in.flight.requests.per.connection", TRANSACTIONAL_MAX_IN_FLIGHT);
         return properties;
     }
 

@@ -1,5 +1,6 @@
 package io.evenkeel.server.config;
 
+import io.evenkeel.events.kafka.KafkaSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -8,6 +9,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -53,9 +55,11 @@ public record LocalAccess(String broker, URI registry, String password) {
     }
 
     Map<String, String> kafkaProperties() {
-        return Map.of("security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN", "sasl.jaas.config",
+        var properties = new HashMap<>(KafkaSettings.SAME_HOST_TIMEOUTS);
+        properties.putAll(Map.of("security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN", "sasl.jaas.config",
                 "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"%s\" password=\"%s\";"
-                        .formatted(USER, password));
+                        .formatted(USER, password)));
+        return properties;
     }
 
     Map<String, String> registrySettings() {

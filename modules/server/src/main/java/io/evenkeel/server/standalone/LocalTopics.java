@@ -4,16 +4,21 @@ import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicBootstrap;
 import io.evenkeel.topology.run.Changelogs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
+import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
+import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,10 +35,10 @@ record LocalTopics(Admin admin, Topics topics) {
     private static final Logger LOG = LoggerFactory.getLogger(LocalTopics.class);
     private static final Duration POLL = Duration.ofMillis(250);
     /**
-     * How long to wait at startup for the broker to end the transactions of the previous process. Evenkeel's
-     * transactions time out after 10 s.
+     * How long to wait at startup for the broker to end the transactions of the previous process. They time out after
+     * 60 s, unless {@link #dismissPreviousProcess} has ended them.
      */
-    private static final Duration TRANSACTIONS_END_WITHIN = Duration.ofSeconds(30);
+    private static final Duration TRANSACTIONS_END_WITHIN = Duration.ofSeconds(90);
 
     /** Creates the missing topics. */
     void create() throws InterruptedException {
@@ -54,6 +59,30 @@ record LocalTopics(Admin admin, Topics topics) {
             return topic.with("flush.messages", Long.toString(Long.MAX_VALUE));
         }
         return topic;
+    }
+
+    /**
+     * Removes the consumers of a killed process from their groups, and aborts its open transactions. The broker would
+     * do both by itself, but only after the long {@link KafkaSettings#SAME_HOST_TIMEOUTS}.
+     */
+    void dismissPreviousProcess() throws InterruptedException {
+        try {
+            var ongoing = new ListTransactionsOptions().filterStates(List.of(TransactionState.ONGOING));
+            var transactions = KafkaFailures.await(admin.listTransactions(ongoing).all());
+            KafkaFailures
+                    .await(admin.fenceProducers(transactions.stream().map(TransactionListing::transactionalId).toList())
+                            .all());
+            for (var group : KafkaFailures.await(admin.listGroups().all())) {
+                if (!group.groupState().equals(Optional.of(GroupState.EMPTY))) {
+                    var allMembers = new RemoveMembersFromConsumerGroupOptions();
+                    KafkaFailures.await(admin.removeMembersFromConsumerGroup(group.groupId(), allMembers).all());
+                }
+            }
+        } catch (RuntimeException failed) {
+            LOG.atWarn()
+                    .addKeyValue("error", failed.toString())
+                    .log("failed to dismiss the clients of the previous process, so the start may take a minute longer");
+        }
     }
 
     /**

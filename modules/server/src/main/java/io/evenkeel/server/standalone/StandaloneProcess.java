@@ -145,6 +145,7 @@ public final class StandaloneProcess {
                 var topics = new LocalTopics(admin, new Topics());
                 directory.requireComplete();
                 topics.create();
+                topics.dismissPreviousProcess();
                 topics.abortHangingTransactions();
             }
             return servers;

@@ -39,6 +39,13 @@ public final class KafkaBroker {
     /** 0.3 to 0.7 s (measured). */
     private static final Duration GRACE = Duration.ofSeconds(15);
 
+    /**
+     * A restarted broker waits until the session of its killed predecessor has timed out. With the default of 9 s, we
+     * measured a wait of 13 s. But with a short session, a starved broker fences itself.
+     */
+    private static final Map<String, String> QUICK_RESTART =
+            Map.of("broker.session.timeout.ms", "3000", "broker.heartbeat.interval.ms", "500");
+
     private final Path directory;
     private final LabProcesses processes;
     private final int port;
@@ -90,7 +97,7 @@ public final class KafkaBroker {
     }
 
     private static Function<BrokerSettings, Map<String, String>> small(Map<String, String> extraSettings) {
-        return base -> merged(base.asMap(), extraSettings);
+        return base -> merged(merged(base.asMap(), QUICK_RESTART), extraSettings);
     }
 
     private static Map<String, String> merged(Map<String, String> base, Map<String, String> more) {
@@ -161,7 +168,8 @@ public final class KafkaBroker {
         }
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var command = new ArrayList<>(List.of(java, "-Xms64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-                "-XX:+ExitOnOutOfMemoryError", "-Djava.io.tmpdir=" + directory, "--enable-native-access=ALL-UNNAMED",
+                "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-XX:+ExitOnOutOfMemoryError",
+                "-Djava.io.tmpdir=" + directory, "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Dlogback.configurationFile=io/evenkeel/testkit/kafka/logback-broker.xml"));
         command.addAll(jvm);

@@ -45,7 +45,8 @@ public record StreamsSettings(String applicationId, String stateFolder, int repl
     public Properties properties() {
         var settings = new HashMap<String, Object>(KafkaSettings.timeouts());
         settings.putAll(defaults());
-
+        settings.put(StreamsConfig.producerPrefix(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION),
+                KafkaSettings.TRANSACTIONAL_MAX_IN_FLIGHT);
         settings.putAll(KafkaSettings.present(common));
         settings.putAll(fixed());
         settings.putAll(DeadLetterHandler.settings(deadLetters, meters));

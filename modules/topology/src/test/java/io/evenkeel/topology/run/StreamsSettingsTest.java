@@ -18,6 +18,13 @@ class StreamsSettingsTest {
                 .containsEntry("producer.transaction.timeout.ms", "10000");
     }
 
+    /** SlowBrokerFaultIT in the module events shows what happens otherwise. */
+    @Test
+    void theProducerHasOneRequestInFlight() {
+        assertThat(settings(Map.of()).properties()).containsEntry("producer.max.in.flight.requests.per.connection",
+                "1");
+    }
+
     @Test
     void settingsThatCorrectnessDependsOnCanNotBeOverridden() {
         assertThat(settings(Map.of("processing.guarantee", "at_least_once", "application.id", "other")).properties())
