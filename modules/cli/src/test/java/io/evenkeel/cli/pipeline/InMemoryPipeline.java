@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.actions.ActionHandlers;
 import io.evenkeel.actions.ClusterTasks;
+import io.evenkeel.actions.DnsStrategy;
 import io.evenkeel.actions.HoldFile;
 import io.evenkeel.actions.InlineActions;
 import io.evenkeel.actions.InstanceHealth;
 import io.evenkeel.actions.PreflightCheck;
+import io.evenkeel.actions.TrafficSwitch;
+import io.evenkeel.actions.aws.AwsAdapters;
 import io.evenkeel.actions.testing.InMemoryInstanceHealth;
 import io.evenkeel.actions.testing.InMemoryPreflight;
 import io.evenkeel.actions.testing.InMemoryTrafficSwitch;
@@ -58,6 +61,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code evenkeel run} does, without a broker, AWS or threads, and the real commands on top of it. Time stands
@@ -92,6 +96,11 @@ final class InMemoryPipeline implements AutoCloseable {
 
     /** @param yaml the keys {@code clusters}, {@code services} and {@code decision} */
     InMemoryPipeline(Path directory, String yaml) throws IOException {
+        this(directory, yaml, null);
+    }
+
+    /** @param aws carries out the actions; null to only record them, for {@link #replaced} and {@link #switched} */
+    InMemoryPipeline(Path directory, String yaml, @Nullable AwsAdapters aws) throws IOException {
         file = Files.writeString(directory.resolve("evenkeel.yaml"), """
                 kafka: {bootstrapServers: "unused:1"}
                 schemaRegistry: {url: "http://127.0.0.1:1"}
@@ -106,10 +115,22 @@ final class InMemoryPipeline implements AutoCloseable {
         config.services().forEach(service -> traffic.put(service.id(), new InMemoryTrafficSwitch(service.primary())));
         var check = new PreflightCheck(preflight,
                 revision -> policies.revision(revision).map(policy -> policy.decision().safety().facts()));
-        actions = new InlineActions(new ActionHandlers(_ -> instances, Map.copyOf(traffic), check, ClusterTasks.NONE),
-                config.actions().times(), directory, signals);
+        var handlers = aws == null
+                ? new ActionHandlers(_ -> instances, Map.copyOf(traffic), check, ClusterTasks.NONE)
+                : new ActionHandlers(_ -> aws.instanceHealth(), route53(config, aws), check, ClusterTasks.NONE);
+        actions = new InlineActions(handlers, config.actions().times(), directory, signals);
         signals.overridesComplete(0);
         fleet = openSession(config).fleet();
+    }
+
+    private static Map<ServiceId, TrafficSwitch> route53(EvenkeelConfig config, AwsAdapters aws) {
+        var switches = new HashMap<ServiceId, TrafficSwitch>();
+        for (var service : config.services()) {
+            String id = ((EvenkeelConfig.Dns.HealthCheck) service.dns()).healthCheckId();
+            switches.put(service.id(), aws
+                    .trafficSwitch(new DnsStrategy.HealthCheck(id, service.primary(), service.standby(), null, null)));
+        }
+        return switches;
     }
 
     private AdminSession openSession(EvenkeelConfig config) {

@@ -40,7 +40,7 @@ public final class SdkClients {
                 .build();
     }
 
-    SnsClient sns() {
+    public SnsClient sns() {
         return noRetries(SnsClient.builder().httpClientBuilder(UrlConnectionHttpClient.builder())).build();
     }
 
