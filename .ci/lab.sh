@@ -21,8 +21,8 @@ finish() {
 }
 trap finish EXIT
 
-# A drill aborts if a healthy node misses three probes. The machines of CI are shared, and six nodes would starve two cores.
-EVENKEEL_LAB_SLOW=true ./evenkeel lab --background --size small --dns-strategy cloudwatch-alarm
+# Six nodes would starve two cores.
+./evenkeel lab --background --size small --dns-strategy cloudwatch-alarm
 eval "$(./evenkeel lab env)"
 export AWS_ACCESS_KEY_ID=lab AWS_SECRET_ACCESS_KEY=lab AWS_REGION=us-east-1 AWS_DEFAULT_REGION=us-east-1 AWS_PAGER=
 aws() { command aws --endpoint-url "$EVENKEEL_AWS_ENDPOINT_URL" --output text "$@"; }

@@ -1,5 +1,6 @@
 package io.evenkeel.lab;
 
+import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.events.acl.Role;
 import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.testkit.process.ChildProcess;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Starts and tracks Evenkeel's own processes in the lab: one {@code run}, an agent per zone, a writer, and individual
  * commands. Not thread-safe.
  */
-public final class EvenkeelProcesses {
+public final class EvenkeelProcesses implements EvenkeelParts {
 
     /** Environment variable with the user name on a secured Kafka. */
     static final String USER = "EVENKEEL_KAFKA_USER";
@@ -66,26 +67,13 @@ public final class EvenkeelProcesses {
         return role.name().toLowerCase(Locale.ROOT);
     }
 
-    void startPipeline() {
+    @Override
+    public void startPipeline() {
         pipeline = start("pipeline", Role.RUN, List.of("-Xmx256m"), List.of("run"));
     }
 
-    /**
-     * Arms Evenkeel. On empty topics it starts in dry run, regardless of its configuration file. The command is
-     * retried, because it fails until {@code run} has started.
-     */
-    void arm() {
-        // Each attempt takes as long as the start of a JVM.
-        for (long end = System.nanoTime() + COMMAND_WITHIN.toNanos(); System.nanoTime() - end < 0;) {
-            requireAlive(pipeline());
-            if (run(List.of("arm", "*", "--by", "lab", "--reason", "the lab has started")).exitCode() == 0) {
-                return;
-            }
-        }
-        throw new LabException("the pipeline could not be armed; see " + pipeline().log());
-    }
-
-    void startWriter() {
+    @Override
+    public void startWriter() {
         writer = start("writer", Role.WRITER, List.of("-Xmx128m"), List.of("writer"));
     }
 
@@ -103,9 +91,9 @@ public final class EvenkeelProcesses {
         return Optional.ofNullable(writer).orElseThrow(() -> new IllegalStateException("no writer was started"));
     }
 
-    /** @param localNode the node whose health the agent serves */
-    void startAgent(String vantage, URI localNode) {
-        start(vantage, "127.0.0.1:" + FreePorts.find(), localNode);
+    @Override
+    public void startAgent(Vantage vantage, URI localNode) {
+        start(vantage.name(), "127.0.0.1:" + FreePorts.find(), localNode);
     }
 
     private void start(String vantage, String listen, URI localNode) {
@@ -154,13 +142,13 @@ public final class EvenkeelProcesses {
         if (writer != null && !writer.isAlive()) {
             startWriter();
         }
-        if (!pipeline().isAlive()) {
+        if (pipeline != null && !pipeline.isAlive()) {
             startPipeline();
         }
     }
 
-    /** @throws LabException if a process has exited; the message names its log */
-    void requireAlive() {
+    @Override
+    public void requireAlive() {
         agents.values().forEach(agent -> requireAlive(agent.process()));
         besideKafka().forEach(EvenkeelProcesses::requireAlive);
     }

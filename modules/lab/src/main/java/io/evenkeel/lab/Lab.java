@@ -1,9 +1,16 @@
 package io.evenkeel.lab;
 
+import io.evenkeel.admin.AdminSession;
+import io.evenkeel.admin.Attribution;
+import io.evenkeel.admin.CommandRejectedException;
+import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.core.action.Author;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.embedded.registry.SchemaRegistry;
 import io.evenkeel.events.serde.EventSerdes;
+import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.process.AdminSessions;
 import io.evenkeel.testkit.aws.AutoScalingGroupSpec;
 import io.evenkeel.testkit.aws.AutoScalingInstance;
 import io.evenkeel.testkit.aws.AwsEndpoint;
@@ -37,10 +44,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.apache.kafka.common.KafkaException;
 
 /**
  * A complete Evenkeel installation on one host: Kafka, a schema registry, a primary and a standby cluster, a simulated
- * AWS with a name server, and Evenkeel's own processes. Scenarios use it to inject faults and to observe the results.
+ * AWS with a name server, and Evenkeel's own parts. Scenarios use it to inject faults and to observe the results.
  *
  * <p>
  * {@link #start} returns when Evenkeel reports both clusters as HEALTHY and searches can fall back. {@link #close}
@@ -69,6 +77,9 @@ public final class Lab implements AutoCloseable {
     private final AwsProvision.Made made;
     private final Path config;
     private final EvenkeelProcesses own;
+    private final EvenkeelParts parts;
+    private final LabPace pace;
+    private final PipelineStatus status;
     private final LabView view;
     private final LoadBalancer balancer;
     private final LabRegions regions;
@@ -79,18 +90,22 @@ public final class Lab implements AutoCloseable {
     private Lab(LabOptions options) {
         this.options = options;
         directory = options.directory();
+        pace = LabPace.choose(HostLoad.measureFreeCores(), options.underLoad() || options.engine().isSecured());
+        if (!options.realTimes()) {
+            pace.explain().ifPresent(options.progress());
+        }
         processes = LabProcesses.over(directory);
         started.push(processes::kill9);
         boolean complete = false;
+        Supplier<String> diagnosis = () -> "\n  " + pace.describeLoad();
         try {
             options.progress().accept("starting Kafka, a simulated AWS, and two clusters of " + options.engine());
             var distribution = ElasticsearchDistribution.unpack(directory, options.engine(), LabPlan.certifiedHosts());
             var access = new ClusterAccess(distribution, directory);
             ports = PrimaryCluster.Ports.free(options.layout());
             var network = started(new PrimaryNetwork(ports));
-            primary = new PrimaryCluster(distribution, processes, ports, options.size());
-            standby = new ElasticsearchNode(ElasticsearchNodeSpec.alone("standby-1", STANDBY_NAME,
-                    LabPlan.standbyHost(), ports.http(), ports.transport(), "us-west-2a"), distribution, processes);
+            primary = new PrimaryCluster(distribution, processes, ports, options.size(), pace);
+            standby = new ElasticsearchNode(standbySpec(), distribution, processes);
             primary.masters().forEach(ElasticsearchNode::start);
             standby.start();
             registry = started(new SchemaRegistry(directory.resolve("schema-registry.json")));
@@ -102,18 +117,19 @@ public final class Lab implements AutoCloseable {
             var instances = aws.defineGroup(new AutoScalingGroupSpec(LabPlan.DATA_GROUP, dataNodes, 4, dataNodes,
                     LabPlan.ZONES.subList(0, 2), Duration.ZERO, Map.of("evenkeel-cluster", LabPlan.PRIMARY.value())));
             // All nodes start in the background, while this thread starts the rest.
-            kafka = started(new LabKafka(processes, options.secured()));
-            options.progress().accept("Kafka is up");
+            kafka = started(new LabKafka(processes, options.secured(), pace));
             provision = new AwsProvision(aws.uri(), options.layout().home(), ports.health(), options.realTimes());
             made = provision.make(options.strategy(), receiver.snsEndpoint());
             balancer =
                     started(new LoadBalancer(LabPlan.balancerHost(), ports.http(), this::livingUrls, network::drops));
             config = writeConfig(access);
             own = new EvenkeelProcesses(options.evenkeel(), processes, config, aws.uri(), options.layout().home());
+            var settings = ConfigFile.read(config);
+            parts = options.sharesJvm() ? started(new EvenkeelThreads(settings, config)) : own;
             regions = new LabRegions(options.layout(), primary, network, own, aws.faults());
             boolean startsLate = access.isSecured() || usesAlarm();
             if (!startsLate) {
-                own.startPipeline();
+                parts.startPipeline();
             }
             awaitGreen(instances);
             if (access.isSecured()) {
@@ -124,7 +140,7 @@ public final class Lab implements AutoCloseable {
                 serveHealth(network);
             }
             if (startsLate) {
-                own.startPipeline();
+                parts.startPipeline();
             }
             if (options.realTimes()) {
                 addPlainName();
@@ -133,15 +149,19 @@ public final class Lab implements AutoCloseable {
             serdes = started(new EventSerdes(Map.of("schema.registry.url", registry.url().toString())));
             events = started(kafka.followEvents(serdes, this::log));
             view = new LabView(events);
-            options.progress().accept("starting Evenkeel's agents in three zones");
+            var session = started(AdminSessions.open(settings));
+            status = new PipelineStatus(session.fleet(), events, pace);
+            diagnosis = status::diagnose;
             startAgents();
-            own.startWriter();
+            parts.startWriter();
             Indices.takeSnapshot(primaryUrl());
-            own.arm();
-            options.progress().accept("Evenkeel is armed; waiting until it reports both clusters as healthy");
+            await("the pipeline could not be armed", HEALTHY_WITHIN, () -> arm(session));
+            options.progress().accept("Evenkeel is armed; waiting for its agents in three zones, and for replication");
             awaitAllHealthy();
             awaitReadableStandby();
             complete = true;
+        } catch (LabException failed) {
+            throw new LabException(failed.getMessage() + diagnosis.get(), failed);
         } catch (IOException failed) {
             throw new LabException("can't write below " + directory + ": " + failed.getMessage(), failed);
         } finally {
@@ -155,7 +175,7 @@ public final class Lab implements AutoCloseable {
     /**
      * Starts everything; takes about a minute.
      *
-     * @throws LabException with one line that names the remedy
+     * @throws LabException with a first line that names the remedy
      */
     public static Lab start(LabOptions options) {
         return new Lab(options);
@@ -164,6 +184,26 @@ public final class Lab implements AutoCloseable {
     private <T extends AutoCloseable> T started(T part) {
         started.push(part);
         return part;
+    }
+
+    private ElasticsearchNodeSpec standbySpec() {
+        var spec = ElasticsearchNodeSpec.alone("standby-1", STANDBY_NAME, LabPlan.standbyHost(), ports.http(),
+                ports.transport(), "us-west-2a");
+        return pace.isSlowHost() ? spec.patient() : spec;
+    }
+
+    /**
+     * Does what {@code evenkeel arm '*'} does. On empty topics Evenkeel starts in dry run, whatever its file says.
+     *
+     * @return why that is not possible yet
+     */
+    private static List<String> arm(AdminSession session) throws InterruptedException {
+        try {
+            var _ = session.orders().confirmOrders(new Attribution(Author.typed("lab"), "the lab has started"));
+            return List.of();
+        } catch (CommandRejectedException | ReadFailedException | KafkaException notYet) {
+            return List.of(String.valueOf(notYet.getMessage()));
+        }
     }
 
     private AwsEndpointSettings awsSettings() {
@@ -204,36 +244,41 @@ public final class Lab implements AutoCloseable {
         for (var vantage : options.layout().vantages()) {
             var local =
                     primary.masters().stream().filter(node -> node.spec().zone().equals(vantage.zone())).findFirst();
-            own.startAgent(vantage.name(), local.orElse(standby).url());
+            parts.startAgent(vantage, local.orElse(standby).url());
         }
     }
 
     private Path writeConfig(ClusterAccess access) throws IOException {
         return new LabConfig(kafka.clientSettings(), kafka.replicas(), registry.url(), ports.http(), options.strategy(),
                 options.layout(), options.size(), made, dns.address().getHostString() + ":" + dns.address().getPort(),
-                receiver, directory, access, dashboard, aws.uri(), options.realTimes(), options.external()).write();
+                receiver, directory, access, dashboard, aws.uri(), options.realTimes(), options.external(), pace)
+                .write();
     }
 
     private void awaitGreen(CompletableFuture<Void> instances) {
         try {
-            instances.get(GREEN_WITHIN.toSeconds(), TimeUnit.SECONDS);
+            instances.get(greenWithin().toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException failed) {
             throw new LabException(
-                    "the data nodes did not start within " + GREEN_WITHIN.toSeconds() + " s; see " + logs(), failed);
+                    "the data nodes did not start within " + greenWithin().toSeconds() + " s; see " + logs(), failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new LabException("interrupted", interrupted);
         }
-        ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {});
-        ElasticsearchHealth.awaitGreen(List.of(standby), GREEN_WITHIN, _ -> {});
+        ElasticsearchHealth.awaitGreen(primary.all(), greenWithin(), _ -> {});
+        ElasticsearchHealth.awaitGreen(List.of(standby), greenWithin(), _ -> {});
         options.progress()
-                .accept("both clusters are green: a primary with " + primary.all().size()
-                        + " nodes, and a standby with 1");
-        Map.of(primaryUrl(), options.size().dataNodes() - 1, standby.url(), 0)
+                .accept("both clusters are green. Nodes: " + primary.all().size()
+                        + " in the primary, 1 in the standby");
+        Map.of(primaryUrl(), Math.max(0, options.size().dataNodes() - 1), standby.url(), 0)
                 .entrySet()
                 .parallelStream()
                 .forEach(cluster -> Indices.fill(cluster.getKey(), cluster.getValue()));
         Indices.call(primaryUrl(), "PUT", "/" + LabPlan.REPLICATED_INDEX, "{\"settings\": {\"number_of_shards\": 2}}");
+    }
+
+    private Duration greenWithin() {
+        return pace.scale(GREEN_WITHIN);
     }
 
     private void log(LabEvents.Seen seen) {
@@ -251,6 +296,29 @@ public final class Lab implements AutoCloseable {
                 () -> view.comparisonTroubles(healthyAt));
     }
 
+    /**
+     * Waits until a fault would get an incident of its own, at once: the pipeline has caught up, and no earlier
+     * incident is open.
+     *
+     * @param allowsAlerts whether alerts may fire, because the scenario has prepared the lab in a way that causes them
+     */
+    public void awaitReadyForFault(boolean allowsAlerts) {
+        await("the lab did not become ready for a fault", HEALTHY_WITHIN, () -> {
+            // The lag comes first. Only the view of a pipeline that has caught up shows the present.
+            var troubles = status.troubles();
+            return troubles.isEmpty() && !allowsAlerts ? view.troubles(primary.all(), standby) : troubles;
+        });
+    }
+
+    /** Returns indented lines to append to a failure: the current verdicts, the pipeline's lag and the load. */
+    public String diagnose() {
+        return status.diagnose();
+    }
+
+    public LabPace pace() {
+        return pace;
+    }
+
     /** Waits until Evenkeel has set the fallback alias, which lets searches fall back to the standby. */
     public void awaitReadableStandby() {
         await("Evenkeel did not set the fallback alias on the standby", HEALTHY_WITHIN,
@@ -258,12 +326,18 @@ public final class Lab implements AutoCloseable {
                         .contains("evenkeel-readable-") ? List.of() : List.of("'evenkeel status' has the reason"));
     }
 
-    /** @param lacking lists what is still missing; the wait ends when it is empty */
-    private void await(String failure, Duration limit, Supplier<List<String>> lacking) {
+    /** Lists what is still missing. A wait ends when the list is empty. */
+    @FunctionalInterface
+    private interface Lacking {
+        List<String> get() throws InterruptedException;
+    }
+
+    private void await(String failure, Duration usualLimit, Lacking lacking) {
+        var limit = pace.scale(usualLimit);
         long deadline = System.nanoTime() + limit.toNanos();
         try {
             for (var still = lacking.get(); !still.isEmpty(); still = lacking.get()) {
-                own.requireAlive();
+                parts.requireAlive();
                 if (System.nanoTime() > deadline) {
                     throw new LabException(failure + " within " + limit.toSeconds() + " s: " + String.join(", ", still)
                             + "; see " + logs());
@@ -302,7 +376,7 @@ public final class Lab implements AutoCloseable {
         restartPrimary();
         if (!standby.isAlive()) {
             standby.start();
-            ElasticsearchHealth.awaitGreen(List.of(standby), GREEN_WITHIN, _ -> {});
+            ElasticsearchHealth.awaitGreen(List.of(standby), greenWithin(), _ -> {});
         }
         if (isOnStandby()) {
             awaitCommand("switch", LabPlan.SERVICE.value(), "--to=" + LabPlan.PRIMARY, "--reason=lab");
@@ -317,7 +391,7 @@ public final class Lab implements AutoCloseable {
         dead.forEach(ElasticsearchNode::start);
         own.startMissing();
         balancer.restartIfClosed();
-        ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {});
+        ElasticsearchHealth.awaitGreen(primary.all(), greenWithin(), _ -> {});
         // Wait for the primary first: if the standby is healthy and the primary is not, traffic fails over.
         await("the pipeline did not see the primary healthy", HEALTHY_WITHIN,
                 () -> view.clusterTroubles(LabPlan.PRIMARY));
@@ -386,7 +460,7 @@ public final class Lab implements AutoCloseable {
             await("the data nodes did not start", GREEN_WITHIN,
                     () -> inService() < number ? List.of(inService() + " of " + number + " in service") : List.of());
         }
-        ElasticsearchHealth.awaitGreen(primary.all(), GREEN_WITHIN, _ -> {});
+        ElasticsearchHealth.awaitGreen(primary.all(), greenWithin(), _ -> {});
         awaitAllHealthy();
     }
 

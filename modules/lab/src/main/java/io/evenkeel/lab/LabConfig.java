@@ -1,11 +1,10 @@
 package io.evenkeel.lab;
 
-import io.evenkeel.server.access.ClusterRole;
-import java.util.UUID;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.time.Durations;
+import io.evenkeel.server.access.ClusterRole;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.kafka.SecuredListener;
 import io.evenkeel.testkit.receiver.LabPager;
@@ -15,16 +14,19 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The configuration file that the lab writes for Evenkeel's processes. */
 record LabConfig(Map<String, String> kafka, int replicas, URI registry, int httpPort, LabDnsStrategy strategy,
         LabLayout layout, LabSize size, AwsProvision.Made aws, String resolver, LabReceiver receiver, Path directory,
-        ClusterAccess access, LabDashboard dashboard, URI awsEndpoint, boolean realTimes, boolean external) {
+        ClusterAccess access, LabDashboard dashboard, URI awsEndpoint, boolean realTimes, boolean external,
+        LabPace pace) {
 
     Path write() throws IOException {
         secret(directory.resolve("pager.key"), LabPager.ROUTING_KEY);
@@ -61,7 +63,7 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                     seeds: [%s]
                     nodes:
                 %s
-                    autoScalingGroups: [%s]
+                    autoScalingGroups: %s
                     canaryIndex: %s%s
                   - id: standby%s
                     clusterName: %s
@@ -113,19 +115,18 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                 %s
                 discoveryInterval: 2s
                 agent:
+                  metrics: {port: 0}
                   references: ["%s", "tcp://%s"]
                 metrics: {port: 0}
                 """.formatted(bootstrapServers(), region("\n  region: %s", layout.home()), replicas,
                 directory.resolve("state"), SecuredListener.properties(kafka), registry, vantages(),
                 awsRegion(LabPlan.REGION) + access.clusterSettings(LabPlan.PRIMARY), url(LabPlan.balancerHost()),
-                PrimaryCluster.NAME, seeds(), masters(), LabPlan.DATA_GROUP, Indices.CANARY_INDEX, pace(),
+                PrimaryCluster.NAME, seeds(), masters(), groups(), Indices.CANARY_INDEX, probes(),
                 awsRegion(LabPlan.STANDBY_REGION) + access.clusterSettings(LabPlan.STANDBY), Lab.STANDBY_NAME,
-                standbyUrl(), standbyUrl(), Indices.CANARY_INDEX, pace(), dns(), String.join("\n      - ", indices()),
-                access.writerSettings(),
-                fast("\n  replaceAfter: " + Durations.text(LabPlan.REPLACE_AFTER)
-                        + "\n  failOverAfter: 6s\n  standbyHealthyFor: 5s"),
-                directory, receiver.pagerUrl(), directory.resolve("pager.key"), directory.resolve("chat.url"),
-                directory.resolve("deadman.url"), aws.topicArn(), LabPlan.EVENT_BUS, dashboard.url(), dashboard.port(),
+                standbyUrl(), standbyUrl(), Indices.CANARY_INDEX, probes(), dns(), String.join("\n      - ", indices()),
+                access.writerSettings(), decisionTimers(), directory, receiver.pagerUrl(),
+                directory.resolve("pager.key"), directory.resolve("chat.url"), directory.resolve("deadman.url"),
+                aws.topicArn(), LabPlan.EVENT_BUS, dashboard.url(), dashboard.port(),
                 directory.resolve("dashboard.token"), fast("\n  staleDnsWindow: 0s"), awsEndpoint,
                 ClusterRole.DRILL.roleName(), directory.resolve("drill.password"), LabFaults.settings(directory),
                 registry, bootstrapServers().split(",", 2)[0]);
@@ -145,11 +146,25 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
         return indices;
     }
 
-    /** On a busy host, a healthy node or a TLS handshake alone can take a second. */
-    private String pace() {
-        boolean isSlow = access.isSecured() || Boolean.parseBoolean(System.getenv("EVENKEEL_LAB_SLOW"));
-        return fast("\n    probe: " + (isSlow ? "{interval: 4s, timeout: 3500ms}" : "{interval: 2s, timeout: 1s}")
-                + "\n    health: {failureThreshold: 3, recoveryThreshold: 2, minimumHealthy: 2s, staleAfter: 10s, slowAfter: 3s, startupGrace: 60s, flapping: {halfLife: 10s}}");
+    private List<String> groups() {
+        return size.dataNodes() == 0 ? List.of() : List.of(LabPlan.DATA_GROUP);
+    }
+
+    private String probes() {
+        String probe = "{interval: %s, timeout: %s}".formatted(Durations.text(pace.probeInterval()),
+                Durations.text(pace.probeTimeout()));
+        String health = "{failureThreshold: 3, recoveryThreshold: 2, minimumHealthy: 2s, flapping: {halfLife: 10s},"
+                + " staleAfter: %s, slowAfter: %s, startupGrace: %s}".formatted(scaled(10), scaled(3), scaled(60));
+        return fast("\n    probe: " + probe + "\n    health: " + health);
+    }
+
+    private String decisionTimers() {
+        return fast("\n  replaceAfter: %s\n  failOverAfter: %s\n  standbyHealthyFor: 5s"
+                .formatted(scaled(LabPlan.REPLACE_AFTER.toSeconds()), scaled(6)));
+    }
+
+    private String scaled(long seconds) {
+        return Durations.text(pace.scale(Duration.ofSeconds(seconds)));
     }
 
     private String fast(String settings) {
@@ -185,8 +200,8 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
 
     private String masters() {
         return IntStream.rangeClosed(1, size.masters())
-                .mapToObj(i -> "      - {name: %s, url: \"%s\", zone: %s, roles: [master]}"
-                        .formatted(LabPlan.masterName(i), url(LabPlan.masterHost(i)), LabPlan.ZONES.get(i - 1)))
+                .mapToObj(i -> "      - {name: %s, url: \"%s\", zone: %s, roles: %s}".formatted(LabPlan.masterName(i),
+                        url(LabPlan.masterHost(i)), LabPlan.ZONES.get(i - 1), size.masterRoles()))
                 .collect(Collectors.joining("\n"));
     }
 

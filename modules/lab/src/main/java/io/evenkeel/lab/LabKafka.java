@@ -1,14 +1,16 @@
 package io.evenkeel.lab;
 
 import io.evenkeel.events.Topics;
-import io.evenkeel.events.kafka.TopicBootstrap;
 import io.evenkeel.events.acl.RequiredAcls;
 import io.evenkeel.events.acl.Role;
+import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.events.kafka.TopicBootstrap;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.testkit.kafka.KafkaBroker;
 import io.evenkeel.testkit.kafka.SecuredKafka;
 import io.evenkeel.testkit.process.LabException;
 import io.evenkeel.testkit.process.LabProcesses;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -20,13 +22,18 @@ final class LabKafka implements AutoCloseable {
 
     private static final int SECURED_BROKERS = 3;
     private static final String PASSWORD = "lab-secret";
+    /** With the short session of a test broker, a starved broker would fence itself. */
+    private static final Map<String, String> LONG_SESSION =
+            Map.of("broker.session.timeout.ms", "18000", "broker.heartbeat.interval.ms", "2000");
 
+    private final LabPace pace;
     private final KafkaBroker broker;
     private final @Nullable SecuredKafka secured;
 
     /** Starts Kafka, and blocks until the brokers respond. */
-    LabKafka(LabProcesses processes, boolean isSecured) {
-        broker = new KafkaBroker(processes);
+    LabKafka(LabProcesses processes, boolean isSecured, LabPace pace) {
+        this.pace = pace;
+        broker = new KafkaBroker(processes, pace.isSlowHost() ? LONG_SESSION : Map.of());
         secured = isSecured ? new SecuredKafka(processes, SECURED_BROKERS) : null;
         if (secured == null) {
             broker.start();
@@ -69,11 +76,17 @@ final class LabKafka implements AutoCloseable {
 
     /** For Evenkeel's processes. Each takes its user from an environment variable. */
     Map<String, String> clientSettings() {
-        if (secured == null) {
-            return Map.of("bootstrap.servers", bootstrapServers());
+        var settings = new HashMap<String, String>();
+        if (pace.isSlowHost()) {
+            settings.putAll(KafkaSettings.SAME_HOST_TIMEOUTS);
         }
-        String user = "${" + EvenkeelProcesses.USER + ":-" + EvenkeelProcesses.user(Role.OPERATOR) + "}";
-        return secured.listener().clientSettings(user, PASSWORD);
+        if (secured == null) {
+            settings.put("bootstrap.servers", bootstrapServers());
+        } else {
+            String user = "${" + EvenkeelProcesses.USER + ":-" + EvenkeelProcesses.user(Role.OPERATOR) + "}";
+            settings.putAll(secured.listener().clientSettings(user, PASSWORD));
+        }
+        return settings;
     }
 
     int replicas() {

@@ -17,13 +17,22 @@ import java.util.function.Consumer;
  * @param secured whether Kafka has three brokers, TLS, a user for each role and minimal ACLs
  * @param realTimes Evenkeel's default times and those of Route 53, instead of short ones
  * @param external whether the service has an external index too
+ * @param underLoad whether drills or other load may run in the lab, for which healthy nodes need more time
  * @param progress receives a line for each step of the start
  * @param log receives a line for each event after the start
  */
 public record LabOptions(Path directory, List<String> evenkeel, LabDnsStrategy strategy, LabLayout layout, LabSize size,
-        Engine engine, boolean secured, boolean realTimes, boolean external, Consumer<String> progress,
-        Consumer<String> log) {
+        Engine engine, boolean secured, boolean realTimes, boolean external, boolean underLoad,
+        Consumer<String> progress, Consumer<String> log) {
     public LabOptions {
         evenkeel = List.copyOf(evenkeel);
+    }
+
+    /**
+     * Whether Evenkeel's parts run in the lab's own JVM. They cannot if each needs its own Kafka user or its own
+     * Region.
+     */
+    boolean sharesJvm() {
+        return size == LabSize.SINGLE && !secured && layout == LabLayout.ONE_REGION;
     }
 }

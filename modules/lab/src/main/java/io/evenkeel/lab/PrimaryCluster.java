@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * The lab's primary cluster: dedicated masters, one per zone, and the data nodes that the Auto Scaling group launches.
- * Each instance is an Elasticsearch process whose node name is its instance id. Thread-safe.
+ * Each instance is an Elasticsearch process whose node name is its instance id. In {@link LabSize#SINGLE}, the only
+ * master also has the data. Thread-safe.
  */
 final class PrimaryCluster implements InstanceLauncher {
 
@@ -34,6 +35,7 @@ final class PrimaryCluster implements InstanceLauncher {
     private final LabProcesses processes;
     private final Ports ports;
     private final LabSize size;
+    private final LabPace pace;
     private final List<ElasticsearchNode> masters;
     private final Map<String, ElasticsearchNode> instances = new LinkedHashMap<>();
     private final Set<String> takenHosts = new HashSet<>();
@@ -55,16 +57,18 @@ final class PrimaryCluster implements InstanceLauncher {
         }
     }
 
-    PrimaryCluster(ElasticsearchDistribution distribution, LabProcesses processes, Ports ports, LabSize size) {
+    PrimaryCluster(ElasticsearchDistribution distribution, LabProcesses processes, Ports ports, LabSize size,
+            LabPace pace) {
         this.distribution = distribution;
         this.processes = processes;
         this.ports = ports;
         this.size = size;
+        this.pace = pace;
         this.masters = IntStream.rangeClosed(1, size.masters()).mapToObj(this::master).toList();
     }
 
     private ElasticsearchNode master(int number) {
-        return node(LabPlan.masterName(number), LabPlan.masterHost(number), List.of("master"),
+        return node(LabPlan.masterName(number), LabPlan.masterHost(number), size.masterRoles(),
                 LabPlan.ZONES.get(number - 1), true);
     }
 
@@ -73,11 +77,11 @@ final class PrimaryCluster implements InstanceLauncher {
                 .mapToObj(i -> LabPlan.masterHost(i) + ":" + ports.transport())
                 .toList();
         var initial = IntStream.rangeClosed(1, size.masters()).mapToObj(LabPlan::masterName).toList();
-        return new ElasticsearchNode(new ElasticsearchNodeSpec(name, NAME, host, ports.nodeHttp(), ports.transport(),
-                roles, zone, Map.of(), seeds, initialMaster ? initial : List.of(),
-                ElasticsearchNodeSpec.DEFAULT_HEAP_MB, Map.of("cluster.routing.allocation.awareness.attributes", "zone",
-                        "http.publish_port", Integer.toString(ports.http()))),
-                distribution, processes);
+        var spec = new ElasticsearchNodeSpec(name, NAME, host, ports.nodeHttp(), ports.transport(), roles, zone,
+                Map.of(), seeds, initialMaster ? initial : List.of(), ElasticsearchNodeSpec.DEFAULT_HEAP_MB,
+                Map.of("cluster.routing.allocation.awareness.attributes", "zone", "http.publish_port",
+                        Integer.toString(ports.http())));
+        return new ElasticsearchNode(pace.isSlowHost() ? spec.patient() : spec, distribution, processes);
     }
 
     List<ElasticsearchNode> masters() {

@@ -39,10 +39,12 @@ final class LabFlags {
     private boolean verbose;
 
     @Option(names = "--size", paramLabel = "NAME",
-            description = "nodes of the primary: small (2), medium (3) or full (5); default: full, or what the scenario needs")
+            description = "nodes of the primary: single (1), small (2), medium (3) or full (5); default: full, or what the scenario needs")
     private @Nullable LabSize size;
 
     private boolean external;
+    /** Without scenarios, nobody knows what will run in the lab. */
+    private boolean underLoad = true;
 
     LabSize size() {
         return size == null ? LabSize.FULL : size;
@@ -70,6 +72,7 @@ final class LabFlags {
         }
         size = Collections.max(Stream.concat(scenarios.stream().map(Scenario::size), Stream.ofNullable(size)).toList());
         external = scenarios.stream().anyMatch(Scenario::needsExternalIndex);
+        underLoad = scenarios.stream().anyMatch(Scenario::testsDrills);
         if (strategy == null && scenarios.stream().anyMatch(Scenario::needsAlarm)) {
             strategy = LabDnsStrategy.CLOUDWATCH_ALARM;
         }
@@ -98,7 +101,7 @@ final class LabFlags {
                 line -> progress.accept("[%3d s] %s".formatted((System.nanoTime() - begin) / 1_000_000_000L, line));
         timed.accept("logs go to " + LabProcesses.logs(directory));
         var lab = Lab.start(new LabOptions(directory, OwnCommandLine.words(), strategy(), layout(), size(), engine,
-                secured, realTimes, external, timed, log));
+                secured, realTimes, external, underLoad, timed, log));
         timed.accept("the lab is up");
         return lab;
     }

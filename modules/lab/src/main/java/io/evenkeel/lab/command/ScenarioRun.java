@@ -29,6 +29,13 @@ final class ScenarioRun {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScenarioRun.class);
 
+    private static final String NEXT_STEPS = """
+            Try next:
+              ./evenkeel lab                             # keeps running, with a dashboard. Break it yourself
+              ./evenkeel lab --scenario kill-data-node   # replaces a dead node
+              ./evenkeel watch http://localhost:9200     # reports the risks of your own cluster. It only reads
+            """;
+
     private final CommandSpec spec;
     private final LabFlags flags;
     private final boolean json;
@@ -63,7 +70,11 @@ final class ScenarioRun {
             spec.commandLine().getOut().println(Json.pretty(scenarios.size() == 1 ? all.getFirst() : all));
             spec.commandLine().getOut().flush();
         }
-        return played.getLast().failure().isEmpty() ? 0 : 1;
+        if (!played.getLast().failure().isEmpty()) {
+            return 1;
+        }
+        NEXT_STEPS.lines().forEach(out);
+        return 0;
     }
 
     private ScenarioList parsed(List<String> names) {
@@ -90,10 +101,11 @@ final class ScenarioRun {
             return new Played(scenario, stage.reached(), stage.summary(), "");
         } catch (RuntimeException failed) {
             stage.summary().forEach(out);
-            err.accept(scenario.title() + ": FAILED: " + describe(failed));
+            String failure = describe(failed) + lab.diagnose();
+            err.accept(scenario.title() + ": FAILED: " + failure);
             lab.keepLogs();
             LOG.atError().setMessage("scenario failed").setCause(failed).log();
-            return new Played(scenario, stage.reached(), stage.summary(), describe(failed));
+            return new Played(scenario, stage.reached(), stage.summary(), failure);
         }
     }
 

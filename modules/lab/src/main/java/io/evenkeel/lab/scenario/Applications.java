@@ -35,6 +35,7 @@ final class Applications implements AutoCloseable {
 
     private final Stage stage;
     private final String index;
+    private final Duration within;
     /** These waits are not stages of the scenario, so they print nothing. */
     private final StageRunner quietly = new StageRunner(_ -> {}, Duration.ofMillis(200), () -> {});
     private final DrillClient plain;
@@ -46,6 +47,7 @@ final class Applications implements AutoCloseable {
         index = kind == WriteKind.EXTERNAL ? Indices.ORDERS_INDEX : Indices.DRILL_INDEX;
         this.stage = stage;
         var lab = stage.lab();
+        within = lab.pace().scale(WITHIN);
         lab.awaitReadableStandby();
         var access = access(lab.addresses());
         var url = lab.addresses().serviceUrl();
@@ -83,7 +85,7 @@ final class Applications implements AutoCloseable {
 
     private void awaitServed(List<DrillClient> clients) throws InterruptedException {
         quietly.awaitNone("the applications are served",
-                () -> clients.stream().flatMap(client -> client.whyNotServed(WARM_UP).stream()).findFirst(), WITHIN);
+                () -> clients.stream().flatMap(client -> client.whyNotServed(WARM_UP).stream()).findFirst(), within);
     }
 
     /** Stops them, looks for each acknowledged write in the standby, and reports what they saw. */
@@ -95,7 +97,7 @@ final class Applications implements AutoCloseable {
         Indices.call(stage.lab().standby().url(), "POST", "/" + index + "/_refresh", "");
         readBack(plain, Duration.ZERO);
         readBack(direct, Duration.ZERO);
-        readBack(queued, WITHIN.dividedBy(2));
+        readBack(queued, within.dividedBy(2));
         var failures = Stream.of(direct, queued)
                 .flatMap(client -> client.describeLastFailedSearch().stream())
                 .map("Last failed search of Evenkeel's client, at "::concat);
@@ -111,7 +113,7 @@ final class Applications implements AutoCloseable {
         var readBack = client.readBack();
         var givenUpAt = Instant.now().plus(patience);
         quietly.await("the writes of the " + client.plan().name() + " client are read back",
-                () -> (readBack.search() || Instant.now().isAfter(givenUpAt)) && readBack.finish(), WITHIN);
+                () -> (readBack.search() || Instant.now().isAfter(givenUpAt)) && readBack.finish(), within);
     }
 
     private List<String> table() {

@@ -19,6 +19,7 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.drills.load.WriteKind;
+import io.evenkeel.events.Topics;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.testkit.aws.HeldCalls;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
@@ -61,15 +62,18 @@ final class ClusterScenarios {
             throws InterruptedException {
         try (var applications = new Applications(stage, kind)) {
             applications.awaitServed();
-            stage.require("no failover before the fault. On a busy host, set EVENKEEL_LAB_SLOW=true",
+            stage.require("no failover before the fault",
                     () -> stage.noneSinceFault(ActionVerdict.class, verdict -> verdict.actsOnFault(Action.FAIL_OVER))
                             && !stage.resolved().contains(stage.lab().standby().spec().host()));
             stage.fault(name, () -> stage.lab().primaryNodes().parallelStream().forEach(fault));
             awaitFailover(stage);
             NotificationChecks.awaitPaged(stage, AlertName.CLUSTER_FAILED);
             NotificationChecks.requireTruePage(stage);
-            stage.stays("no node was replaced", () -> stage.calls("SetInstanceHealth") == 0,
-                    LabPlan.REPLACE_AFTER.multipliedBy(2));
+            // A primary with a single node has no instance that Evenkeel could replace.
+            if (!stage.lab().instances().isEmpty()) {
+                stage.stays("no node was replaced", () -> stage.calls("SetInstanceHealth") == 0,
+                        LabPlan.REPLACE_AFTER.multipliedBy(2));
+            }
             applications.judge();
         }
     }
@@ -116,7 +120,7 @@ final class ClusterScenarios {
         awaitFailed(stage, LabPlan.PRIMARY);
         awaitDecided(stage);
         stage.await("Route 53 was changed", ActionOutcome.class, outcome -> outcome.status().isEffective(),
-                ActionOutcome::detail, ACTED_WITHIN);
+                outcome -> stage.lab().failoverCall() + ": " + outcome.detail(), ACTED_WITHIN);
         awaitMoved(stage, List.of(stage.lab().standby().spec().host()));
     }
 
@@ -142,8 +146,14 @@ final class ClusterScenarios {
     }
 
     private static void awaitFailed(Stage stage, ClusterId cluster) throws InterruptedException {
-        stage.await("detected: " + cluster + " FAILED", ClusterTransition.class,
-                t -> t.cluster().equals(cluster) && t.to() == ClusterState.FAILED, _ -> "", DETECTED_WITHIN);
+        String name = "detected: " + cluster + " FAILED";
+        var failed = stage.awaitEvent(name, ClusterTransition.class,
+                t -> t.cluster().equals(cluster) && t.to() == ClusterState.FAILED, DETECTED_WITHIN);
+        var text = new TransitionText(failed);
+        stage.reach("the probes of " + cluster + " have failed", "from " + text.describeVantages());
+        text.describeErrors().forEach(stage::print);
+        stage.reach(name, "subscribers of " + new Topics().clusterTransitions().name() + " get");
+        text.describeRecord().forEach(stage::print);
     }
 
     private static void awaitDecided(Stage stage) throws InterruptedException {

@@ -85,7 +85,7 @@ final class DrillScenarios {
         lab.restore();
 
         var killed = awaitFault(startDrill("kill-primary", "3m"));
-        stage.fault("kill -9 the drill", killed::kill9);
+        stage.faultAtOnce("kill -9 the drill", killed::kill9);
         stage.await("page", Alert.class,
                 alert -> alert.fires() && CommandLine.of(new Remedy.UndoDrill()).equals(alert.command()), Alert::title,
                 STEP_WITHIN);

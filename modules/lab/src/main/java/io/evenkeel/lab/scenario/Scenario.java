@@ -93,10 +93,18 @@ public enum Scenario {
         return Set.of(KILL_PRIMARY_EXTERNAL, GRAY_PRIMARY, STANDBY_RETURNS, BALANCER_DEAD, FAILBACK).contains(this);
     }
 
+    /** Whether it tests the drills themselves. They add load, and abort if a healthy node misses three probes. */
+    public boolean testsDrills() {
+        return Set.of(NODE_DRILLS, TRAFFIC_DRILLS, DRILL_REFUSED, DRILL_INTERRUPTED, DRILL_REAL_FAILURE).contains(this);
+    }
+
     /** The size of the lab that it needs. */
     public LabSize size() {
-        if (Set.of(KILL_PRIMARY, KILL_PRIMARY_EXTERNAL, THERE_AND_BACK, MASTER_DIES_FIRST, FLAWED_STANDBY,
-                DIES_AFTER_SWITCH, INCOMPLETE_STANDBY).contains(this)) {
+        if (this == KILL_PRIMARY) {
+            return LabSize.SINGLE;
+        }
+        if (Set.of(KILL_PRIMARY_EXTERNAL, THERE_AND_BACK, MASTER_DIES_FIRST, FLAWED_STANDBY, DIES_AFTER_SWITCH,
+                INCOMPLETE_STANDBY).contains(this)) {
             return LabSize.SMALL;
         }
         var withOneMaster = Set.of(HOLD, PLANNED_SWITCH, PIPELINE_KILLED, NODE_DRILLS, TRAFFIC_DRILLS, DRILL_REFUSED,
@@ -133,6 +141,8 @@ public enum Scenario {
      * @throws StageFailure if a stage was not reached, or something happened that must not happen
      */
     public void play(Stage stage) throws InterruptedException {
+        // Some scenarios leave their first fault to a drill or to a command.
+        stage.lab().awaitReadyForFault(false);
         switch (this) {
             case KILL_DATA_NODE -> NodeScenarios.killDataNode(stage);
             case KILL_PRIMARY -> ClusterScenarios.killPrimary(stage);

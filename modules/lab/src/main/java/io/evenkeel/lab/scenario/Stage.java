@@ -1,9 +1,9 @@
 package io.evenkeel.lab.scenario;
 
-import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.drills.stage.StageRunner;
 import io.evenkeel.lab.Lab;
+import io.evenkeel.lab.LabPace;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.testkit.aws.CallJournal;
 import io.evenkeel.testkit.aws.PutEvent;
@@ -13,7 +13,6 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,13 +20,15 @@ import java.util.function.Predicate;
 
 /**
  * The context of a running scenario. It gives access to the lab, waits for events and conditions, and records each
- * stage that is reached with its time since the fault.
+ * stage that is reached with its time since the fault. All durations are given for two idle cores, and are
+ * {@linkplain LabPace#scale scaled} for the host.
  */
 public final class Stage {
 
     private final Lab lab;
     private final StageRunner stages;
     private Instant fault = Instant.now();
+    private boolean hasFault;
     private int subjectsBefore;
     private int eventsBefore;
     private int paged;
@@ -44,8 +45,23 @@ public final class Stage {
         return lab;
     }
 
-    /** Injects a fault. Only events after it count. If it is the first stage, all times are relative to it. */
+    /**
+     * Injects a fault. The first fault of a scenario waits until the lab is ready for it, and expects no alerts unless
+     * earlier stages may have caused them.
+     */
     void fault(String name, Runnable fault) {
+        if (!hasFault) {
+            lab.awaitReadyForFault(!stages.reached().isEmpty());
+        }
+        faultAtOnce(name, fault);
+    }
+
+    /**
+     * Injects a fault, also during an incident. Only events after it count. If it is the first stage, all times are
+     * relative to it.
+     */
+    void faultAtOnce(String name, Runnable fault) {
+        hasFault = true;
         this.fault = Instant.now();
         if (stages.reached().isEmpty()) {
             stages.restartClock();
@@ -78,31 +94,31 @@ public final class Stage {
     /** Waits for the next matching event of this type since the fault. */
     <T> T await(String name, Class<T> type, Predicate<T> fits, Function<T, String> detail, Duration limit)
             throws InterruptedException {
-        var seen = lab.events()
-                .await(type, fault, fits, limit)
-                .orElseThrow(() -> new StageFailure(
-                        name + ": did not happen within " + limit.toSeconds() + " s" + describeLastVerdicts()));
-        T event = type.cast(seen.event());
+        T event = awaitEvent(name, type, fits, limit);
         reach(name, detail.apply(event));
         return event;
     }
 
-    /** A line for each subject, because most stages fail when a gate does not pass. */
-    private String describeLastVerdicts() {
-        var lines = new TreeMap<String, String>();
-        for (var each : all(ActionVerdict.class, _ -> true)) {
-            lines.put(each.subject(),
-                    "\n  last verdict on %s: %s, %s".formatted(each.subject(), each.verdict(), each.reason()));
-        }
-        return String.join("", lines.values());
+    /** Waits in the same way, but reaches no stage. The name is only for the failure. */
+    <T> T awaitEvent(String name, Class<T> type, Predicate<T> fits, Duration limit) throws InterruptedException {
+        var scaled = lab.pace().scale(limit);
+        var seen = lab.events()
+                .await(type, fault, fits, scaled)
+                .orElseThrow(() -> new StageFailure(name + ": did not happen within " + scaled.toSeconds() + " s"));
+        return type.cast(seen.event());
     }
 
     void await(String name, BooleanSupplier condition, Duration limit) throws InterruptedException {
-        stages.await(name, condition, limit);
+        stages.await(name, condition, lab.pace().scale(limit));
     }
 
     /** Checks that a condition holds for this long. */
     void stays(String name, BooleanSupplier condition, Duration time) throws InterruptedException {
+        stages.stays(name, condition, lab.pace().scale(time));
+    }
+
+    /** As {@link #stays}, for a time that Evenkeel keeps on every host. */
+    void staysUnscaled(String name, BooleanSupplier condition, Duration time) throws InterruptedException {
         stages.stays(name, condition, time);
     }
 

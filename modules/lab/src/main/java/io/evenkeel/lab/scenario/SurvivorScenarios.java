@@ -101,7 +101,8 @@ final class SurvivorScenarios {
         });
         BooleanSupplier hasFollowed = () -> standby("GET", CLOSED + "/_settings", "").contains("analyzer");
         stage.await("the alias is withdrawn first", () -> !hasFallbackAlias(), WITHIN);
-        stage.stays("clients get time to notice that", () -> !hasFollowed.getAsBoolean(), Duration.ofSeconds(5));
+        stage.staysUnscaled("clients get time to notice that", () -> !hasFollowed.getAsBoolean(),
+                Duration.ofSeconds(5));
         stage.await("the copy follows, and the alias returns", () -> hasFollowed.getAsBoolean() && hasFallbackAlias(),
                 WITHIN);
     }

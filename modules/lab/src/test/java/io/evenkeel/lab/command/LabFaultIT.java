@@ -1,12 +1,14 @@
 package io.evenkeel.lab.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.lab.scenario.Scenario;
 import io.evenkeel.testkit.elasticsearch.Engine;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,10 +28,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class LabFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(25);
+    private static final List<String> FIRST_COMMAND = List.of("--scenario", "kill-primary");
     private static final String NO_SERVER = "-Devenkeel.elasticsearch=missing";
 
     /** The scenarios of one lab, and its options. A scenario is played with its way back if another one follows. */
     private enum Plan {
+        TWO_NODES("kill-primary", "--size=small"),
         FAILOVER("kill-primary,hold,planned-switch,pipeline-killed"),
         REPLICATION("kill-primary-external,there-and-back"),
         SURVIVORS("master-dies-first,flawed-standby,dies-after-switch,incomplete-standby"),
@@ -67,6 +71,42 @@ final class LabFaultIT {
 
         assertThat(played).containsExactlyInAnyOrder(Plan.values());
         assertThat(played).flatMap(plan -> plan.scenarios).hasSameElementsAs(Scenario.titles());
+    }
+
+    @Test
+    void theFirstCommandOfTheReadmeTellsTheStoryOnOneScreen() throws Exception {
+        try (var lab = LaunchedLab.start(FIRST_COMMAND, Map.of())) {
+            assertThat(lab.await(LIMIT)).as(lab.out() + lab.err()).isZero();
+
+            assertThat(lab.out()).containsSubsequence("kill -9 every primary node", "from vantage-", "CONNECT_REFUSED",
+                    "evenkeel.cluster-transitions.v1", "\"to\": \"FAILED\"", "Route 53 was changed", "search is down",
+                    "LONGEST PAUSE", "kill-primary: passed", "Try next:");
+            assertThat(lab.out().lines()).hasSizeLessThanOrEqualTo(40);
+            assertThat(lab.processes()).isEmpty();
+            assertThat(lab.directories()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "TWO_NODES")
+    void aFailoverWithSeparateProcessesPasses(Plan plan) throws Exception {
+        play(plan);
+    }
+
+    /** Case 245. A hold file keeps the failover from happening. */
+    @Test
+    @Tag("long")
+    @Tag("lab-failover")
+    void aFailedScenarioPrintsTheVerdictTheLagAndTheLoad() throws Exception {
+        try (var lab = LaunchedLab.start(FIRST_COMMAND, Map.of())) {
+            await().atMost(LIMIT).until(() -> lab.out().contains(" s  kill -9"));
+            Files.createFile(lab.directories().getFirst().resolve("HOLD"));
+
+            assertThat(lab.await(LIMIT)).isOne();
+            assertThat(lab.err()).containsPattern("verdict on .* in incident primary.*HOLD")
+                    .containsPattern("lag of the pipeline: [0-9.]+ s")
+                    .containsPattern("load of this host: [0-9.]+");
+        }
     }
 
     @ParameterizedTest

@@ -29,7 +29,8 @@ class LabFlagsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"kill-primary, SMALL", "'kill-primary,hold', MEDIUM", "'hold,kill-master,kill-primary', FULL"})
+    @CsvSource({"kill-primary, SINGLE", "kill-primary-external, SMALL", "'kill-primary,hold', MEDIUM",
+            "'hold,kill-master,kill-primary', FULL"})
     void theMostDemandingScenarioDecidesTheSize(String scenarios, LabSize size) {
         assertThat(fitted(scenarios, "--verbose").size()).isEqualTo(size);
     }

@@ -26,7 +26,7 @@ public final class TestLab {
     static Lab start(List<String> evenkeel, LabSize size) {
         var lab = Lab.start(
                 new LabOptions(LabDirectory.create(), evenkeel, LabDnsStrategy.HEALTH_CHECK, LabLayout.ONE_REGION, size,
-                        Engine.ELASTICSEARCH_9, false, false, false, System.out::println, System.out::println));
+                        Engine.ELASTICSEARCH_9, false, false, false, true, System.out::println, System.out::println));
         lab.keepLogs();
         return lab;
     }

@@ -119,7 +119,9 @@ public final class ElasticsearchNode {
         return Map.of(engine().variable("JAVA_HOME"), distribution.jdk().toString(), engine().variable("PATH_CONF"),
                 files.config().toString(), engine().variable("TMPDIR"), files.temporary().toString(),
                 // The launcher's JVM: it only starts the server and waits.
-                "CLI_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Djava.io.tmpdir=" + files.temporary(),
+                "CLI_JAVA_OPTS",
+                "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.io.tmpdir="
+                        + files.temporary(),
                 // Ignore the user's settings for other Elasticsearch servers.
                 engine().variable("JAVA_OPTS"), "");
     }

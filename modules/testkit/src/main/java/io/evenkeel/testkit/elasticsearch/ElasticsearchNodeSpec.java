@@ -1,5 +1,6 @@
 package io.evenkeel.testkit.elasticsearch;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -66,6 +67,14 @@ public record ElasticsearchNodeSpec(String name, String clusterName, String host
     public ElasticsearchNodeSpec withHeap(int megabytes) {
         return new ElasticsearchNodeSpec(name, clusterName, host, httpPort, transportPort, roles, zone, attributes,
                 seedHosts, initialMasterNodes, megabytes, extraSettings, isOptimized);
+    }
+
+    /** For a busy host, on which a node needs more time to respond to the others. */
+    public ElasticsearchNodeSpec patient() {
+        var settings = new HashMap<>(LabSettings.PATIENT);
+        settings.putAll(extraSettings);
+        return new ElasticsearchNodeSpec(name, clusterName, host, httpPort, transportPort, roles, zone, attributes,
+                seedHosts, initialMasterNodes, heapMb, settings, isOptimized);
     }
 
     /** For a benchmark that measures the node itself. */

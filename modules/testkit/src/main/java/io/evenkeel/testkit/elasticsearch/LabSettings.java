@@ -27,6 +27,11 @@ final class LabSettings {
                     Map.entry("cluster.routing.allocation.disk.watermark.high", "2b"),
                     Map.entry("cluster.routing.allocation.disk.watermark.flood_stage", "1b"));
 
+    /** Longer timeouts for nodes that are short of CPU. A killed node is still noticed at once. */
+    static final Map<String, String> PATIENT = Map.of("cluster.fault_detection.leader_check.timeout", "15s",
+            "cluster.fault_detection.follower_check.timeout", "15s", "cluster.publish.timeout", "15s",
+            "cluster.follower_lag.timeout", "15s");
+
     private LabSettings() {}
 
     private static Map<String, String> securityPlugin() {
@@ -47,9 +52,8 @@ final class LabSettings {
         }
         var settings = new TreeMap<>(Map.of("xpack.security.enabled", Boolean.toString(engine.isSecured())));
         if (engine.isSecured()) {
-            // TLS needs more time on a busy host. A killed node is still noticed at once.
-            List.of("fault_detection.leader_check", "fault_detection.follower_check", "publish", "follower_lag")
-                    .forEach(name -> settings.put("cluster." + name + ".timeout", "15s"));
+            // TLS needs more time on a busy host.
+            settings.putAll(PATIENT);
             for (String prefix : List.of("xpack.security.http.ssl.", "xpack.security.transport.ssl.")) {
                 settings.put(prefix + "enabled", "true");
                 settings.put(prefix + "key", NodeFiles.KEY);
