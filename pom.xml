@@ -52,7 +52,11 @@
     <!-- Slow tests mostly wait, so two classes run at a time. -->
     <slow.forks>2</slow.forks>
     <!-- JUnit tags, which CONTRIBUTING.md explains. The scripts in .ci run these tests. -->
-    <excludedGroups>real-time,slow,long</excludedGroups>
+    <excludedGroups>slow,long</excludedGroups>
+    <!-- .ci/run overrides this, to run the slow unit tests together with the quick ones. -->
+    <excluded.unit.groups>${excludedGroups}</excluded.unit.groups>
+    <!-- These classes always have such a tag. Without this, each module would start a JVM only to find that out. -->
+    <excluded.its>**/*FaultIT.java, **/*ClientIT.java</excluded.its>
     <test.jar.skip>true</test.jar.skip>
     <!-- What a test prints goes to target/surefire-reports or target/failsafe-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -339,6 +343,7 @@
             <!-- Only for a compiler in its own process, which ends before optimised code would pay off. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xms256m</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -391,6 +396,7 @@
         <version>3.6.1</version>
         <configuration>
           <skipTests>${skipUnitTests}</skipTests>
+          <excludedGroups>${excluded.unit.groups}</excludedGroups>
           <!-- It is set in a shell that uses the lab. -->
           <excludedEnvironmentVariables>EVENKEEL_CONFIG</excludedEnvironmentVariables>
           <argLine>@{test.agent} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -XX:+UseSerialGC ${test.servers} ${test.compiler}</argLine>
@@ -409,6 +415,7 @@
             <evenkeel.elasticsearch>${maven.multiModuleProjectDirectory}/modules/testkit/target/elasticsearch</evenkeel.elasticsearch>
           </systemPropertyVariables>
           <includes><include>**/*IT.java</include></includes>
+          <excludes><exclude>${excluded.its}</exclude></excludes>
         </configuration>
         <executions>
           <execution>
@@ -465,7 +472,11 @@
       </properties>
     </profile>
     <profile>
-      <!-- A Maven on JDK 25 compiles by itself. Any other needs a new process for each module, which is slower. -->
+      <!--
+        A Maven on JDK 25 compiles by itself. Any other needs a new process for each module, which is slower.
+        The plugin is not marked as thread-safe, and .mvn/jvm.config turns off Maven's warning about that. The only state
+        that it shares is its cache of JDKs, which it fills for this parent project, before any two modules run.
+      -->
       <id>other-jdk</id>
       <activation><jdk>!25</jdk></activation>
       <build>
@@ -520,6 +531,7 @@
       <properties>
         <skipUnitTests>true</skipUnitTests>
         <excludedGroups/>
+        <excluded.its>none</excluded.its>
       </properties>
       <build>
         <plugins>

@@ -22,19 +22,21 @@ maven() {
 need mvn maven
 need setpriv util-linux
 need kcat kcat
-# OpenSearch 2 does not run on JDK 25. Only the full tests start it.
-[ -z "${EVENKEEL_FULL_TESTS:-}" ] || [[ $(update-alternatives --list java 2>/dev/null) == *-17-* ]] || missing+=(openjdk-17-jre-headless)
-[ -z "${EVENKEEL_FULL_TESTS:-}" ] || compgen -G '/usr/lib/*/rsyslog/omkafka.so' >/dev/null || missing+=(rsyslog-kafka)
+# .ci/run does not wait for what only the full tests need.
+is_full() { [ -n "${EVENKEEL_FULL_TESTS:-}" ]; }
+# OpenSearch 2 does not run on JDK 25.
+! is_full || [[ $(update-alternatives --list java 2>/dev/null) == *-17-* ]] || missing+=(openjdk-17-jre-headless)
+! is_full || compgen -G '/usr/lib/*/rsyslog/omkafka.so' >/dev/null || missing+=(rsyslog-kafka)
 need haproxy haproxy
 need nginx nginx-light
 need nft nftables
 if grep -qs '^ID=ubuntu' /etc/os-release; then
   # Ubuntu 24.04 has these two only as snaps. GitHub's runners bring their own.
   command -v chromium >/dev/null || as_root snap install chromium
-  command -v aws >/dev/null || as_root snap install --classic aws-cli
+  ! is_full || command -v aws >/dev/null || as_root snap install --classic aws-cli
 else
   need chromium chromium
-  need aws awscli
+  ! is_full || need aws awscli
 fi
 need curl curl
 need openssl openssl
@@ -62,6 +64,6 @@ done
 
 # The class path of a Spring Boot application with our Java client, for each major version of Boot.
 for version in 3.5.16 4.2.1; do
-  maven -q -Dquick -f modules/client/src/test/spring-boot validate "-Dboot=$version" \
+  ! is_full || maven -q -Dquick -f modules/client/src/test/spring-boot validate "-Dboot=$version" \
     "-Dmdep.outputFile=$HOME/.cache/evenkeel/spring-boot-${version%%.*}.classpath"
 done

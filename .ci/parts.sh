@@ -9,17 +9,18 @@ part() { # tier, name, what it covers, command
 }
 
 # Each change. The first part builds the jars that all later parts test.
-part change verify 'the build with lint, and the tests of mvn verify' 'verify'
+part change verify 'the build with lint, the tests of mvn verify, and the slow unit tests' 'verify'
 part change workflow-audit 'zizmor on the workflows of GitHub' 'audit_workflows'
 part change seeds 'the rules against the simulations that find each broken part, and 24 short ones' 'simulate_tagged seeds -Dhours=0.5'
 part change python 'the Python client' '.ci/python.sh'
-part change slow 'the safety of replication, a rewind, killed processes, and other clients' "tagged 'slow & !long'"
-part change lab 'one lab with kcat, the AWS CLI and a drill' '.ci/lab.sh'
+part change slow 'the safety of replication and of the queue, drills, killed processes, other clients, and two failovers in the lab' "tagged 'slow & !long'"
 
 # Each release, and every night.
 part release linters 'actionlint on the workflows, and promtool on the alert rules' 'workflows && prometheus'
 part release site 'the docs as a site, in the strict mode of MkDocs' '.ci/site'
 part release seeds-longer 'the rules against 2 simulated hours per seed' "simulate_tagged 'seeds & !slow' -Dhours=2"
+part release components 'the client of Confluent, a secured registry, a slow broker, and the limits of single modules' 'tagged components'
+part release lab 'one lab with kcat, the AWS CLI and a drill' '.ci/lab.sh'
 part release interfaces 'the dashboard in a browser, watch, and applications in Python and Spring Boot' 'tagged interfaces'
 part release replication 'all kinds of documents and indices, random faults, and rewinds by real writers' 'tagged replication'
 part release queue '20 kills of the writer, comparisons, repairs and restores' 'tagged queue'
@@ -51,9 +52,9 @@ part nightly lab-survivors 'failovers to a standby with harmless flaws, and none
 part nightly lab-nodes 'failures of several nodes, agents, masters and the standby' 'tagged lab-nodes'
 part nightly lab-operations 'switches and replacements by an operator, and failovers with queued writes' 'tagged lab-operations'
 part nightly lab-gray 'partial failures, a broken /health, and the loss of one of two Regions' 'tagged lab-gray'
-part nightly lab-drills 'drills that break nodes or move traffic; needs root' 'on_busy_machine tagged lab-drills'
+part nightly lab-drills 'drills that break nodes or move traffic; needs root' 'tagged lab-drills'
 part nightly lab-engines 'a replacement and a failover on Elasticsearch 8, and OpenSearch 2 and 3' 'tagged lab-engines'
-part nightly lab-clients 'applications under load, and the dashboard in a browser' 'on_busy_machine tagged lab-clients'
+part nightly lab-clients 'applications under load, and the dashboard in a browser' 'tagged lab-clients'
 part nightly upgrade 'from the last tag to this code and back, during an incident' 'upgrade'
 part nightly soak 'at least six rounds of random faults under load. SOAK_FOR=15m and SOAK_SEED choose them' 'soak'
 part nightly terraform-failover 'the Terraform modules in the lab' '.ci/terraform.sh failover'
@@ -71,7 +72,7 @@ run_part() { step "$1" eval "${commands[$1]}"; }
 # The file "built" keeps ./evenkeel from building again.
 build() { maven "$@" && touch modules/cli/target/dist/built; }
 verify_arguments=()
-verify() { build clean verify -Plint -DexcludedGroups=slow,long "${verify_arguments[@]}"; }
+verify() { build clean verify -Plint -Dexcluded.unit.groups=long,seeds "${verify_arguments[@]}"; }
 
 # Runs the integration tests that match an expression of JUnit tags, one module after the other.
 tagged() { # expression, Maven arguments...
@@ -86,8 +87,6 @@ simulate_tagged() { maven -Dquick -Pprebuilt -pl modules/core test -Dseeds=24 -D
 alone() { "$@" -Dslow.forks=1; }
 # For tests that only calculate: one runs on each core.
 in_parallel() { "$@" -Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.default=concurrent; }
-# On two cores, the load makes healthy nodes miss the lab's usual probe timeout of 1 s.
-on_busy_machine() { EVENKEEL_LAB_SLOW=true "$@"; }
 
 # The brokers have the version that Terraform creates, unless BROKER_VERSION names another one.
 on_msk() {
@@ -170,13 +169,13 @@ fuzz() {
 upgrade() {
   local folder
   folder=$(.ci/baseline --check) || return
-  on_busy_machine tagged upgrade "-Dbaseline.lib=$folder/modules/cli/target/dist/lib"
+  tagged upgrade "-Dbaseline.lib=$folder/modules/cli/target/dist/lib"
 }
 
 soak() {
   local seed=${SOAK_SEED:-$RANDOM} length=${SOAK_FOR:-15m} code=0
   echo "To repeat this: SOAK_SEED=$seed SOAK_FOR=$length .ci/full soak"
-  on_busy_machine tagged soak "-Dsoak.for=$length" "-Dsoak.seed=$seed" || code=$?
+  tagged soak "-Dsoak.for=$length" "-Dsoak.seed=$seed" || code=$?
   sed -n 's/^soak: //p' modules/lab/target/failsafe-reports/*SoakFaultIT-output.txt
   echo "The seed was $seed."
   return $code

@@ -45,6 +45,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Everything that alerts and decisions print to be typed is accepted, and names something that exists. */
@@ -58,12 +59,17 @@ class PrintedCommandsTest {
         /** One command of each form. */
         final Map<String, String> commands = new TreeMap<>();
         final Set<String> incidents = new HashSet<>();
+        private final Set<String> texts = new HashSet<>();
         private final Map<String, NodeTarget> nodes = new HashMap<>();
         private final Set<ClusterId> clusters = new TreeSet<>();
         private final Set<ServiceId> services = new HashSet<>();
 
         private void print(String text) {
-            PrintedCommands.in(text).forEach(command -> commands.putIfAbsent(command.replaceAll("\\d+", "0"), command));
+            // Most texts repeat, and the search for commands is slow.
+            if (texts.add(text)) {
+                PrintedCommands.in(text)
+                        .forEach(command -> commands.putIfAbsent(command.replaceAll("\\d+", "0"), command));
+            }
         }
 
         @Override
@@ -138,6 +144,7 @@ class PrintedCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void everyCommandIsAcceptedAndNamesSomethingThatExists() {
         var printed = new Printed();
         assertThat(Simulation.run(1, OPTIONS, printed).failure()).isEmpty();

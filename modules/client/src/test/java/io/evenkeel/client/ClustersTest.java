@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which cluster a call goes to, with which login, and what an error says about a write. */
-@Tag("real-time")
+@Tag("slow")
 final class ClustersTest {
     private static final String WRITE = "PUT /products/_doc/1";
 

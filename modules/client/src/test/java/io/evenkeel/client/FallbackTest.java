@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What searches do while the primary is active and fails. */
-@Tag("real-time")
+@Tag("slow")
 final class FallbackTest {
     private static final Source FALLBACK = new Source(Optional.of("standby"), true, Optional.empty());
     private static final String SEARCH = "POST /products/_search";

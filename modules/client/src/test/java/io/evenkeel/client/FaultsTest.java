@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
-@Tag("real-time")
+@Tag("slow")
 final class FaultsTest {
     @AutoClose
     private final FakeService service = new FakeService();

@@ -29,7 +29,7 @@ final class QueuedWritesTest {
                     Duration.ofSeconds(1), new JacksonJsonpMapper(), meters);
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void aWriteFailsAndIsCountedWhileKafkaIsDown() {
         assertThatThrownBy(() -> writes.delete("products", "1").join())
                 .hasMessageContaining("evenkeel.writes.search.products")
@@ -38,7 +38,7 @@ final class QueuedWritesTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void flushAndCloseEachReportAnIgnoredFailureOnce() {
         for (Runnable report : List.<Runnable>of(writes::flush, writes::close)) {
             var _ = writes.delete("products", "1");

@@ -28,7 +28,7 @@ final class StaleAnswersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"reset", "429", "503"})
-    @Tag("real-time")
+    @Tag("slow")
     void servesTheLastAnswerWithItsAgeOnlyWhileTheServiceIsDown(String fault) throws Exception {
         var before = FakeService.search(client);
         service.primary.play(fault);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("real-time")
+@Tag("slow")
 final class SwitchTest {
     @AutoClose
     private final FakeService service = new FakeService();

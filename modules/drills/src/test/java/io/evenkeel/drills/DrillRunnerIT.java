@@ -40,6 +40,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Drills of a node, with a real shell and a real client. The fault and its undo each add a line to a file. */
+@Tag("slow")
 class DrillRunnerIT {
 
     private static final String BEFORE_FAULT = "the clients are served";

@@ -55,14 +55,12 @@ final class TagsTest {
                 .filter(tag -> !tag.isEmpty());
         var used = SOURCES.values().stream().flatMap(source -> TAG.matcher(source).results()).map(tag -> tag.group(1));
 
-        // The first step of .ci/run includes real-time by not excluding it.
-        assertThat(used.distinct().filter(tag -> !tag.equals("real-time"))).isNotEmpty()
-                .hasSameElementsAs(selected.toList());
+        assertThat(used.distinct()).isNotEmpty().hasSameElementsAs(selected.toList());
     }
 
     @Test
     void theTagLongIsFollowedByThePartThatRunsTheTest() {
-        assertThat(filesWith("@Tag\\(\"long\"\\)(?!\\s+@Tag\\(\"(?!slow|real-time|on-))")).isEmpty();
+        assertThat(filesWith("@Tag\\(\"long\"\\)(?!\\s+@Tag\\(\"(?!slow|on-))")).isEmpty();
     }
 
     @Test

@@ -51,7 +51,7 @@ final class AgentResultsTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void eachFailureHasItsOwnReason() throws IOException {
         var nodes = new TreeMap<String, String>();
         nodes.put("refused", dead());
@@ -94,7 +94,7 @@ final class AgentResultsTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void theLocalNodeIsReportedWithItsIncarnation() {
         var node = node();
         start(node.url(), List.of(), cluster("search", Map.of("n1", node.url())));
@@ -115,7 +115,7 @@ final class AgentResultsTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void aLocalNodeThatIsNoTargetIsNotReported() {
         var watched = node();
         var foreign = node().local(200, local("elsewhere"));
@@ -126,7 +126,7 @@ final class AgentResultsTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void anAgentThatCannotReachAnythingMarksItsResultsAsUnreliable() throws IOException {
         var reference = RawServer.answering(404, "");
         opened(reference);

@@ -125,7 +125,7 @@ class ElasticsearchPreflightTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void deadAndHangingNodesDoNotDelayTheFacts() throws Exception {
         var hanging = new RawServer(connection -> testEnds.await());
         var masterless = new FakeElasticsearch().master(200, "{\"master_node\":null}");
@@ -179,7 +179,7 @@ class ElasticsearchPreflightTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void readsThatTakeTooLongAreLeftOut() throws Exception {
         target("d2", other.url());
         var live = clusters(_ -> {

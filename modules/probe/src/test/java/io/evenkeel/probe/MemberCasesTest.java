@@ -50,7 +50,7 @@ class MemberCasesTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void withoutReachableAddressesTheClusterIsWatchedThroughItsSeeds() {
         cluster.with("a1", "n1", "data").with("b2", "n2", "data");
         cluster.server("a1").behindProxy("/es");
@@ -89,7 +89,7 @@ class MemberCasesTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void membersThatPublishNoAddressAreReported() {
         cluster.with("a1", "n1", "data").withoutAddresses();
         try (var agent = agent(cluster.server("a1").url())) {

@@ -49,7 +49,7 @@ final class ProbeAgentTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void aConfiguredNodeAndItsClusterAreProbedRepeatedly() {
         agent.start();
 
@@ -106,7 +106,7 @@ final class ProbeAgentTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void theAgentResponsibleForTheClusterReadsFactsAndMoreOftenAfterAFailure() {
         node.facts("{\"cluster_name\":\"search\",\"master_node\":\"x\",\"nodes\":{\"x\":{\"name\":\"" + NODE.name()
                 + "\"}}}", "{\"status\":\"green\"}", "{\"nodes\":{}}");
@@ -134,7 +134,7 @@ final class ProbeAgentTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void aHealthyNodeGetsOnlyScheduledProbes() {
         agent.start();
 
@@ -149,7 +149,7 @@ final class ProbeAgentTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void confirmationsAndScheduledProbesShareTheirNumbers() {
         agent.start();
         await().untilAsserted(() -> assertThat(nodeResults()).isNotEmpty());

@@ -74,7 +74,7 @@ final class SharingTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void targetsOfANewShareAreProbedWithinSeconds() {
         var bus = new InMemoryBus(UPPER);
         start(bus, Duration.ofHours(1));

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.TopologyDescription;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class ForeignRecordsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void eachIsOneDeadLetterThatKafkaTakes(Application application) throws Exception {
         var inputs = new ArrayList<TopicSpec<?>>();
         var contents = new TopicContents(Samples.TOPICS);

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The writer and the restore, with indices and topics that break. All tests share one broker and two clusters. */
+@Tag("slow")
 @Tag("on-elasticsearch-8")
 @Tag("on-opensearch-3")
 final class WriterIT {

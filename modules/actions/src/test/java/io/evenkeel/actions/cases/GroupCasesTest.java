@@ -39,12 +39,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
 import software.amazon.awssdk.services.autoscaling.model.Activity;
 
 /** Auto Scaling groups as teams run them: what the adapters read of them, and what the gates say before a call. */
+@Tag("slow")
 @ExtendWith(SdkCredentials.class)
 class GroupCasesTest {
 

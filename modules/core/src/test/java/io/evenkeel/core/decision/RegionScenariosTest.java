@@ -28,6 +28,7 @@ import io.evenkeel.core.order.Expiry;
 import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.order.StandingOrder.Kind;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How often traffic moves when a Region, a link, Kafka or Evenkeel itself fails. */
+@Tag("slow")
 class RegionScenariosTest {
     private static final ClusterId PRIMARY = new ClusterId("primary0");
     private static final ClusterId STANDBY = new ClusterId("standby0");

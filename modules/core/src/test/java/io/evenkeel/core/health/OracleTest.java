@@ -62,6 +62,7 @@ class OracleTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("slow")
     void theRulesSayWhatTheNaiveOnesSay(long seed) {
         var random = new SplittableRandom(seed);
         var machine = new Machine();

@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plays nights and compares every message with {@code nights.txt}, which a person has written beforehand. */
+@Tag("slow")
 class NightsTest {
 
     private final NightWorld world = new NightWorld();

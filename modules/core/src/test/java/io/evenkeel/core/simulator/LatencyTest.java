@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each request to the primary takes equally long, as with a saturated CPU. Probes time out after 3 s. */
 class LatencyTest {
@@ -18,12 +20,9 @@ class LatencyTest {
                 .in(180_000, () -> world.services().getFirst().primary().latency(Duration.ofSeconds(seconds))));
     }
 
-    static IntStream withinPatience() {
-        return IntStream.rangeClosed(2, 30);
-    }
-
+    /** Around the timeout of a probe, and at the longest wait of a client. */
     @ParameterizedTest
-    @MethodSource("withinPatience")
+    @ValueSource(ints = {2, 3, 4, 30})
     void aClusterThatCompletesItsSearchesNeverFails(int seconds) {
         var report = run(seconds);
 
@@ -31,6 +30,17 @@ class LatencyTest {
         assertThat(report.counted().faileds()).isZero();
         assertThat(report.counted().failovers()).isZero();
         assertThat(report.counted().replacements()).isZero();
+    }
+
+    static IntStream betweenTheBoundaries() {
+        return IntStream.range(5, 30);
+    }
+
+    @ParameterizedTest
+    @MethodSource("betweenTheBoundaries")
+    @Tag("slow")
+    void theSameHoldsBetweenTheBoundaries(int seconds) {
+        aClusterThatCompletesItsSearchesNeverFails(seconds);
     }
 
     @Test

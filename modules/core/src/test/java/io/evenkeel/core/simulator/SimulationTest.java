@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class SimulationTest {
 
     private static final SimulationOptions SHORT = new SimulationOptions(6, 2, SimulationOptions.LOST_PROBES);

@@ -68,7 +68,7 @@ class LiveFeedTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void theLastStateStaysWhileKafkaIsAway() {
         var out = open();
         awaitText(out, "event: snapshot");

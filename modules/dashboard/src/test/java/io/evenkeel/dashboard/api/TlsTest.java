@@ -16,6 +16,7 @@ import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -28,6 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TlsTest {
 
     private static final String PASSWORD = "changeit";
+    /** The smallest usual keys, because keytool's defaults take seconds. */
+    private static final Map<String, String> KEY_BITS = Map.of("EC", "256", "RSA", "2048", "Ed25519", "255");
 
     @TempDir
     Path directory;
@@ -36,9 +39,9 @@ class TlsTest {
     private Tls files(String name, String algorithm) throws Exception {
         var file = directory.resolve(name + ".p12");
         var tool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-        var process = new ProcessBuilder(tool, "-genkeypair", "-alias", "api", "-keyalg", algorithm, "-dname",
-                "CN=127.0.0.1", "-ext", "san=ip:127.0.0.1", "-validity", "2", "-keystore", file.toString(),
-                "-storepass", PASSWORD).redirectErrorStream(true)
+        var process = new ProcessBuilder(tool, "-J-XX:TieredStopAtLevel=1", "-genkeypair", "-alias", "api", "-keyalg",
+                algorithm, "-keysize", KEY_BITS.get(algorithm), "-dname", "CN=127.0.0.1", "-ext", "san=ip:127.0.0.1",
+                "-validity", "2", "-keystore", file.toString(), "-storepass", PASSWORD).redirectErrorStream(true)
                 .redirectOutput(directory.resolve("keytool.log").toFile())
                 .start();
         assertThat(process.waitFor()).as(directory.resolve("keytool.log").toString()).isZero();

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each case needs its own JVM. A test cannot mount a folder noexec, so one that takes no files stands for it. */
-@Tag("slow")
+@Tag("long")
+@Tag("components")
 final class CodecsFaultIT {
 
     private static final String USELESS = "/dev/null";

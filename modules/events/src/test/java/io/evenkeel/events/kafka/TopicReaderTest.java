@@ -146,7 +146,7 @@ class TopicReaderTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void afterAnOutageOfTheRegistryItContinuesWhereItStopped() throws InterruptedException {
         append("a", "1");
         assertThat(reader.awaitCaughtUp(SOON)).isTrue();
@@ -158,7 +158,7 @@ class TopicReaderTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void afterAFailureOfKafkaItContinuesWhereItStopped() throws InterruptedException {
         append("a", "1");
         assertThat(reader.awaitCaughtUp(SOON)).isTrue();

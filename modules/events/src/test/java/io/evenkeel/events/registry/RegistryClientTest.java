@@ -133,7 +133,7 @@ class RegistryClientTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void registrationWaitsForAMissingSchemaThatItMayNotRegister() throws InterruptedException {
         var topics = new Topics();
         List<String> progress = new ArrayList<>();
@@ -150,7 +150,7 @@ class RegistryClientTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void registrationWaitsForARegistryThatIsDown() throws InterruptedException {
         List<String> progress = new ArrayList<>();
         server.failWith = 503;

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A registry with a private CA and a login, which does not allow everything. */
-@Tag("slow")
+@Tag("long")
+@Tag("components")
 final class SecuredRegistryFaultIT {
 
     private static final Topics TOPICS = new Topics();

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a real {@code evenkeel agent}. */
-@Tag("slow")
+@Tag("long")
+@Tag("components")
 final class AgentCommandFaultIT {
 
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());

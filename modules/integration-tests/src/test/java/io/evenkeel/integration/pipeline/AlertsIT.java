@@ -7,10 +7,12 @@ import static org.awaitility.Awaitility.await;
 import io.evenkeel.events.Topics;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** From a probe result to a webhook: {@code evenkeel run} as a process, with a real broker. */
+@Tag("slow")
 @ExtendWith(SharedPipeline.Resolver.class)
 final class AlertsIT {
 

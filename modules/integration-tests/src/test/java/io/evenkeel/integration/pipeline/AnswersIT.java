@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** One case of each test that runs on an {@code InMemoryPipeline}, here with Kafka and a real {@code evenkeel run}. */
+@Tag("slow")
 @ExtendWith(SharedPipeline.Resolver.class)
 @Tag("on-testcontainers")
 final class AnswersIT {

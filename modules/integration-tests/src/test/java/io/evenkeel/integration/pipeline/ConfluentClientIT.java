@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Confluent's serializers write and read our topics, in the Python example of docs/reference/publish-probes.md. */
-@Tag("slow")
+@Tag("long")
+@Tag("components")
 final class ConfluentClientIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);

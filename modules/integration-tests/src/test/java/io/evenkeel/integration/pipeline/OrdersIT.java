@@ -37,10 +37,12 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Orders with a real {@code evenkeel run}, broker and schema registry. */
+@Tag("slow")
 @ExtendWith(SharedPipeline.Resolver.class)
 final class OrdersIT {
 

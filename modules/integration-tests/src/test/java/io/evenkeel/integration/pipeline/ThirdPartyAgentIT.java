@@ -21,10 +21,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the Java example of docs/reference/publish-probes.md against {@code evenkeel run}, and reads its metrics. */
+@Tag("slow")
 @ExtendWith(SharedPipeline.Resolver.class)
 final class ThirdPartyAgentIT {
 

@@ -10,9 +10,11 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.probe.testing.FakeElasticsearch;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A primary that does not die cleanly: it fails a part of its searches, is overloaded, or returns as another one. */
+@Tag("slow")
 class GrayCasesTest {
 
     private static final String ERROR = FakeCluster.error(500, "search_phase_execution_exception", "all shards failed");

@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What people report who run Elasticsearch or OpenSearch, most of them on AWS. Each link leads to the report. */
+@Tag("slow")
 class ReportedCasesTest {
 
     private static final Duration MINUTES = Duration.ofMinutes(5);

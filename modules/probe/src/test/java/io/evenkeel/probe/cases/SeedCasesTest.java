@@ -8,9 +8,11 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.probe.testing.FakeElasticsearch;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A configured address may lead to another cluster one day, or to nothing useful at all. */
+@Tag("slow")
 class SeedCasesTest {
 
     private static final Duration MINUTES = Duration.ofMinutes(5);

@@ -79,7 +79,7 @@ final class ClusterProbeTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void theCanaryMustWorkOnOneNode() throws IOException {
         var view = ask(TIMEOUT, dead(), node(), silent());
 
@@ -90,7 +90,7 @@ final class ClusterProbeTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void aClusterWithoutAResponseIsUnusable() throws IOException {
         // Long enough to connect on a busy machine. Otherwise it would be a connect timeout.
         var view = ask(Duration.ofSeconds(2), dead(), silent());
@@ -103,7 +103,7 @@ final class ClusterProbeTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void hangingNodesAreAskedInParallel() throws IOException {
         long began = System.nanoTime();
         ask(TIMEOUT, silent(), silent(), silent(), silent(), silent(), silent());
@@ -138,7 +138,7 @@ final class ClusterProbeTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void aCanaryThatHangsHidesNeitherStatusNorMaster() {
         var view = ask(TIMEOUT, node().hangingCanary());
 
@@ -216,7 +216,7 @@ final class ClusterProbeTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void aSearchThatCompletesAfterTheTimeoutShowsProgressWithoutCounters() {
         var urls = List.of(node().searchTakes(TIMEOUT.multipliedBy(2)).url());
 
@@ -225,7 +225,7 @@ final class ClusterProbeTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void timeoutsProveNothingUntilTheSearchWithALongTimeoutHasFailed() {
         var urls = List.of(node().everythingTakes(Duration.ofDays(1)).url());
         var timeout = Duration.ofMillis(200);
@@ -236,7 +236,7 @@ final class ClusterProbeTest {
 
     @ParameterizedTest
     @CsvSource({"0, UNKNOWN", "900, COMPLETING"})
-    @Tag("real-time")
+    @Tag("slow")
     void anEndpointThatHangsIsOverloadOnlyIfTheNodesAreSlow(int nodeMillis, SearchProgress expected) {
         var urls = List.of(node().searchTakes(Duration.ofMillis(nodeMillis)).url());
         try (var through =
@@ -313,7 +313,7 @@ final class ClusterProbeTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void aSeedWhoseNameDoesNotResolveDoesNotHideThatAllNodesHang() {
         var view = probe.probe(List.of("http://seed.invalid:9200"), List.of(silent().url()), "canary", TIMEOUT);
 
@@ -330,7 +330,7 @@ final class ClusterProbeTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void anEndpointThatHangsIsNoOverloadIfTheOnlyLivingNodeAnswersPromptly() {
         var prompt = node().url();
         var _ = probe.probe(List.of(prompt), "canary", PATIENT);

@@ -42,7 +42,7 @@ final class ReferenceTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void aHangingServerIsNotReachableOverHttp() throws IOException {
         try (var server = new RawServer(_ -> new CountDownLatch(1).await())) {
             assertThat(references.isReachable(URI.create(server.url()), TIMEOUT)).isFalse();

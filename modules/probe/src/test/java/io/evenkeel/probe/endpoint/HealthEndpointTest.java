@@ -71,7 +71,7 @@ final class HealthEndpointTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/health", "/health/live", "/health/ready", "/health/cluster"})
-    @Tag("real-time")
+    @Tag("slow")
     void aHangingNodeIsReportedWithinTheDeadline(String path) throws Exception {
         try (var silent = new RawServer(_ -> new CountDownLatch(1).await()); var hanging = endpoint(silent.url())) {
             long began = System.nanoTime();

@@ -148,7 +148,7 @@ final class ConnectionsTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void theTimeToReadAPasswordDoesNotCountAgainstTheServer() throws Exception {
         var timeout = Duration.ofSeconds(2);
         RequestCredentials slow =

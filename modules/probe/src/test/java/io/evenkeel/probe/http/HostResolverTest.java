@@ -51,7 +51,7 @@ class HostResolverTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void aTimeoutOfOneAddressIsNotHiddenByTheErrorOfTheNext() throws Exception {
         var twoAddresses = new HostResolver(
                 _ -> new InetAddress[]{InetAddress.getLoopbackAddress(), InetAddress.ofLiteral("127.0.0.2")});

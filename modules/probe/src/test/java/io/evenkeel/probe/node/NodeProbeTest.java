@@ -61,7 +61,7 @@ final class NodeProbeTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void aServerThatAcceptsNoConnectionIsAConnectTimeout() throws IOException {
         try (var listener = new FullBacklog()) {
             long began = System.nanoTime();

@@ -26,7 +26,8 @@ public record Certificate(Path store, Path pem) {
     /** The JDK has no API to create certificates, only a tool. */
     public static Certificate make(Path directory, String name, String subjectAlternativeName) throws Exception {
         var made = new Certificate(directory.resolve(name + ".p12"), directory.resolve(name + ".pem"));
-        keytool("-genkeypair", "-alias", "a", "-keyalg", "EC", "-dname", "CN=test", "-ext",
+        // Handshakes with the default curve, P-384, are much slower.
+        keytool("-genkeypair", "-alias", "a", "-keyalg", "EC", "-groupname", "secp256r1", "-dname", "CN=test", "-ext",
                 "san=" + subjectAlternativeName, "-keystore", made.store().toString(), "-storepass", PASSWORD);
         var certificate = KeyStore.getInstance(made.store().toFile(), PASSWORD.toCharArray()).getCertificate("a");
         Files.writeString(made.pem(), pem("CERTIFICATE", certificate.getEncoded()));

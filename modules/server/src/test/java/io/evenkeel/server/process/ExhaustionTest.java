@@ -125,7 +125,7 @@ class ExhaustionTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("real-time")
+    @Tag("slow")
     void aCrowdFromTheSameAddressLocksNoCallerOut(Port port) throws IOException {
         for (var attack : Attack.values()) {
             for (int i = 0; i < port.maxConnections() + 20; i++) {
@@ -137,7 +137,7 @@ class ExhaustionTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void everyAttackIsEndedInTime() throws Exception {
         var threads = Executors.newVirtualThreadPerTaskExecutor();
         try (var tls =

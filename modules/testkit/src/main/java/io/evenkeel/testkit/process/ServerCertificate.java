@@ -92,7 +92,8 @@ public final class ServerCertificate {
     }
 
     private void keytool(String... arguments) throws IOException {
-        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+        var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-J-XX:TieredStopAtLevel=1"));
         command.addAll(List.of(arguments));
         var log = directory.resolve("keytool.log").toFile();
         try {

@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.autoscaling.model.AutoScalingException;
 import software.amazon.awssdk.services.autoscaling.model.Filter;
 import software.amazon.awssdk.services.autoscaling.model.ScalingActivityInProgressException;
 
-@Tag("real-time")
+@Tag("slow")
 class AutoScalingTest {
     private final RecordingLauncher launcher = new RecordingLauncher();
     private final AwsEndpoint aws =

@@ -62,7 +62,7 @@ class AwsEndpointTest {
     }
 
     @Test
-    @Tag("real-time")
+    @Tag("slow")
     void theSdkRetriesAThrottledCallByItself() {
         aws.faults().throttle("DescribeAutoScalingGroups", 2);
         try (var patient = new SdkClients(aws.uri()).autoScalingWithRetries()) {

@@ -173,7 +173,7 @@ class Route53Test {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("real-time")
+    @org.junit.jupiter.api.Tag("slow")
     void anHttpCheckFollowsItsEndpointAfterTheThresholdAndItsParentFollowsIt() throws Exception {
         var status = new AtomicInteger(200);
         var server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);

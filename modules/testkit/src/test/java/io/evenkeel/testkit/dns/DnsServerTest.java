@@ -38,7 +38,7 @@ import software.amazon.awssdk.services.route53.model.ResourceRecord;
 import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 import software.amazon.awssdk.services.route53.model.ResourceRecordSetFailover;
 
-@Tag("real-time")
+@Tag("slow")
 class DnsServerTest {
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final AwsEndpoint aws = AwsEndpoint.start(AwsEndpointSettings.defaults()

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("long")
+@Tag("components")
 final class LabProcessesFaultIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(20);

@@ -29,9 +29,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.TreeMap;
 import org.apache.kafka.streams.state.Stores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All agents fall silent at once: no single record may take longer than a transaction lasts. */
+@Tag("slow")
 class MassSilenceTest {
 
     private static final int CLUSTERS = 120;

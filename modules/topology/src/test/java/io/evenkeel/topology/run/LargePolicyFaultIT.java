@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A policy for a large fleet, on a broker with its default limit of 1 MiB for a record. */
-@Tag("slow")
+@Tag("long")
+@Tag("components")
 final class LargePolicyFaultIT {
 
     private static final Topics TOPICS = new Topics(SharedKafka.topicPrefix());
