@@ -88,13 +88,20 @@ final class HostResolver {
         var found = new CompletableFuture<List<InetAddress>>();
         Thread.ofPlatform().daemon().name("resolve").start(() -> {
             try {
-                found.complete(List.of(lookup.addresses(host)));
+                found.complete(lookUp(host));
             } catch (Throwable e) {
                 found.completeExceptionally(e);
-            } finally {
-                running.remove(host);
             }
         });
         return found;
+    }
+
+    /** Forgets the lookup before its callers get the result. Otherwise their next call could get that result again. */
+    private List<InetAddress> lookUp(String host) throws UnknownHostException {
+        try {
+            return List.of(lookup.addresses(host));
+        } finally {
+            running.remove(host);
+        }
     }
 }

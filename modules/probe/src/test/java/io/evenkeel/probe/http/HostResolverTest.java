@@ -43,6 +43,16 @@ class HostResolverTest {
         }
     }
 
+    /** A finished lookup must not serve the next caller, however quickly that one follows. */
+    @Test
+    void eachCallSeesWhetherTheNameResolvesNow() throws Exception {
+        for (int call = 0; call < 2_000; call++) {
+            dnsIsGone.set(call % 2 == 1);
+            var resolved = names.of("es.example.com", System.nanoTime() + PATIENT.toNanos());
+            assertThat(resolved.problem() != null).as("call %d has a problem", call).isEqualTo(dnsIsGone.get());
+        }
+    }
+
     @Test
     void aNameThatNeverResolvedHasNoAddress() {
         dnsIsGone.set(true);
