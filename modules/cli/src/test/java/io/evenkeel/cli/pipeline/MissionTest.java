@@ -1,5 +1,6 @@
 package io.evenkeel.cli.pipeline;
 
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,34 +22,34 @@ final class MissionTest {
 
     @Test
     void aDeadNodeIsReplacedAndADeadClusterFailsOver(@TempDir Path directory) throws IOException {
-        try (var aws = new SimulatedAws(); var evenkeel = new ProbedService(directory, aws)) {
+        try (var aws = new SimulatedAws(); var service = new ProbedService(directory, aws)) {
             // A data node dies. It fails two probes, 30 s apart, and nothing happens.
-            evenkeel.killDataNode();
-            evenkeel.passUntilNextNodeProbe();
-            evenkeel.pass(ofSeconds(30));
-            assertThat(evenkeel.stateOfDataNode()).isEqualTo(NodeState.SUSPECT);
+            service.killDataNode();
+            service.passUntilNextNodeProbe();
+            service.pass(ofSeconds(30));
+            assertThat(service.stateOfDataNode()).isEqualTo(NodeState.SUSPECT);
             assertThat(aws.snsSubjects()).isEmpty();
 
             // The third failure reaches the threshold.
-            evenkeel.pass(ofSeconds(30));
-            assertThat(evenkeel.stateOfDataNode()).isEqualTo(NodeState.DOWN);
+            service.pass(ofSeconds(30));
+            assertThat(service.stateOfDataNode()).isEqualTo(NodeState.DOWN);
 
-            // The node gets five minutes from its first failure to return. Then Auto Scaling must replace it.
-            evenkeel.pass(ofSeconds(235));
+            // The node gets five minutes to return, of which one has passed. Then Auto Scaling must replace it.
+            service.pass(ofMinutes(4).minusSeconds(5));
             assertThat(aws.instancesSetToUnhealthy()).isEmpty();
-            evenkeel.pass(ofSeconds(10));
+            service.pass(ofSeconds(10));
             assertThat(aws.instancesSetToUnhealthy()).containsExactly(aws.instanceOfDataNode());
 
             // The whole primary cluster dies. An alert goes to SNS, but the cluster gets 90 s to restart.
-            evenkeel.killPrimary();
-            evenkeel.pass(ofSeconds(85));
-            assertThat(evenkeel.stateOfPrimary()).isEqualTo(ClusterState.FAILED);
+            service.killPrimary();
+            service.pass(ofSeconds(85));
+            assertThat(service.stateOfPrimary()).isEqualTo(ClusterState.FAILED);
             assertThat(aws.snsSubjects())
                     .anyMatch(subject -> subject.startsWith("[page") && subject.contains("search is down"));
             assertThat(aws.clusterInRoute53()).isEqualTo("primary");
 
             // It does not return, so Route 53 sends the traffic to the standby.
-            evenkeel.pass(ofSeconds(15));
+            service.pass(ofSeconds(15));
             assertThat(aws.clusterInRoute53()).isEqualTo("standby");
         }
     }

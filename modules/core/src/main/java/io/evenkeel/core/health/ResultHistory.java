@@ -12,7 +12,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Packs the last {@value Threshold#MAX_WINDOW} scheduled results of one vantage point for one node into a long. Each
+ * Applies the failure thresholds of a node to its recent probe results, in {@link #allowed}. By default, three refused
+ * connections in a row allow a replacement.
+ *
+ * <p>
+ * It packs the last {@value Threshold#MAX_WINDOW} scheduled results of one vantage point for one node into a long. Each
  * result takes 4 bits, with the newest in the lowest bits: 0 means no result, 1 a success, and any other value a
  * {@link FailureReason#code()}.
  */

@@ -99,7 +99,7 @@ final class LabFlags {
         long begin = System.nanoTime();
         Consumer<String> timed =
                 line -> progress.accept("[%3d s] %s".formatted((System.nanoTime() - begin) / 1_000_000_000L, line));
-        timed.accept("logs go to " + LabProcesses.logs(directory));
+        timed.accept("while the lab runs, its logs are in " + LabProcesses.logs(directory));
         var lab = Lab.start(new LabOptions(directory, OwnCommandLine.words(), strategy(), layout(), size(), engine,
                 secured, realTimes, external, underLoad, timed, log));
         timed.accept("the lab is up");

@@ -117,19 +117,21 @@ final class Applications implements AutoCloseable {
     }
 
     private List<String> table() {
-        var table = new TextTable("CLIENT", "SEARCHES", "FAILED", "FALLBACK", "LONGEST PAUSE", "WRITES ACKNOWLEDGED",
-                "FAILED", "LOST");
+        var table = new TextTable("CLIENT", "SEARCHES", "FAILED", "FELL BACK", "LONGEST PAUSE", "WRITES OK",
+                "WRITES FAILED", "LOST");
         for (var client : all()) {
             var reads = ClientFigures.Reads.of(client.rounds());
             var writes = client.writes();
-            table.row(client.plan().name(), Integer.toString(reads.total()), Integer.toString(reads.failed()),
+            String name = client.plan().name() + (client.equals(queued) ? ", queued" : "");
+            table.row(name, Integer.toString(reads.total()), Integer.toString(reads.failed()),
                     Integer.toString(reads.fallback()), ReportTimes.seconds(reads.longestPause()),
-                    writes.acknowledged() + (client.equals(queued) ? " queued" : " direct"),
-                    Integer.toString(writes.failed()), writes.describeLost());
+                    Integer.toString(writes.acknowledged()), Integer.toString(writes.failed()), writes.describeLost());
         }
         var text = new StringWriter();
         text.write("Three applications each sent five searches and five writes per second:\n");
         table.print(new PrintWriter(text));
+        text.write("LOST writes were acknowledged, but not yet replicated. Only queued writes must all arrive.\n");
+        text.write("The lab's timers are short. With the defaults, a failover takes about two minutes.\n");
         if (plain.rounds().getLast().answer().isEmpty()) {
             text.write("The plain client was still failing when the scenario ended.\n");
         }

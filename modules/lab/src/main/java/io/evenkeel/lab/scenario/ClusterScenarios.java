@@ -163,6 +163,7 @@ final class ClusterScenarios {
 
     private static void awaitMoved(Stage stage, List<String> standby) throws InterruptedException {
         stage.await("DNS resolves to the standby", () -> stage.resolved().equals(standby), ACTED_WITHIN);
+        stage.print(LabPlan.DNS_NAME + " has the address " + String.join(", ", standby) + " now");
         stage.reach("a search via the DNS name works", NamedClient.search(stage.lab()));
         stage.await("the standby stays active", FailoverTransition.class, t -> t.isStableOn(LabPlan.STANDBY),
                 _ -> "until an operator switches back", ACTED_WITHIN);

@@ -20,7 +20,7 @@ final class NotificationChecks {
 
     /** Waits until this alert about the primary has woken the person on call. No other page counts. */
     static void awaitPaged(Stage stage, AlertName name) throws InterruptedException {
-        stage.await("paged: " + name.label(),
+        stage.await("the pager has " + name.label(),
                 () -> stage.pages().stream().anyMatch(page -> isPageFor(page, name)) && !stage.messages().isEmpty(),
                 NOTIFIED_WITHIN);
     }

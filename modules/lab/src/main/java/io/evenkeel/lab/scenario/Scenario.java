@@ -14,9 +14,9 @@ import java.util.Set;
  */
 public enum Scenario {
     KILL_DATA_NODE("kill-data-node", "kill -9 a data node: detected, replaced, green again"),
-    KILL_PRIMARY("kill-primary", "kill -9 every primary node: no search fails, and traffic moves to the standby"),
+    KILL_PRIMARY("kill-primary", "kill -9 every primary node: searches fall back, and traffic moves to the standby"),
     KILL_PRIMARY_EXTERNAL("kill-primary-external", "the same, but a script syncs the standby every 5 s"),
-    FREEZE_PRIMARY("freeze-primary", "every primary node hangs: no search fails, and traffic moves to the standby"),
+    FREEZE_PRIMARY("freeze-primary", "every primary node hangs: searches fall back, and traffic moves to the standby"),
     GRAY_PRIMARY("gray-primary",
             "some searches fail, then a shard is lost, then all nodes hang: three accurate pages, one failover"),
     KILL_PRIMARY_UNDER_LOAD("kill-primary-under-load",

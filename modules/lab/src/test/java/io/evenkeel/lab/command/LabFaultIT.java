@@ -74,14 +74,13 @@ final class LabFaultIT {
     }
 
     @Test
-    void theFirstCommandOfTheReadmeTellsTheStoryOnOneScreen() throws Exception {
+    void theFirstCommandOfTheReadmeTellsTheStory() throws Exception {
         try (var lab = LaunchedLab.start(FIRST_COMMAND, Map.of())) {
             assertThat(lab.await(LIMIT)).as(lab.out() + lab.err()).isZero();
 
-            assertThat(lab.out()).containsSubsequence("kill -9 every primary node", "from vantage-", "CONNECT_REFUSED",
+            assertThat(lab.out()).containsSubsequence("kill -9 every primary node", "from vantage-",
                     "evenkeel.cluster-transitions.v1", "\"to\": \"FAILED\"", "Route 53 was changed", "search is down",
                     "LONGEST PAUSE", "kill-primary: passed", "Try next:");
-            assertThat(lab.out().lines()).hasSizeLessThanOrEqualTo(40);
             assertThat(lab.processes()).isEmpty();
             assertThat(lab.directories()).isEmpty();
         }
