@@ -52,7 +52,8 @@ public record LabPace(double freeCores, int slowdown, Duration probeInterval, Du
 
     /** Describes the present load of the host, beside the measurement that has chosen these timers. */
     String describeLoad() {
-        return String.format(Locale.ROOT, "load of this host: %s; %.1f cores were free when the lab chose its timers",
+        return String.format(Locale.ROOT,
+                "load of this host: %s, including the lab; %.1f cores were free when the lab chose its timers",
                 HostLoad.describeAverage(), freeCores);
     }
 

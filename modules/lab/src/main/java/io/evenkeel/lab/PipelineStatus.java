@@ -2,6 +2,7 @@ package io.evenkeel.lab;
 
 import io.evenkeel.admin.FleetView;
 import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.state.Fault;
 import java.time.Duration;
@@ -54,7 +55,10 @@ record PipelineStatus(FleetView fleet, LabEvents events, LabPace pace) {
             var health = fleet.age().asOf();
             var decision = fleet.decision();
             var lines = new ArrayList<String>();
-            decision.state().faults().rows().values().forEach(fault -> lines.add(describe(fault)));
+            for (var fault : decision.state().faults().rows().values()) {
+                // The verdict on a failover comes first, because it matters more than those on the cluster's nodes.
+                lines.add(fault.action() == Action.FAIL_OVER ? 0 : lines.size(), describe(fault));
+            }
             if (lines.isEmpty()) {
                 lines.add("verdict: none, because no incident is open");
             }
