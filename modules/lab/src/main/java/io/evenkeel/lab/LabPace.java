@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * The timers of a lab, chosen for the CPU that the host has to spare. Short timers save the time of the person who
- * waits. But on a busy host a healthy node misses them, and Evenkeel reports a failure that no scenario has caused.
+ * waits. But on a busy host, probes of healthy nodes then time out, and Evenkeel reports a false failure.
  *
  * @param freeCores how many cores were free when the lab started
  * @param slowdown the factor for the timers of Evenkeel's rules, and for each wait of a scenario. A check that nothing

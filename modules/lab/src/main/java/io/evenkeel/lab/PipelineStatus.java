@@ -5,11 +5,11 @@ import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.state.Fault;
+import io.evenkeel.core.text.ReportTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +85,6 @@ record PipelineStatus(FleetView fleet, LabEvents events, LabPace pace) {
         if (processedUpTo == null) {
             return "unknown";
         }
-        long millis = Math.max(0, Duration.between(processedUpTo, now).toMillis());
-        return String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
+        return ReportTimes.seconds(processedUpTo.isAfter(now) ? Duration.ZERO : Duration.between(processedUpTo, now));
     }
 }

@@ -1,12 +1,12 @@
 package io.evenkeel.lab.scenario;
 
 import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.text.ReportTimes;
 import io.evenkeel.testkit.receiver.LabPager.Page;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -54,7 +54,7 @@ final class PageText {
     }
 
     private static String seconds(Instant fault, Page page) {
-        return String.format(Locale.ROOT, "%.1f s", Duration.between(fault, page.receivedAt()).toMillis() / 1000.0);
+        return ReportTimes.seconds(Duration.between(fault, page.receivedAt()));
     }
 
     private static void quote(String text, List<String> lines) {
