@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.evenkeel.testkit.process.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -65,7 +66,7 @@ public final class FakeElasticsearch implements AutoCloseable {
 
     /** @param certificate for HTTPS; empty for HTTP */
     public FakeElasticsearch(Optional<Certificate> certificate) {
-        server = started(0, certificate);
+        server = started(FreePorts.find(), certificate);
     }
 
     /** At this address of loopback, with HTTP. */

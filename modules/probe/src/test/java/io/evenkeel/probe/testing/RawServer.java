@@ -2,6 +2,7 @@ package io.evenkeel.probe.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.evenkeel.testkit.process.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -97,11 +98,11 @@ public final class RawServer implements AutoCloseable {
     private final Thread accepting;
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
 
+    /** The kernel must not choose the port. It could give the port of a dead server to the next one. */
     public RawServer(Behaviour behaviour) {
-        this(0, behaviour);
+        this(FreePorts.find(), behaviour);
     }
 
-    /** @param port 0 for any */
     public RawServer(int port, Behaviour behaviour) {
         this.behaviour = behaviour;
         try {
