@@ -23,6 +23,7 @@ part release components 'the client of Confluent, a secured registry, a slow bro
 part release lab 'one lab with kcat, the AWS CLI and a drill' '.ci/lab.sh'
 part release interfaces 'the dashboard in a browser, watch, and applications in Python and Spring Boot' 'tagged interfaces'
 part release replication 'all kinds of documents and indices, random faults, and rewinds by real writers' 'tagged replication'
+part release verdict 'each verdict on the standby against a ledger, on Elasticsearch and on the whole OpenSearch' 'tagged verdict && on_whole_opensearch tagged verdict'
 part release queue '20 kills of the writer, comparisons, repairs and restores' 'tagged queue'
 part release lab-failover 'failovers, a hold, a switch, a killed pipeline, and a failback' 'tagged lab-failover'
 part release lab-regions 'the loss of a node, a Region, Evenkeel and Kafka, and a drill' 'tagged lab-regions'

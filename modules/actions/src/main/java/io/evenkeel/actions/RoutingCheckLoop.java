@@ -86,9 +86,7 @@ public final class RoutingCheckLoop implements RestartingWorker.Task {
             try {
                 if (record.value() != null
                         && decoder.deserialize(record.topic(), record.value()) instanceof ServiceStatus status) {
-                    // Ignore the fallback aliases, so that they trigger no routing check. They change with each data
-                    // comparison and do not affect Route 53.
-                    onStatus(status.with(List.of()));
+                    onStatus(status);
                 }
             } catch (UndecodableEventException _) {
                 // Skip the record, which may be from before the schema registry was rebuilt. DECISION republishes each
@@ -112,13 +110,14 @@ public final class RoutingCheckLoop implements RestartingWorker.Task {
     }
 
     /**
-     * Schedules an immediate routing check if the service's state has changed. The comparison is needed because the
-     * DECISION application also republishes unchanged states.
+     * Schedules a routing check if the routing of the service has changed. Most states are repeats, or differ only in
+     * what the gates have found. The check queues behind those that are already due, so that no service starves.
      */
     private void onStatus(ServiceStatus status) {
         var before = states.put(status.service(), status);
-        if (!status.equals(before)) {
-            nextNanos.remove(status.service());
+        if (before == null || !before.hasSameRouting(status)) {
+            long now = System.nanoTime();
+            nextNanos.computeIfPresent(status.service(), (_, next) -> next - now < 0 ? next : now);
         }
         if (before != null && !before.active().equals(status.active())) {
             moved.add(status.service());

@@ -28,14 +28,29 @@ public class ClusterException extends Exception {
     private final Kind kind;
     private final String message;
 
+    private final @Nullable String cluster;
+
     public ClusterException(Kind kind, String message, @Nullable Throwable cause) {
+        this(kind, null, message, cause);
+    }
+
+    /** @param cluster the name of the cluster that has failed a request; null for any other failure */
+    public ClusterException(Kind kind, @Nullable String cluster, String message, @Nullable Throwable cause) {
         super(message, cause);
+        this.cluster = cluster;
         this.kind = kind;
         this.message = message;
     }
 
     public Kind kind() {
         return kind;
+    }
+
+    /**
+     * Returns whether the cluster with this name was too busy for a request, had a server error, or did not respond.
+     */
+    public boolean isUnavailable(String name) {
+        return kind == Kind.UNAVAILABLE && name.equals(cluster);
     }
 
     /** Returns the message, which is never null. */

@@ -138,10 +138,7 @@ final class ProbesFaultIT {
                     IndexData.missing("absent-*"));
             assertThat(sides.getLast().index("orders")).isEqualTo(new IndexData("orders", true, copied, copied, null));
             assertThat(compare("typo", now, primary, standby).problem()).contains("Check its timeField");
-            assertThat(compare("at", now.minusSeconds(3600), primary, standby).problem()).contains("in the future");
-            Indices.writeOrder(primary, "odd", now.plus(Duration.ofDays(365)));
-            assertThat(compare("at", now, primary).sides().getFirst().index("orders").all())
-                    .isEqualTo(new Documents(4, now));
+            assertFutureDocumentsAreCountedInstead(primary, standby, now);
             assertThat(sides).map(DataComparison.Side::history).doesNotContainNull().doesNotHaveDuplicates();
             Indices.call(primary, "POST", "/orders/_close", "");
             // A closed index is skipped, so that the other indices of its cluster are still read.
@@ -155,6 +152,19 @@ final class ProbesFaultIT {
             assertThat(compare("at", now, standby).sides()).singleElement().matches(DataComparison.Side::partial);
             assertFirstDocumentsAreDueAfterMaxLag(primary, now);
         }
+    }
+
+    /** Case 268. */
+    private void assertFutureDocumentsAreCountedInstead(URI primary, URI standby, Instant now) {
+        var probe = probe("at", primary, standby);
+        var odd = List.of("odd-1", "odd-2");
+        odd.forEach(id -> Indices.writeOrder(primary, id, now.plus(Duration.ofDays(365))));
+        assertThat(probe.compare(now).sides().getFirst().index("orders").all()).isEqualTo(new Documents(3, now));
+        assertThat(probe.compare(now.plusSeconds(121)).problem())
+                .contains("lacks 2 documents whose at is in the future");
+
+        odd.forEach(id -> Indices.writeOrder(standby, id, now.plus(Duration.ofDays(365))));
+        assertThat(probe.compare(now.plusSeconds(150)).problem()).isNull();
     }
 
     private void assertFirstDocumentsAreDueAfterMaxLag(URI node, Instant now) {
@@ -224,6 +234,10 @@ final class ProbesFaultIT {
     }
 
     private DataComparison compare(String timeField, Instant now, URI... nodes) {
+        return probe(timeField, nodes).compare(now);
+    }
+
+    private DataProbe probe(String timeField, URI... nodes) {
         var clusters = Stream.of(nodes)
                 .map(node -> new DataProbe.Cluster(new ClusterId("c" + node.getPort()), http, ClusterIdentity.NEW,
                         () -> List.of(node.toString())))
@@ -233,7 +247,7 @@ final class ProbesFaultIT {
                 new DirectIndex("absent-*", "other", Duration.ofSeconds(1)));
         return new DataProbe(
                 new DecisionPolicy.Service(new ServiceId("search"), new ClusterId("a"), new ClusterId("b"), direct),
-                clusters).compare(now);
+                clusters);
     }
 
     private static URI startAlone(LabProcesses processes) {

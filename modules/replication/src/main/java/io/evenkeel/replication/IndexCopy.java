@@ -1,5 +1,7 @@
 package io.evenkeel.replication;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.ClusterException;
@@ -311,6 +313,14 @@ final class IndexCopy {
         return shards.stream()
                 .flatMap(shard -> shard.findFailure().stream())
                 .max(Comparator.comparing(Failure::effect));
+    }
+
+    /** Returns the shards for which the source fails replication's reads. */
+    Set<Integer> findFailedBySource(boolean isWholeIndex) {
+        return shards.stream()
+                .filter(shard -> isWholeIndex || shard.isFailedBySource())
+                .map(ShardWorker::number)
+                .collect(Collectors.toSet());
     }
 
     boolean hasExternalVersions() {

@@ -1,5 +1,6 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.core.facts.Tolerance;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.evenkeel.replication.rules.Failure;
 import java.time.Instant;
@@ -14,18 +15,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param failure why the index or one of its shards is not being copied, and what to do; null if nothing is wrong
  * @param differences how the definition of the copy differs from that of the source, and what to do
- * @param isResync whether an earlier copy is being replaced, in which case earlier reports about it no longer apply
  */
 public record IndexStatus(String index, State state, Progress progress, @Nullable Failure failure,
-        List<String> differences, boolean isResync) {
+        List<String> differences) {
 
     static final int EXAMPLES = 3;
-
-    /**
-     * The number of rejected documents that is always tolerated. A copy may receive aliases and traffic with up to this
-     * many rejected documents, or up to 1 % of its documents if that is more.
-     */
-    private static final int FEW_REJECTED = 10;
 
     /** The state of an index. The names are printed by {@code --output json}. */
     public enum State {
@@ -111,7 +105,7 @@ public record IndexStatus(String index, State state, Progress progress, @Nullabl
 
     IndexStatus withDifferences(List<String> more) {
         return new IndexStatus(index, state, progress, failure,
-                Stream.concat(differences.stream(), more.stream()).toList(), isResync);
+                Stream.concat(differences.stream(), more.stream()).toList());
     }
 
     /** Returns whether every shard is being copied and has caught up at least once. */
@@ -119,19 +113,20 @@ public record IndexStatus(String index, State state, Progress progress, @Nullabl
         return state == State.FOLLOWING || state == State.INCOMPLETE;
     }
 
+    /** Returns whether the copy has caught up at least once, or is one that replication does not wait for. */
+    public boolean hasCaughtUp() {
+        return state == State.REFUSED || state == State.DELETED
+                || (state != State.STOPPED && progress.completeAsOf() != null);
+    }
+
     boolean hasCaughtUpWith(Instant time) {
         var complete = progress.completeAsOf();
         return complete != null && !complete.isBefore(time) && state != State.STOPPED && state != State.REFUSED;
     }
 
+    /** Returns whether so few documents are rejected that the copy may receive aliases and traffic. */
     public boolean hasFewRejected() {
-        return isFew(progress.rejected(), progress.documents());
+        return Tolerance.accepts(progress.rejected(), progress.documents() + progress.rejected());
     }
 
-    /**
-     * Returns whether a copy with this many documents is still usable when {@code wrong} of them are missing or differ.
-     */
-    public static boolean isFew(long wrong, long documents) {
-        return wrong <= Math.min(documents, Math.max(FEW_REJECTED, documents / 100));
-    }
 }

@@ -54,9 +54,6 @@ final class IndexWorker {
     private @Nullable IndexCopy copy;
     private boolean wasRunning;
     private boolean wasCopying;
-    /** The UUID of the source index at the time its copy was last seen complete or stopped. */
-    private @Nullable String knownSource;
-    private @Nullable String currentSource;
     private Set<String> aliases = Set.of();
     private Instant aliasesSince;
     /** When the source index was first seen closed; null while it is open. */
@@ -120,11 +117,11 @@ final class IndexWorker {
                 aliases = source.aliases();
                 aliasesSince = at;
             }
-            currentSource = source.uuid();
+
             current.observe(inSource.getOrDefault(source.uuid(), Map.of()),
                     inTarget.getOrDefault(target.uuid(), Map.of()), at);
-        } else if (step instanceof Step.Create(var source, _)) {
-            currentSource = source.uuid();
+        } else if (step instanceof Step.Create) {
+
             copy = null;
         } else if (step instanceof Step.FinishRetiring(var retired) && retired.deleted() == null) {
             copy = null;
@@ -155,12 +152,9 @@ final class IndexWorker {
                     Step.Stop _,
                     Step.Wait _ -> State.FILLING;
         });
-        if (progress.completeAsOf() != null || state == State.STOPPED) {
-            knownSource = currentSource;
-        }
-        boolean isResync = progress.completeAsOf() == null && knownSource != null && knownSource.equals(currentSource);
+
         return new IndexStatus(Selection.label(name), state, progress, failure.orElse(null),
-                findCopy(step).map(found -> found.definition().differences()).orElse(List.of()), isResync);
+                findCopy(step).map(found -> found.definition().differences()).orElse(List.of()));
     }
 
     private Optional<IndexCopy> findCopy(Step step) {
@@ -172,6 +166,11 @@ final class IndexWorker {
      */
     List<String> pipelines(Step step) {
         return findCopy(step).map(found -> found.definition().pipelines()).orElse(List.of());
+    }
+
+    /** Returns the shards that are not copied because the source is busy, has server errors or does not respond. */
+    Set<Integer> findFailedBySource() {
+        return copy == null ? Set.of() : copy.findFailedBySource(main.isFailedBy(clusters.source()));
     }
 
     Optional<String> findWarning() {

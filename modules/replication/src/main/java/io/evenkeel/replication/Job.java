@@ -1,5 +1,6 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.replication.cluster.ConcurrencyLimits;
@@ -44,8 +45,9 @@ final class Job {
      * An unbroken series of failures of the job, with the most recent one.
      *
      * @param attempts the number of consecutive failed attempts
+     * @param cause null after a bug
      */
-    private record Streak(Failure last, int attempts) {}
+    private record Streak(Failure last, int attempts, @Nullable ClusterException cause) {}
 
     private final Executor threads;
     private final Counters counters;
@@ -91,11 +93,11 @@ final class Job {
             notBefore = Deadline.after(rest.apply(Duration.ofNanos(System.nanoTime() - began)));
         } catch (ClusterException failed) {
             LOG.atDebug().addKeyValue("error", failed.getMessage()).log("replication is retrying");
-            backOff(Failure.of(failed));
+            backOff(Failure.of(failed), failed);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException bug) {
-            backOff(logBug(bug));
+            backOff(logBug(bug), null);
         } finally {
             isRunning = false;
         }
@@ -107,7 +109,7 @@ final class Job {
         return FailureCode.INTERNAL_ERROR.because("an unexpected error is in the log: " + bug);
     }
 
-    private void backOff(Failure failure) {
+    private void backOff(Failure failure, @Nullable ClusterException cause) {
         counters.countError(failure);
         var before = streak;
         int attempts = before == null ? 1 : before.attempts() + 1;
@@ -115,7 +117,7 @@ final class Job {
             streak = null;
             notBefore = Deadline.after(LONGEST_PAUSE);
         } else {
-            streak = new Streak(failure, attempts);
+            streak = new Streak(failure, attempts, cause);
             notBefore = Deadline.after(failure.effect() == Effect.REFUSE
                     ? PAUSE_AFTER_REFUSAL
                     : Collections.min(
@@ -131,6 +133,12 @@ final class Job {
         return Optional.ofNullable(streak)
                 .filter(found -> found.attempts() >= ATTEMPTS_BEFORE_REPORT || found.last().effect() == Effect.REFUSE)
                 .map(Streak::last);
+    }
+
+    /** Returns whether the last attempt failed because this cluster was busy or did not respond. */
+    boolean isFailedBy(Cluster cluster) {
+        var last = streak;
+        return last != null && last.cause() != null && last.cause().isUnavailable(cluster.client().name());
     }
 
     /** Clears the failure. Call this when no work is left, because no successful run would then clear it. */

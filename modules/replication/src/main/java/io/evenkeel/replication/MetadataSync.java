@@ -97,6 +97,11 @@ final class MetadataSync {
      */
     private static Optional<String> describeBlocked(AliasRules.Decision decision, AliasRules aliases,
             Map<String, IndexStatus> statuses) {
+        if (decision instanceof AliasRules.Point point) {
+            return aliases.findUnselected(point.alias())
+                    .map(index -> "alias " + point.alias() + " also points to " + index
+                            + ", which is not selected, so it finds fewer documents in the target. Select that index");
+        }
         if (!(decision instanceof AliasRules.Wait(String alias, var indices))) {
             return Optional.empty();
         }

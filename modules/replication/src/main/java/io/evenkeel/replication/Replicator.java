@@ -94,9 +94,10 @@ public final class Replicator implements AutoCloseable {
      * The data that one poll has read.
      *
      * @param inSource the active primary shards of the indices that are being copied, by index UUID and shard number
+     * @param failedBySource the shards for which the source fails replication's reads, by index name
      */
     public record Poll(Instant at, IndexRules rules, Map<String, Map<Integer, ShardStats>> inSource,
-            List<IndexStatus> indices) {}
+            Map<String, Set<Integer>> failedBySource, List<IndexStatus> indices) {}
 
     private final Clusters clusters;
     private final Settings settings;
@@ -111,6 +112,7 @@ public final class Replicator implements AutoCloseable {
             new ReplicationStatus(null, List.of(), List.of(), List.of(), List.of(), null, false);
     private volatile @Nullable Poll lastPoll;
     private boolean isFirstPoll = true;
+    private boolean hasCheckedApis;
     private boolean hasSettled;
 
     /**
@@ -236,9 +238,8 @@ public final class Replicator implements AutoCloseable {
 
     private IndexRules readRules() throws ClusterException {
         var rules = catalogs.read();
-        if (isFirstPoll) {
-            new ApiCheck(clusters.source().client()).requireSource();
-            new ApiCheck(clusters.target().client()).requireTarget();
+        if (!hasCheckedApis) {
+            checkApis();
         }
         if (settings.isByHand()) {
             owners.require(rules);
@@ -246,10 +247,34 @@ public final class Replicator implements AutoCloseable {
         return rules;
     }
 
+    /**
+     * In the pipeline, a busy source only postpones this check. It still serves the polls, and those show that it takes
+     * no writes.
+     */
+    private void checkApis() throws ClusterException {
+        try {
+            new ApiCheck(clusters.source().client()).requireSource();
+            new ApiCheck(clusters.target().client()).requireTarget();
+            hasCheckedApis = true;
+        } catch (ClusterException failed) {
+            if (settings.isByHand() || !failed.isUnavailable(clusters.source().client().name())) {
+                throw failed;
+            }
+        }
+    }
+
     private void poll() throws ClusterException {
         var now = clusters.clock().instant();
         workers.values().forEach(IndexWorker::beforePoll);
         var rules = readRules();
+        if (isFirstPoll && !rules.adopt(rules.registry()).equals(rules.registry())) {
+            clusters.store().update(rules::adopt);
+            rules = readRules();
+        }
+        poll(rules, now);
+    }
+
+    private void poll(IndexRules rules, Instant now) throws ClusterException {
         var names = rules.names();
         workers.keySet().retainAll(names);
         names.forEach(name -> workers.computeIfAbsent(name, _ -> new IndexWorker(name, clusters, settings, threads,
@@ -268,7 +293,7 @@ public final class Replicator implements AutoCloseable {
                 .map(Step.Follow::source)
                 .allMatch(index -> inSource.getOrDefault(index.uuid(), Map.of()).size() == index.shards());
         act(rules, name -> ready.getOrDefault(name, false), isSourceWhole, now);
-        lastPoll = new Poll(now, rules, inSource, status.indices());
+        lastPoll = new Poll(now, rules, inSource, each((_, worker) -> worker.findFailedBySource()), status.indices());
         if (isFirstPoll && !settings.resync().isEmpty() && names.stream().noneMatch(name -> mayResync(name, rules))) {
             events.accept("Nothing to resync: no selected index matches " + String.join(", ", settings.resync()));
         }

@@ -245,6 +245,10 @@ final class ShardWorker {
         return Optional.ofNullable(unavailable).or(job::findFailure).or(search::findFailure);
     }
 
+    boolean isFailedBySource() {
+        return job.isFailedBy(clusters.source()) || search.isFailedBy(clusters.source());
+    }
+
     /** Returns how many sequence numbers the source had used at the last poll that reached it. */
     long sourceWrites() {
         return sourceWrites;
@@ -257,7 +261,8 @@ final class ShardWorker {
     IndexStatus.ShardLag lag() {
         var position = copy.position().orElse(null);
         if (position == null || !isVerified || !position.outdated().isEmpty() || position.awaitsUndo()
-                || position.isStoppedBy(FailureCode.TARGET_LOST_WRITES)) {
+                || position.isStoppedBy(FailureCode.TARGET_LOST_WRITES)
+                || writes.hasGoneBack(position.source().writtenUpTo())) {
             writes.forgetReached();
             deletes.forgetReached();
             return new IndexStatus.ShardLag(number, null, null);

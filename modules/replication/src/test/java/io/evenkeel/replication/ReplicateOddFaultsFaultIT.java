@@ -269,7 +269,8 @@ final class ReplicateOddFaultsFaultIT extends ShopFixture {
                                 Map.of(), Pace.DEFAULT)) {
             live.awaitStatus(ReplicationStatus::isSettled);
             var comparison = new CopyComparison(service,
-                    () -> Optional.of(new CopyComparison.Running(PRIMARY, live.status())), InstantSource.system());
+                    () -> Optional.of(new CopyComparison.Running(PRIMARY, live.status(), (_, _) -> {})),
+                    InstantSource.system());
             for (var end = Instant.now().plus(SOON); Instant.now().isBefore(end);) {
                 shop.change(PRIMARY, random.nextInt(20) + "=" + (random.nextBoolean() ? random.nextInt(2) : ""));
                 comparison.takeTurn(Duration.ZERO);

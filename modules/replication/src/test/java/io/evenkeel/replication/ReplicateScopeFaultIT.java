@@ -96,6 +96,41 @@ final class ReplicateScopeFaultIT extends ShopFixture {
                 .allSatisfy(aliases -> assertThat(aliases.fieldNames()).toIterable().containsOnly(shop.name + ".all"));
     }
 
+    /** Case 237. */
+    @Test
+    void aWiderPatternAdoptsTheCopiesAndStillRetiresThem() {
+        Stream.of("@-items-1", "@-items-2").forEach(index -> shop.write(index, IntStream.range(0, 10), 1));
+        items.catchUp();
+        var copy = shop.get(STANDBY, "/@-items-2/_settings/index.uuid");
+        shop.call(PRIMARY, "DELETE", "/@-items-1", "");
+
+        replication.catchUp();
+
+        assertThat(shop.retired()).hasSize(1);
+        assertThat(shop.count(STANDBY, "@-items*")).isEqualTo(10);
+        assertThat(shop.get(STANDBY, "/@-items-2/_settings/index.uuid")).isEqualTo(copy);
+    }
+
+    @Test
+    void aNarrowerPatternLeavesTheOtherCopiesAlone() {
+        Stream.of("@-items", "@-audit").forEach(index -> shop.write(index, IntStream.range(0, 10), 1));
+        replication.catchUp();
+        shop.call(PRIMARY, "DELETE", "/@-audit", "");
+
+        items.catchUp();
+
+        assertThat(shop.count(STANDBY, "@-audit")).isEqualTo(10);
+    }
+
+    /** Case 233. */
+    @Test
+    void anAliasWhoseWriteIndexIsNotSelectedIsReported() {
+        shop.create("@-items", 1, "'aliases': {'@.live': {}}");
+        shop.create("@-audit", 1, "'aliases': {'@.live': {'is_write_index': true}}");
+
+        assertThat(items.once(INCOMPLETE).problems()).singleElement().asString().contains(shop.name + "-audit");
+    }
+
     @Test
     void aForgedEntryInTheRegistryRetiresNoOtherIndex() {
         shop.write("@-items", IntStream.of(1), 1);

@@ -15,9 +15,9 @@ final class ReplicationStatusTest {
     private static Optional<Instant> oldestBeside(FailureCode waitsFor) {
         var following = new IndexStatus("open", IndexStatus.State.FOLLOWING,
                 new IndexStatus.Progress(1, 1, 1, List.of(new IndexStatus.ShardLag(0, NOW, NOW)), 0, List.of()), null,
-                List.of(), false);
+                List.of());
         var waiting = new IndexStatus("waiting", IndexStatus.State.WAITING, IndexStatus.Progress.NONE,
-                waitsFor.because("test"), List.of(), false);
+                waitsFor.because("test"), List.of());
         return new ReplicationStatus(NOW, List.of(following, waiting), List.of(), List.of(), List.of(), null, true)
                 .findOldest(IndexStatus.Progress::writesAsOf);
     }

@@ -15,7 +15,7 @@ final class SyncMeterTest {
 
     private static IndexStatus index(IndexStatus.State state, long copied, long writes) {
         return new IndexStatus("shop", state, new IndexStatus.Progress(0, copied, writes, List.of(), 0, List.of()),
-                null, List.of(), false);
+                null, List.of());
     }
 
     private Optional<String> measure(int second, long documents, IndexStatus... indices) {

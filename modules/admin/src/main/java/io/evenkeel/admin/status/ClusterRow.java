@@ -96,7 +96,7 @@ public record ClusterRow(String name, ClusterState state, @Nullable Instant sinc
                 .map(each -> Node.missing(each, targets))
                 .filter(old -> nodes.stream().noneMatch(node -> node.name().equals(old.name())));
         var known = decision.state().facts(id);
-        boolean isFresh = !state.acceptsNoWrites() && known.isFresh(FactGroup.ALLOCATION, decision.asOf());
+        boolean isFresh = !state.isLost() && known.isFresh(FactGroup.ALLOCATION, decision.asOf());
         return new ClusterRow(name, state, since, reason, voters, searches,
                 Stream.concat(nodes.stream(), gone).toList(), isFresh ? known.facts().allocation() : null);
     }

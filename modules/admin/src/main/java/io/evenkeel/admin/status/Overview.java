@@ -1,5 +1,6 @@
 package io.evenkeel.admin.status;
 
+import io.evenkeel.core.data.Strictness;
 import io.evenkeel.admin.Change;
 import io.evenkeel.admin.FleetView;
 import io.evenkeel.core.action.Action;
@@ -76,8 +77,10 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
             var active = new ClusterId(row.active());
             boolean writesBlocked =
                     decision.state().writeBlocks().contains(WriteBlock.key(service.id(), service.other(active)));
-            var data = Gates.data(new GateContext.OrderedSwitch(decision.state(), decision.policies().decision(),
-                    service.with(List.of()), active, decision.asOf()));
+            var data = decision.state()
+                    .comparisons()
+                    .about(service.with(List.of()), service.other(active), decision.asOf())
+                    .judge(Strictness.LEAVE_FAILED);
             var direct = service.direct();
             String progress = decision.state()
                     .comparisons()

@@ -66,6 +66,7 @@ public record Protection(DataAge age, Map<String, ClusterState> clusters, List<S
             var inactive = service.other(decision.state().activeOrPrimary(service));
             return decision.state()
                     .comparisons()
+                    .agents()
                     .externalLag(service, inactive, decision.asOf())
                     .stream()
                     .map(lag -> new Lag(service.id().value(), inactive.value(), "external", lag.toSeconds()));

@@ -40,7 +40,10 @@ public record ReplicationRow(String service, String cluster, ReplicationReading.
         String problem = known.isEmpty() ? "not checked yet" : known.get().problem().orElse(null);
         boolean isCounted = state == ReplicationReading.State.COPYING && problem == null;
         return new ReplicationRow(service.id().value(), cluster.value(), state,
-                known.flatMap(each -> each.lag(decision.asOf())).map(Duration::toSeconds).orElse(null),
+                comparisons.about(service, cluster, decision.asOf())
+                        .replicationLag()
+                        .map(Duration::toSeconds)
+                        .orElse(null),
                 isCounted ? comparisons.countUnreplicated(service) : null, problem,
                 known.flatMap(each -> each.findSync(decision.asOf())).orElse(null));
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.admin.status;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.ClusterId;
@@ -31,14 +32,17 @@ class ReplicationRowTest {
             COPYING,     -,                       0
             COPYING,     primary does not answer, -
             SOURCE_LOST, primary has lost data,   -
-            REWINDING,   -,                       -
+            REWINDING,   it is rewound,           -
             """)
     void unreplicatedWritesAreCountedOnlyWhileTheReplicationWorks(ReplicationReading.State replication, String problem,
             Long shown) {
         var state = new DecisionState(_ -> 0);
         state.comparisons()
-                .add(new ReplicationReading(SEARCH.id(), SEARCH.standby(), replication, Duration.ZERO, problem, 0, 0,
-                        null, Instant.EPOCH), Instant.EPOCH);
+                .add(new ReplicationReading(SEARCH.id(), SEARCH.standby(),
+                        Stream.ofNullable(problem)
+                                .map(reason -> new ReplicationReading.Problem(replication, null, reason))
+                                .toList(),
+                        0, null, Instant.EPOCH), Instant.EPOCH);
         var policies = new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(),
                 DecisionPolicy.defaults("r1", List.of(SEARCH)));
 
@@ -54,9 +58,9 @@ class ReplicationRowTest {
         var now = Instant.EPOCH.plusSeconds(age);
         var state = new DecisionState(_ -> 0);
         state.comparisons()
-                .add(new ReplicationReading(SEARCH.id(), SEARCH.standby(), ReplicationReading.State.COPYING, null, null,
-                        0, 0, ReplicatedData.unusable(ReplicatedData.Cause.INITIAL_SYNC, Instant.EPOCH).withSync(sync),
-                        now), now);
+                .add(new ReplicationReading(SEARCH.id(), SEARCH.standby(), List.of(), 0,
+                        ReplicatedData.unusable(ReplicatedData.Cause.INITIAL_SYNC, Instant.EPOCH).withSync(sync), now),
+                        now);
         var policies = new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(),
                 DecisionPolicy.defaults("r1", List.of(SEARCH)));
 

@@ -171,8 +171,10 @@ public enum AlertName {
 
     /** Returns whether the alert suggests that the cluster {@code to} could not take over the service, now or soon. */
     public static boolean doubtsFailover(Alert alert, ServiceId service, ClusterId to) {
-        return (alert.label(Labels.SERVICE).equals(service.value()) && isOneOf(alert, WRITES_BLOCKED, INDEX_READ_ONLY,
-                STANDBY_BEHIND, FAILOVER_NOT_READY, DEFINITIONS_DIFFER))
+        // For replicated indices, DocumentsDiffer names no cluster, because only the copy can be wrong.
+        boolean isAboutCopy = isOneOf(alert, DOCUMENTS_DIFFER) && alert.label(Labels.CLUSTER).isEmpty();
+        return (alert.label(Labels.SERVICE).equals(service.value()) && (isAboutCopy || isOneOf(alert, WRITES_BLOCKED,
+                INDEX_READ_ONLY, STANDBY_BEHIND, FAILOVER_NOT_READY, DEFINITIONS_DIFFER)))
                 || (alert.label(Labels.CLUSTER).equals(to.value()) && isOneOf(alert, CLUSTER_FAILED, CLUSTER_OVERLOADED,
                         CLUSTER_QUORUM_LOST, SEARCHES_FAILING, RESTORE_NEEDED, WRITES_STOPPED, DOCUMENTS_DIFFER));
     }

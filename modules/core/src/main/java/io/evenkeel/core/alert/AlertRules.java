@@ -111,7 +111,7 @@ public final class AlertRules {
                 step.state().comparisons().add(comparison, vantage, receivedAt);
             case DecisionInput.QueueRead(var reading) -> step.state().comparisons().add(reading, step.now());
             case DecisionInput.DefinitionsRead(var reading) -> step.state().comparisons().add(reading, step.now());
-            case DecisionInput.ReplicationRead(var reading) -> step.state().comparisons().add(reading, step.now());
+            case DecisionInput.ReplicationRead(var reading) -> new DataAlerts(step).on(reading);
             case DecisionInput.MarkRead(var reading) -> new ClusterAlerts(step).on(reading);
             case DecisionInput.Ticked() -> {
                 new NodeAlerts(step).onTick();

@@ -6,7 +6,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.Readiness;
 import io.evenkeel.core.decision.event.ServiceStatus;
-import io.evenkeel.core.decision.state.Comparisons;
+import io.evenkeel.core.data.Comparisons;
 import io.evenkeel.core.decision.state.HealthWatermarks;
 import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.order.StandingOrder;

@@ -80,8 +80,16 @@ final class AlertStep {
     void resolve(String subject, String line) {
         var open = state.open().get(subject);
         if (open != null) {
+            resolve(subject, open.alert().title(), line);
+        }
+    }
+
+    /** Resolves the open alert under a new title, because its old title would state the opposite of the present. */
+    void resolve(String subject, String title, String line) {
+        var open = state.open().get(subject);
+        if (open != null) {
             state.open().remove(subject);
-            alerts.add(open.resolved(line, now));
+            alerts.add(open.resolved(title, line, now));
         }
     }
 }

@@ -38,4 +38,8 @@ record AlertText(String title, List<String> lines, @Nullable String command) {
     static AlertText of(Alert alert) {
         return new AlertText(alert.title(), alert.lines(), alert.command());
     }
+
+    AlertText plus(String line) {
+        return new AlertText(title, Stream.concat(lines.stream(), Stream.of(line)).toList(), command);
+    }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert.Severity;
@@ -40,6 +41,9 @@ final class ClusterAlerts {
      * may never come.
      */
     private static final Duration DECIDED_WITHIN = Duration.ofSeconds(3);
+
+    /** A cluster keeps failing if it fails again after two recoveries within this time. */
+    private static final Duration RELAPSE_WITHIN = Duration.ofMinutes(10);
 
     private final AlertStep step;
     private final AlertState state;
@@ -359,33 +363,37 @@ final class ClusterAlerts {
                         && !known.isLost(),
                 state.allowsSwitch(service.id()), decision(service, cluster),
                 state.comparisons().describeReadOnly(service, other),
-                service.describeUnchecked(other).or(() -> describeDoubts(service, other, known, own)));
+                service.describeUnchecked(other).or(() -> describeDoubts(service, other, known, own)),
+                state.comparisons().outages().countRecoveries(cluster, step.now().minus(RELAPSE_WITHIN)) > 1);
     }
 
     /** @param left the cluster that traffic would move away from */
     private Optional<String> describeDoubts(Service service, ClusterId cluster, @Nullable KnownCluster known,
             @Nullable KnownCluster left) {
-        var doubts = state.comparisons().doubts(service, cluster);
+        var data = state.comparisons().about(service, cluster, step.now());
         var lastWrites = Stream.ofNullable(left)
-                .filter(each -> each.state().acceptsNoWrites())
-                .flatMap(_ -> doubts.describeUnreplicated(step.now()).stream());
+                .filter(each -> each.state().isLost())
+                .flatMap(_ -> data.describeCompleteness().stream());
         var red = Stream.ofNullable(known)
                 .filter(each -> each.cause() == ClusterCause.RED)
                 .map(_ -> cluster + " has a red index");
-        return Stream.of(lastWrites, doubts.describe(step.now()), red)
+        return Stream.of(lastWrites, data.describeProblems().stream(), red)
                 .flatMap(part -> part)
                 .reduce((one, other) -> one + "; " + other);
     }
 
     /**
      * Returns the failover decision. Ignores one that predates the failure, because it says that the cluster has not
-     * failed.
+     * failed. Also ignores one that predates an overload, because it may promise a failover.
      */
     private Optional<KnownDecision> decision(Service service, ClusterId from) {
         var cluster = state.clusters().get(from.value());
         boolean hasFailed = cluster != null && cluster.state() == ClusterState.FAILED;
+        boolean isOverloaded = cluster != null && cluster.state() == ClusterState.OVERLOADED;
         return Optional.ofNullable(state.decisions().get(key(service.id(), from)))
                 .filter(decision -> !hasFailed || decision.hasEvidence())
+                .filter(decision -> !isOverloaded || decision.verdict() == Verdict.ACT
+                        || !decision.at().isBefore(cluster.since()))
                 .map(state::withHoldFile);
     }
 

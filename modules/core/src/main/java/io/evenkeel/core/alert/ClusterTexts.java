@@ -160,9 +160,10 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                 .collect(Collectors.joining(", "));
         var moving = served().stream().map(this::texts).filter(FailoverTexts::isMoving).findFirst();
         return AlertText.of(
-                "Writes fail" + (served().isEmpty() ? "" : " for " + servedServices()) + ": " + cluster.cluster()
+                "Writes may fail" + (served().isEmpty() ? "" : " for " + servedServices()) + ": " + cluster.cluster()
                         + " has lost its master quorum (" + cluster.voters() + ")",
                 why(), moving.map(FailoverTexts::sentence).orElse("Searches still work, so traffic is not moved"),
+                "Elasticsearch now rejects writes. OpenSearch accepts them by default, but Evenkeel cannot replicate them",
                 "Restart the failed masters with their existing disks" + (dead.isEmpty() ? "" : ": " + dead));
     }
 

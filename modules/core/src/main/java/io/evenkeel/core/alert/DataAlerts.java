@@ -1,5 +1,8 @@
 package io.evenkeel.core.alert;
 
+import java.util.ArrayList;
+import io.evenkeel.core.decision.event.ServicePhase;
+import io.evenkeel.core.data.Strictness;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
@@ -7,9 +10,9 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndices;
-import io.evenkeel.core.decision.state.DataVerdict;
-import io.evenkeel.core.decision.state.KnownDefinitions;
-import io.evenkeel.core.decision.state.KnownReplication;
+import io.evenkeel.core.data.DataVerdict;
+import io.evenkeel.core.data.KnownDefinitions;
+import io.evenkeel.core.data.KnownReplication;
 import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.health.IncidentId;
@@ -80,6 +83,21 @@ final class DataAlerts {
         }
     }
 
+    /**
+     * Stores a reading of the replication. Once traffic is moving to a cluster, its last report is kept. The writer
+     * learns of the move only later, and until then reports the applications' writes as those of another program.
+     */
+    void on(ReplicationReading reading) {
+        var status = state.services().get(reading.service().value());
+        boolean hasTraffic = status != null && (status.active().equals(reading.cluster())
+                || status.phase().equals(new ServicePhase.Switching(reading.cluster())));
+        if (hasTraffic && !reading.describe(ReplicationReading.State.WRITTEN).isEmpty()) {
+            state.comparisons().noteUnreplicated(reading);
+        } else {
+            state.comparisons().add(reading, step.now());
+        }
+    }
+
     void forget(ServiceId service) {
         NAMES.forEach(name -> resolve(name, service, "The data of " + service + " is not checked any more"));
     }
@@ -90,9 +108,10 @@ final class DataAlerts {
      */
     private void checkLag(Service service, Duration delay, ClusterId active) {
         var name = AlertName.STANDBY_BEHIND;
-        var survivor = state.comparisons().judgeSurvivor(service, service.standby(), step.now());
-        var verdict =
-                survivor.allowsMove() ? state.comparisons().judge(service, service.standby(), step.now()) : survivor;
+        var data = state.comparisons().about(service, service.standby(), step.now());
+        var failover = data.judge(Strictness.LEAVE_FAILED);
+        // A switch tolerates even less, but other alerts report a few wrong documents and different definitions.
+        var verdict = failover.allowsMove() ? data.judge(Strictness.REWIND) : failover;
         if (!active.equals(service.primary())) {
             resolve(name, service.id(), service.id() + " runs on " + active + " now, so this alert no longer applies");
         } else if (verdict.allowsMove()) {
@@ -132,7 +151,7 @@ final class DataAlerts {
             resolve(name, service.id(), "no persistent difference between the definitions is known");
             return;
         }
-        boolean breaks = state.comparisons().doubts(service, inactive).describeBrokenSearches().isPresent()
+        boolean breaks = state.comparisons().about(service, inactive, step.now()).describeBrokenSearches().isPresent()
                 && lasting.stream().anyMatch(DefinitionDifference::breaksSearches);
         String title = breaks
                 ? inactive + " would break searches of service " + service.id() + ": "
@@ -157,8 +176,8 @@ final class DataAlerts {
     private boolean isOnItsWay(Service service, ClusterId inactive, DefinitionDifference found) {
         return service.replicated().stream().anyMatch(entry -> entry.name().equals(found.index()))
                 && state.comparisons()
-                        .replication(service, inactive)
-                        .flatMap(known -> known.lag(step.now()))
+                        .about(service, inactive, step.now())
+                        .replicationLag()
                         .map(lag -> lag.compareTo(RECOMPARED_WITHIN) > 0)
                         .orElse(true);
     }
@@ -205,16 +224,19 @@ final class DataAlerts {
         var name = AlertName.WRITES_SPLIT;
         var old = service.other(active);
         var move = state.moves().get(service.id().value());
-        var indices =
-                move == null ? List.<String>of() : state.comparisons().findUncopiedWrites(service, old, move.at());
+        var indices = move == null
+                ? List.<String>of()
+                : state.comparisons().agents().findUncopiedWrites(service, old, move.at());
         var written = findReplication(service, old, ReplicationReading.State.WRITTEN);
-        if (written.isPresent()) {
+        if (!written.isEmpty()) {
             reportAfter(WRITTEN_FOR, name, Severity.PAGE, service.id(),
                     AlertText.of(
                             old + " has writes to service " + service.id() + " that did not come from " + active
                                     + ", which is active",
-                            new Remedy.Rewind(service.id()), written.get(),
-                            "Replication does not overwrite these writes",
+                            hasLostData(service, active)
+                                    ? new Remedy.CheckFailover(service.id())
+                                    : new Remedy.Rewind(service.id()),
+                            String.join("; ", written), "Replication does not overwrite these writes",
                             "Check where the DNS name points, and restart the clients that keep old connections"));
         } else if (indices.isEmpty()) {
             resolve(name, service.id(), old + " no longer appears to receive writes. This does not prove that " + active
@@ -229,47 +251,52 @@ final class DataAlerts {
         }
     }
 
-    /** Returns the problem reported by the replication into the cluster, if the replication is in the given state. */
-    private Optional<String> findReplication(Service service, ClusterId cluster, ReplicationReading.State wanted) {
+    /** Describes the problems with this state that the replication into the cluster reports. */
+    private List<String> findReplication(Service service, ClusterId cluster, ReplicationReading.State wanted) {
         return state.comparisons()
                 .replication(service, cluster)
-                .map(KnownReplication::reading)
-                .filter(reading -> reading.state() == wanted)
-                .map(ReplicationReading::problem);
+                .map(known -> known.reading().describe(wanted))
+                .orElse(List.of());
     }
 
+    /** Returns whether the active cluster has lost data. A rewind would then spread that loss to the only good copy. */
+    private boolean hasLostData(Service service, ClusterId active) {
+        return !findReplication(service, service.other(active), ReplicationReading.State.SOURCE_LOST).isEmpty();
+    }
+
+    /** Fires ReplicationStopped. Its title is about the most urgent problem, and its lines name all of them. */
     private void checkReplication(Service service, ClusterId inactive) {
         var name = AlertName.REPLICATION_STOPPED;
         var active = service.other(inactive);
-        var stopped = findReplication(service, inactive, ReplicationReading.State.STOPPED)
-                .map(problem -> AlertText.of(
-                        "Replication of service "
-                                + service.id() + " into " + inactive + " is stopped",
-                        new Remedy.Rewind(
-                                service.id()),
-                        problem,
-                        "It stays stopped until an operator acts. 'evenkeel rewind' makes " + inactive + " match "
-                                + active + " again, and shows its plan before it changes anything"))
-                .or(() -> findReplication(service, inactive, ReplicationReading.State.REFUSED)
-                        .map(problem -> AlertText.of(
-                                "Replication of service " + service.id() + " into " + inactive
-                                        + " cannot copy an index",
-                                new Remedy.CheckFailover(service.id()), problem,
-                                "Fix the cause, or exclude the index from the service." + " A rewind does not help")));
-        var lost = findReplication(service, inactive, ReplicationReading.State.SOURCE_LOST).map(problem -> AlertText.of(
-                active + " has lost data of service " + service.id() + ", so replication is stopped",
-                new Remedy.CheckFailover(service.id()), problem, inactive + " may have the only good copy. To use it: "
-                        + CommandLine.of(state.switchDespiteData(service.id(), inactive))));
-        stopped.or(() -> lost)
-                .ifPresentOrElse(
-                        text -> reportAfter(Duration.ZERO, name, lost.isPresent() ? Severity.PAGE : Severity.WARN,
-                                service.id(), text),
-                        () -> resolve(name, service.id(), describeReplication(service, inactive)));
+        var stopped = findReplication(service, inactive, ReplicationReading.State.STOPPED);
+        var lines = new ArrayList<>(findReplication(service, inactive, ReplicationReading.State.SOURCE_LOST));
+        lines.addAll(stopped);
+        lines.addAll(findReplication(service, inactive, ReplicationReading.State.REFUSED));
+        String replication = "Replication of service " + service.id() + " into " + inactive;
+        var check = List.of(new Remedy.CheckFailover(service.id()));
+        if (lines.isEmpty()) {
+            resolve(name, service.id(), describeReplication(service, inactive));
+        } else if (hasLostData(service, active)) {
+            lines.add(1, inactive + " may have the only good copy. To use it: "
+                    + CommandLine.of(state.switchDespiteData(service.id(), inactive)));
+            reportAfter(Duration.ZERO, name, Severity.PAGE, service.id(),
+                    AlertText.of(active + " has lost data of service " + service.id() + ", so replication is stopped",
+                            lines, check));
+        } else if (!stopped.isEmpty()) {
+            lines.add("It stays stopped until an operator acts. 'evenkeel rewind' makes " + inactive + " match "
+                    + active + " again, and shows its plan before it changes anything");
+            reportAfter(Duration.ZERO, name, Severity.WARN, service.id(),
+                    AlertText.of(replication + " is stopped", lines, List.of(new Remedy.Rewind(service.id()))));
+        } else {
+            lines.add("Fix the cause, or exclude the index from the service. A rewind does not help");
+            reportAfter(Duration.ZERO, name, Severity.WARN, service.id(),
+                    AlertText.of(replication + " cannot copy an index", lines, check));
+        }
     }
 
     /**
      * Returns the line that resolves ReplicationStopped. It does not claim that replication works, because the alert
-     * also ends when replication reverses, or when a more urgent state hides the stop.
+     * also ends when replication reverses.
      */
     private String describeReplication(Service service, ClusterId inactive) {
         return "this alert no longer applies" + state.comparisons()

@@ -49,6 +49,12 @@ record FailoverTexts(boolean isMoving, String sentence, String shortSentence, Li
         if (lasting.stream().anyMatch(GateAnswer::isSwitchInProgress)) {
             return new FailoverTexts(true, "A switch to " + use.other() + " is in progress", lines, List.of());
         }
+        if (lasting.isEmpty() && use.keepsFailing() && decision.notBefore().isPresent()) {
+            lines.add("Each recovery restarts the failover delay. Traffic moves to " + use.other()
+                    + " only if this outage lasts");
+            return new FailoverTexts(false, failed.cluster() + " keeps failing. Consider a switch", lines,
+                    List.of(new Remedy.Switch(use.service(), use.other())));
+        }
         if (lasting.isEmpty()) {
             // Suggest holding the cluster, because a hold on the service would also stop its searches from falling
             // back.
@@ -116,6 +122,9 @@ record FailoverTexts(boolean isMoving, String sentence, String shortSentence, Li
                             : use.otherState().toString());
             // The detail of the catch-up gate is too long for a title, and contains numbers that change.
             case CATCH_UP -> use.other() + " may lack data";
+            // If the pre-flight check has found the cluster alive, the line about the attempt has the details.
+            case ATTEMPTS ->
+                block.detail().contains("(" + GateName.EVIDENCE + ":") ? "it may have just recovered" : block.detail();
             case FAIL_OVER_COOL_DOWN -> "the last failover was too recent";
             case APPROVAL -> "it waits for your approval";
             case ARMED ->
@@ -123,4 +132,5 @@ record FailoverTexts(boolean isMoving, String sentence, String shortSentence, Li
             default -> block.detail();
         };
     }
+
 }

@@ -4,7 +4,7 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.state.Comparisons;
+import io.evenkeel.core.data.Comparisons;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
@@ -46,7 +46,7 @@ final class IndexAlerts {
         var name = AlertName.INDEX_UNAVAILABLE;
         var outage = comparisons.checks().describeOutage(service, active);
         // Only direct indices are checked for data loss here. For queued indices, the writer detects it.
-        var loss = comparisons.describeOwnLoss(service, active).filter(_ -> service.direct() != null);
+        var loss = comparisons.agents().describeOwnLoss(service, active).filter(_ -> service.direct() != null);
         boolean isLost = lasts("loss", loss.isPresent() && alerts.works(active));
         if (outage.isEmpty() && loss.isEmpty()) {
             alerts.resolve(name, service.id(),
@@ -72,7 +72,7 @@ final class IndexAlerts {
                 .filter(_ -> alerts.works(inactive)
                         && !state.open().contains(CleanupAlerts.writeBlock(service.id().value(), inactive)));
         boolean pages = lasts("active-block", refusal.isPresent())
-                || comparisons.describeFollowers(service, active).isPresent();
+                || comparisons.agents().describeFollowers(service, active).isPresent();
         boolean warns = lasts("inactive-block", block.isPresent());
         if (pages) {
             alerts.reportAfter(Duration.ZERO, name, Severity.PAGE, service.id(), readOnly(refusal.orElseThrow()));

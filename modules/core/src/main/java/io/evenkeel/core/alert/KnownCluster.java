@@ -60,7 +60,7 @@ public record KnownCluster(ClusterId cluster, ClusterState from, ClusterState st
     }
 
     boolean isLost() {
-        return state == ClusterState.FAILED || state == ClusterState.QUORUM_LOST;
+        return state.isLost();
     }
 
     boolean isUnjudged() {

@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param blocks the gates that did not pass
  * @param attempt a description of the latest attempt for the operator, or null if there was none
+ * @param at when DECISION reached the verdict
  */
-public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> blocks, @Nullable String attempt) {
+public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> blocks, @Nullable String attempt,
+        Instant at) {
 
     /** The gates that block until an operator resets the circuit breaker or the hold ends. */
     private static final Set<GateName> ORDERS = Set.of(GateName.BRAKE, GateName.HOLD);
@@ -36,11 +38,11 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
                 isUnexplained
                         ? List.of(new GateAnswer(GateName.UNKNOWN, GateAnswer.Answer.NO, decision.reason()))
                         : blocks,
-                attempt);
+                attempt, decision.at());
     }
 
     KnownDecision attempted(String detail) {
-        return new KnownDecision(incident, verdict, blocks, detail);
+        return new KnownDecision(incident, verdict, blocks, detail, at);
     }
 
     /** Returns whether the state of the cluster is a reason to move traffic. */
@@ -78,7 +80,7 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
     KnownDecision blockedBy(String reason) {
         var block = new GateAnswer(GateName.UNKNOWN, GateAnswer.Answer.NO, reason);
         return new KnownDecision(incident, Verdict.WAIT, Stream.concat(lasting().stream(), Stream.of(block)).toList(),
-                attempt);
+                attempt, at);
     }
 
     /**
@@ -94,7 +96,7 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
     }
 
     /** Returns when the last of the waiting gates will pass, or empty if no gate waits for a known time. */
-    private Optional<Instant> notBefore() {
+    Optional<Instant> notBefore() {
         return blocks.stream()
                 .filter(block -> !block.blocks())
                 .flatMap(block -> Stream.ofNullable(block.nextCheckAt()))

@@ -34,7 +34,11 @@ public record OpenAlert(Alert alert) {
 
     /** Returns the RESOLVED version. It has no instructions, because there is nothing left to do. */
     public Alert resolved(String line, Instant now) {
+        return resolved(alert.title(), line, now);
+    }
+
+    Alert resolved(String title, String line, Instant now) {
         return new Alert(alert.key(), alert.sequence() + 1, Status.RESOLVED, alert.severity(), alert.subject(),
-                alert.labels(), alert.title(), List.of(line), null, alert.since(), now);
+                alert.labels(), title, List.of(line), null, alert.since(), now);
     }
 }

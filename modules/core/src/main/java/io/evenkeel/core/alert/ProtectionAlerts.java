@@ -1,5 +1,7 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.data.Strictness;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.action.GateName;
@@ -9,7 +11,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.Readiness;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.state.DataVerdict;
+import io.evenkeel.core.data.DataVerdict;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.CommandLine;
@@ -49,15 +51,16 @@ final class ProtectionAlerts {
     void checkStandby() {
         var status = state.services().get(service.id().value());
         if (status == null || !status.active().equals(service.standby())) {
-            step.resolve(onStandby(service.id()), service.id() + " runs on " + service.primary() + " again"
-                    + readiness.map(gates -> gates.allowsFailover()
+            String title = service.id() + " runs on " + service.primary() + " again";
+            step.resolve(onStandby(service.id()), title,
+                    title + readiness.map(gates -> gates.allowsFailover()
                             ? ", and can fail over"
                             : ". It cannot fail over yet: " + gates.failover().getFirst().detail()).orElse(""));
         } else {
             step.report(new Problem(onStandby(service.id()),
                     new IncidentId("service/" + service.id(), status.since()).toString(), Severity.WARN,
                     Labels.of(AlertName.SERVICE_UNPROTECTED, Labels.CLUSTER, service.primary().value()),
-                    describeStandby(), status.since()));
+                    withLastWrite(describeStandby(), status), status.since()));
         }
     }
 
@@ -75,8 +78,7 @@ final class ProtectionAlerts {
         }
         var why = new Remedy.Explain(Subject.of(service.id()));
         String copy = "First copy the new data from " + service.standby() + " to " + primary;
-        var comparisons = state.comparisons();
-        return switch (comparisons.doubts(service, primary).strictly(comparisons.judge(service, primary, step.now()))) {
+        return switch (state.comparisons().about(service, primary, step.now()).judge(Strictness.SWITCH)) {
             case DataVerdict.NotChecked _ -> AlertText.of(runs + primary + " works: move traffic back", why, copy
                     + " (data not checked). Then run: " + CommandLine.of(new Remedy.Switch(service.id(), primary)));
             case DataVerdict.CaughtUp _ -> describeCaughtUp();
@@ -85,6 +87,15 @@ final class ProtectionAlerts {
             case DataVerdict.Unknown(var detail) ->
                 AlertText.of(runs + primary + " works, but may lack data", why, detail);
         };
+    }
+
+    /** Adds up to which time the standby has every write, unless a planned switch has waited for all of them. */
+    private AlertText withLastWrite(AlertText text, ServiceStatus status) {
+        var completeness = state.comparisons().about(service, service.standby(), step.now()).describeCompleteness();
+        if (completeness.isEmpty() || (status.move() != null && status.move().isVerified())) {
+            return text;
+        }
+        return text.plus("When traffic moved: " + completeness.get());
     }
 
     private AlertText describeCaughtUp() {

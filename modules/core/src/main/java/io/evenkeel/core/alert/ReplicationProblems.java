@@ -12,7 +12,7 @@ public record ReplicationProblems(ServiceId service) {
 
     /**
      * @param findings the indices that differ, with examples
-     * @param isMuch whether more than 10 documents and more than 1 % of an index differ
+     * @param isMuch whether more than 1 % of an index differs
      */
     public ProblemReported differences(List<String> findings, boolean isMuch) {
         return firing(AlertName.DOCUMENTS_DIFFER, isMuch ? Severity.PAGE : Severity.WARN,

@@ -1,14 +1,15 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.data.Strictness;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.state.Comparisons;
-import io.evenkeel.core.decision.state.DataVerdict;
-import io.evenkeel.core.decision.state.KnownQueue;
-import io.evenkeel.core.decision.state.KnownReplication;
+import io.evenkeel.core.data.Comparisons;
+import io.evenkeel.core.data.DataVerdict;
+import io.evenkeel.core.data.KnownQueue;
+import io.evenkeel.core.data.KnownReplication;
 import io.evenkeel.core.decision.state.MarkHistory;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.order.StandingOrder;
@@ -75,19 +76,10 @@ final class FallbackAliasRules {
                 .toList();
     }
 
-    /**
-     * Decides whether the cluster's data is good enough for fallback searches. The rule is that of a failover, with one
-     * addition: searches also fall back while the active cluster is healthy, so they must not find documents that were
-     * deleted long ago.
-     */
+    /** Judges the data. Once the active cluster is unwell, outdated search results are better than none. */
     private DataVerdict judge(Service judged, Instant at) {
-        var verdict = comparisons.judgeSurvivor(judged, cluster, at);
-        return verdict.allowsMove() && move.source().state() == ClusterState.HEALTHY
-                ? comparisons.doubts(judged, cluster)
-                        .describeOverdueDeletes(at)
-                        .<DataVerdict>map(DataVerdict.Behind::new)
-                        .orElse(verdict)
-                : verdict;
+        return comparisons.about(judged, cluster, at)
+                .judge(move.source().state() == ClusterState.HEALTHY ? Strictness.FALLBACK : Strictness.LEAVE_FAILED);
     }
 
     private Mark decide(ClusterId active) {
@@ -97,7 +89,9 @@ final class FallbackAliasRules {
         var passedAt = data instanceof DataVerdict.CaughtUp ? checkedAt.orElse(before.passedAt()) : before.passedAt();
         var doubt = outage().or(() -> comparisons.describeLoss(service, cluster))
                 .or(() -> activeSince == null
-                        ? comparisons.doubts(service, cluster).describeDamage(move.now()).or(() -> lastingLag(passedAt))
+                        ? comparisons.about(service, cluster, move.now())
+                                .describeDamage()
+                                .or(() -> lastingLag(passedAt))
                         : longActive(activeSince))
                 .or(() -> Optional.ofNullable(before.doubtedAt()).flatMap(this::unproven));
         var doubtedAt = doubt.isEmpty() ? null : Objects.requireNonNullElse(before.doubtedAt(), move.now());
@@ -116,7 +110,7 @@ final class FallbackAliasRules {
      */
     private Optional<String> outage() {
         var situation = move.state().cluster(cluster);
-        return situation.acceptsNoWrites() ? Optional.of(cluster + " is " + situation.state()) : Optional.empty();
+        return situation.isLost() ? Optional.of(cluster + " is " + situation.state()) : Optional.empty();
     }
 
     /**
@@ -132,7 +126,9 @@ final class FallbackAliasRules {
             if (passedAt == null || at.isAfter(passedAt.plus(SHORT_LAG))) {
                 return lag(service, at);
             }
-            return comparisons.hasShrunk(service, cluster) ? lag(service.with(List.of()), at) : Optional.empty();
+            return comparisons.agents().hasShrunk(service, cluster)
+                    ? lag(service.with(List.of()), at)
+                    : Optional.empty();
         });
     }
 

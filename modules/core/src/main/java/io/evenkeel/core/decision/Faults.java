@@ -125,6 +125,13 @@ final class Faults {
             open.filter(fault -> fault.judgement().verdict() != Verdict.ACT && fault.firstFailureAt().isBefore(since))
                     .ifPresent(fault -> step.state().put(fault.worsened(since)));
         }
+        if (transition.to() == ClusterState.OVERLOADED && !transition.isUpdate()) {
+            // Publish the verdict again, because the alert about an overload ignores any earlier one.
+            step.state()
+                    .failover(service.id(), transition.cluster())
+                    .filter(fault -> fault.judgement().verdict() != Verdict.ACT)
+                    .ifPresent(fault -> step.state().put(fault.undecided()));
+        }
     }
 
     /**

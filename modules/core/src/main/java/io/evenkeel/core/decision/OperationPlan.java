@@ -170,7 +170,7 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
         if (!move.service().checksData()) {
             return Optional.of(move.service().id() + " lists no indices");
         }
-        if (from.acceptsNoWrites()) {
+        if (from.isLost()) {
             return Optional.of(from.cluster() + " is " + from.state());
         }
         return start.forced().contains(GateName.CATCH_UP)

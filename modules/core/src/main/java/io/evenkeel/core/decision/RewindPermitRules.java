@@ -1,5 +1,6 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.data.Strictness;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
@@ -8,7 +9,7 @@ import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.operation.OperationCause;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.state.KnownReplication;
+import io.evenkeel.core.data.KnownReplication;
 import io.evenkeel.core.decision.state.LastMove;
 import io.evenkeel.core.decision.state.WriteBlock;
 import io.evenkeel.core.health.event.ClusterState;
@@ -98,7 +99,7 @@ final class RewindPermitRules {
             last = new LastMove(move.to(), "Evenkeel has not seen the traffic move to " + move.to());
             step.state().lastMoves().put(key, last);
         } else if (!last.active().equals(move.to())) {
-            var data = Gates.data(move);
+            var data = step.state().comparisons().about(move.service(), move.to(), step.now()).judge(Strictness.REWIND);
             last = new LastMove(move.to(),
                     data.allowsMove() || hasOnlyGotTrafficEarly(move)
                             ? null
@@ -122,15 +123,9 @@ final class RewindPermitRules {
         // deletes in the old cluster.
         boolean mayBeWrittenByApplications = isAdopted
                 || comparisons.replication(service, move.to()).filter(KnownReplication::lacksDocuments).isEmpty();
-        return mayBeWrittenByApplications
-                && comparisons.describeLoss(service, move.to())
-                        .or(() -> comparisons.describeOwnLoss(service, move.to()))
-                        .isEmpty()
-                && comparisons.replication(service, move.to())
-                        .filter(known -> service.replicated()
-                                .stream()
-                                .allMatch(index -> known.wasCompleteUntilWritten(index.maxLag(), step.now())))
-                        .isPresent();
+        return mayBeWrittenByApplications && comparisons.describeLoss(service, move.to())
+                .or(() -> comparisons.agents().describeOwnLoss(service, move.to()))
+                .isEmpty() && comparisons.about(service, move.to(), step.now()).wasCompleteUntilWritten();
     }
 
     private Optional<String> findStop(GateContext.OrderedSwitch move) {

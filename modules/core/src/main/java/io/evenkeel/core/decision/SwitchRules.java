@@ -201,15 +201,15 @@ final class SwitchRules {
         boolean isExcused = mandate == null
                 ? from.state() == ClusterState.FAILED && step.policy()
                         .service(move.command().service().value())
-                        .filter(service -> step.state().comparisons().isRedElsewhere(service, to, step.now()))
+                        .filter(service -> step.state().isRedElsewhere(service, to, step.now()))
                         .isPresent()
                 : mandate.waived().contains(GateName.STANDBY);
         if (!to.servesSearches() && !isExcused) {
             return Optional.of(to.cluster() + " is " + to.state() + " now");
         }
         boolean changed = mandate == null
-                ? !from.acceptsNoWrites() && from.state() != ClusterState.OVERLOADED
-                : move.catchesUp() && from.acceptsNoWrites();
+                ? !from.isLost() && from.state() != ClusterState.OVERLOADED
+                : move.catchesUp() && from.isLost();
         return changed ? Optional.of(from.cluster() + " is " + from.state() + " now") : Optional.empty();
     }
 

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param checks the checks of all indices of the service, including the queued ones, in each cluster that has an
  *     elected master
  * @param readAt when the agent began to read, by its own clock; null if it did not send that time
+ * @param writes one entry for each cluster that has responded, with or without a master
  */
 public record DataComparison(ServiceId service, Duration age, List<Side> sides, @Nullable String problem,
-        List<IndexCheck> checks, @Nullable Instant readAt) {
+        List<IndexCheck> checks, @Nullable Instant readAt, List<WriteActivity> writes) {
 
     /**
      * The contents of one cluster.
@@ -91,10 +92,11 @@ public record DataComparison(ServiceId service, Duration age, List<Side> sides, 
     public DataComparison {
         sides = List.copyOf(sides);
         checks = List.copyOf(Objects.requireNonNullElse(checks, List.of()));
+        writes = List.copyOf(Objects.requireNonNullElse(writes, List.of()));
     }
 
     public DataComparison(ServiceId service, Duration age, List<Side> sides, @Nullable String problem) {
-        this(service, age, sides, problem, List.of(), null);
+        this(service, age, sides, problem, List.of(), null, List.of());
     }
 
     /**

@@ -126,14 +126,6 @@ public record IndexData(String name, boolean exists, Documents all, Documents du
         return all.isOlderThan(source.all, maxLag) && all.count() > source.due.count();
     }
 
-    /** Describes how far this copy is behind, if it lacks more than the writes of the last {@code maxLag}. */
-    public Optional<String> describeLag(IndexData source, Duration maxLag) {
-        boolean lacksDueWrites = all.count() < source.due.count() || all.isOlderThan(source.due, Duration.ZERO);
-        return describeLoss(source).or(() -> lacksDueWrites || lacksUpdates(source, maxLag)
-                ? Optional.of(describeAmount(source))
-                : Optional.empty());
-    }
-
     /** Returns a description such as {@code orders has 5 of 9 documents, and its newest document is 3m older}. */
     public String describeAmount(IndexData source) {
         long seconds = lagBehind(source).orElse(Duration.ZERO).toSeconds();

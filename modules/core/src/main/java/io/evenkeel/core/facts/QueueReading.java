@@ -47,10 +47,6 @@ public record QueueReading(ServiceId service, ClusterId cluster, String index, D
             return Tolerance.accepts(lacking, coverage.covered());
         }
 
-        public boolean isNearlyEqual() {
-            return wrong <= coverage.covered() / 100;
-        }
-
         /** Describes the wrong documents, or returns empty if there are none. */
         public Optional<String> describeWrong() {
             return wrong == 0

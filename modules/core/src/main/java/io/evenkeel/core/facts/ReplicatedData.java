@@ -1,5 +1,6 @@
 package io.evenkeel.core.facts;
 
+import java.util.function.UnaryOperator;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.event.TrafficMove;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param checkedAt when the writer last checked the copies
  * @param lags how far groups of shards are behind the source. Each shard is at least as current as one of these
  *     entries, except for the defects in {@code flaws}
- * @param flaws the defects that lag does not explain, such as rejected documents; only the worst one per cause
+ * @param flaws the defects that lag does not explain, such as rejected documents; only the worst few per cause
  * @param progressAt when an initial sync or a rewind last made progress; null if none is running
  * @param sync the progress of that sync or rewind; null if none is running, or if its rate is not measured yet
  */
@@ -27,31 +28,64 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
         @Nullable SyncProgress sync) {
 
     /**
-     * The lag of a group of shards.
+     * The lag of a group of shards, or of an alias that points to other indices than in the source.
      *
      * @param entry the index name or pattern of the service that selects the shards, without its exclusions
+     * @param name the index or alias that is furthest behind; null if the lag applies to the whole entry
+     * @param hasAlias whether clients can reach these indices through an alias
      * @param writesAsOf the copies have all writes from before this time
      * @param deletesAsOf the copies have all deletes from before this time
-     * @param pauses later periods in which these shards accepted no writes, because the source reported their index as
-     *     closed or their primary as unassigned
+     * @param uncopied how many writes were still to be copied when the source was last polled
      */
-    public record Lag(String entry, Instant writesAsOf, Instant deletesAsOf, List<Gaps.Gap> pauses) {
+    public record Lag(String entry, @Nullable String name, boolean hasAlias, Instant writesAsOf, Instant deletesAsOf,
+            long uncopied, Activity activity) {
+
         public Lag {
             requireNonNull(entry);
             requireNonNull(writesAsOf);
             requireNonNull(deletesAsOf);
-            pauses = List.copyOf(pauses);
+            requireNonNull(activity);
         }
 
         public static Lag completeAsOf(String entry, Instant time) {
-            return new Lag(entry, time, time, List.of());
+            return new Lag(entry, null, true, time, time, 0, Activity.NONE);
+        }
+
+        /** Returns the same times for this index or alias. */
+        public Lag of(String nextEntry, String nextName, boolean nextHasAlias) {
+            return new Lag(nextEntry, nextName, nextHasAlias, writesAsOf, deletesAsOf, uncopied, activity);
+        }
+
+        public Lag with(long nextUncopied, Activity next) {
+            return new Lag(entry, name, hasAlias, writesAsOf, deletesAsOf, nextUncopied, next);
         }
 
         private Lag plus(Duration offset) {
-            return new Lag(entry, writesAsOf.plus(offset), deletesAsOf.plus(offset),
-                    pauses.stream()
-                            .map(pause -> new Gaps.Gap(pause.from().plus(offset), pause.to().plus(offset)))
-                            .toList());
+            return new Lag(entry, name, hasAlias, writesAsOf.plus(offset), deletesAsOf.plus(offset), uncopied,
+                    activity.plus(offset));
+        }
+    }
+
+    /**
+     * What the polls have shown about the source shards since their copies were last complete.
+     *
+     * @param lastWriteAt the last poll that showed a new sequence number; null if the copies have that write
+     * @param pauses the periods in which the source reported the index as closed or the primary shard as unassigned
+     * @param failedReads the period, up to the last poll, in which the source has failed replication's reads; null if
+     *     it serves them
+     */
+    public record Activity(@Nullable Instant lastWriteAt, List<Gaps.Gap> pauses, Gaps.@Nullable Gap failedReads) {
+
+        public static final Activity NONE = new Activity(null, List.of(), null);
+
+        public Activity {
+            pauses = List.copyOf(pauses);
+        }
+
+        private Activity plus(Duration offset) {
+            UnaryOperator<Gaps.Gap> shift = gap -> new Gaps.Gap(gap.from().plus(offset), gap.to().plus(offset));
+            return new Activity(lastWriteAt == null ? null : lastWriteAt.plus(offset),
+                    pauses.stream().map(shift).toList(), failedReads == null ? null : shift.apply(failedReads));
         }
     }
 
@@ -78,10 +112,19 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
         /** Another program has written to the copy. The documents that it has deleted or overwritten are missing. */
         FOREIGN_WRITES,
         REJECTED,
+        /** A comparison of samples has confirmed that documents are missing or outdated. */
+        DIFFERS,
+        /** The index has replaced another one, so its newest writes may be most of what clients expect to find. */
+        REPLACEMENT,
         /**
          * It is unknown how many documents are missing, for example because a shard of the copy has no active primary.
          */
         UNKNOWN;
+
+        /** Returns whether the copy has never caught up, in which case the report may have no lag for it. */
+        public boolean precedesLag() {
+            return this == INITIAL_SYNC || this == NEEDS_REWIND || this == NOT_COPIED;
+        }
 
         /** Parses a stored cause. A cause that only a newer version knows becomes UNKNOWN, which blocks a failover. */
         public static Cause parse(String name) {
@@ -93,16 +136,26 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
      * A defect of a copy that its lag does not explain.
      *
      * @param index null if the flaw affects all indices
-     * @param missing how many of the {@code documents} are missing. Both are 0 unless the cause is FOREIGN_WRITES or
-     *     REJECTED
+     * @param missing how many of the {@code documents} are missing. Both are 0 unless the cause is FOREIGN_WRITES,
+     *     REJECTED, DIFFERS or REPLACEMENT
+     * @param hasAlias whether clients can reach the index through an alias; true if that is unknown
      */
-    public record Flaw(Cause cause, @Nullable String index, long missing, long documents) {
+    public record Flaw(Cause cause, @Nullable String index, long missing, long documents, boolean hasAlias) {
+
         public Flaw {
             requireNonNull(cause);
         }
 
+        public Flaw(Cause cause, @Nullable String index, long missing, long documents) {
+            this(cause, index, missing, documents, true);
+        }
+
         public Flaw(Cause cause, @Nullable String index) {
             this(cause, index, 0, 0);
+        }
+
+        public Flaw withAlias(boolean next) {
+            return new Flaw(cause, index, missing, documents, next);
         }
     }
 
@@ -142,7 +195,7 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
     }
 
     public ReplicatedData with(Flaw flaw) {
-        var others = flaws.stream().filter(each -> each.cause() != flaw.cause());
+        var others = flaws.stream().filter(each -> !each.equals(flaw));
         return new ReplicatedData(checkedAt, lags, Stream.concat(others, Stream.of(flaw)).toList(), progressAt, sync);
     }
 

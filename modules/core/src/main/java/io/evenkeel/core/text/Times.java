@@ -12,6 +12,8 @@ public final class Times {
     private static final DateTimeFormatter MINUTE = format("HH:mm 'UTC'");
     private static final DateTimeFormatter DAY = format("d MMM HH:mm 'UTC'");
 
+    private static final DateTimeFormatter SECOND = format("d MMM HH:mm:ss 'UTC'");
+
     private Times() {}
 
     private static DateTimeFormatter format(String pattern) {
@@ -24,5 +26,10 @@ public final class Times {
      */
     public static String minute(Instant time, Instant now) {
         return (Duration.between(now, time).abs().toHours() >= 12 ? DAY : MINUTE).format(time);
+    }
+
+    /** Formats a time such as {@code 4 Jan 20:37:05 UTC}. The time is rounded down. */
+    public static String second(Instant time) {
+        return SECOND.format(time);
     }
 }

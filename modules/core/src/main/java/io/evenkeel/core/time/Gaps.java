@@ -1,5 +1,9 @@
 package io.evenkeel.core.time;
 
+import java.util.Collections;
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -14,7 +18,17 @@ import java.util.stream.Stream;
  */
 public record Gaps(List<Gap> periods) {
 
-    public record Gap(Instant from, Instant to) {}
+    public static final Gaps NONE = new Gaps(List.of());
+
+    public record Gap(Instant from, Instant to) {
+
+        /** Returns the time that both periods have in common, or empty if there is none. */
+        public Optional<Gap> overlap(Gap other) {
+            var start = from.isAfter(other.from) ? from : other.from;
+            var end = to.isBefore(other.to) ? to : other.to;
+            return start.isBefore(end) ? Optional.of(new Gap(start, end)) : Optional.empty();
+        }
+    }
 
     public Gaps {
         periods = periods.stream().sorted(Comparator.comparing(Gap::from)).toList();
@@ -22,6 +36,33 @@ public record Gaps(List<Gap> periods) {
 
     public Gaps plus(List<Gap> more) {
         return new Gaps(Stream.concat(periods.stream(), more.stream()).toList());
+    }
+
+    /** Returns the parts of the gaps that lie after this time. Null keeps all of them. */
+    public Gaps since(@Nullable Instant time) {
+        if (time == null) {
+            return this;
+        }
+        return new Gaps(periods.stream().flatMap(gap -> gap.overlap(new Gap(time, gap.to())).stream()).toList());
+    }
+
+    /** Returns the time that the gaps cover together. */
+    public Duration total() {
+        if (periods.isEmpty()) {
+            return Duration.ZERO;
+        }
+        var start = periods.getFirst().from();
+        var end = Collections.max(periods.stream().map(Gap::to).toList());
+        return span(start, end).minus(between(start, end));
+    }
+
+    /** Returns the parts of the gaps that also lie in one of the other gaps. */
+    public Gaps within(Gaps others) {
+        var common = new ArrayList<Gap>();
+        for (var gap : periods) {
+            others.periods.forEach(other -> gap.overlap(other).ifPresent(common::add));
+        }
+        return new Gaps(common);
     }
 
     /** Returns the time from start to end, excluding gaps. Returns zero if the end is not after the start. */

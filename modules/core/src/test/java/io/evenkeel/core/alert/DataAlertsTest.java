@@ -1,5 +1,6 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.text.Times;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -177,7 +178,7 @@ class DataAlertsTest {
     void thePageOfAFailoverNamesStrayDocumentsAndPendingDeletes() {
         replicate(STANDBY, ReplicationReading.State.COPYING, null, 0);
         var data = new ReplicatedData(now,
-                List.of(new ReplicatedData.Lag("orders", now.minusSeconds(2), now.minusSeconds(300), List.of())),
+                List.of(SampleReadings.lag(now.minusSeconds(2), now.minusSeconds(300), ReplicatedData.Activity.NONE)),
                 List.of(new Flaw(Cause.FOREIGN_WRITES, "orders", 0, 900)), null);
         apply(new DecisionInput.ReplicationRead(
                 SampleReadings.of(STANDBY, ReplicationReading.State.WRITTEN, "written", data, now)));
@@ -185,8 +186,9 @@ class DataAlertsTest {
         tickFor(60);
 
         assertThat(named(AlertName.CLUSTER_FAILED).getLast().lines())
-                .contains("standby may lack the last 2 s of direct writes,"
-                        + " and the last 300 s of deletes; another program has written to standby/orders");
+                .contains("standby has every replicated write up to " + Times.second(T0.minusSeconds(2))
+                        + ", and every delete up to " + Times.second(T0.minusSeconds(300))
+                        + "; another program has written to standby/orders");
     }
 
     @Test
@@ -234,14 +236,52 @@ class DataAlertsTest {
                         .withUnreplicated(saved)));
     }
 
+    /** Cases 238 and 240. */
     @Test
-    void thePageOfAFailoverSaysHowManySecondsOfWritesMayBeMissing() {
+    void thePageOfAFailoverStatesOneTimeAndBlamesNoProgramForTheWritesOfApplications() {
         replicate(STANDBY, ReplicationReading.State.COPYING, null, 0);
+        var data = SampleReadings.behind(Duration.ofMillis(2_400), now);
         cluster(PRIMARY, ClusterState.FAILED);
         moveTo(STANDBY);
+        int published = named(AlertName.CLUSTER_FAILED).size();
+        for (int round = 1; round < 20; round++) {
+            tickFor(5);
+            apply(new DecisionInput.ReplicationRead(SampleReadings.of(STANDBY, ReplicationReading.State.WRITTEN,
+                    "written", data.with(new Flaw(Cause.FOREIGN_WRITES, "orders", 0, 900)),
+                    now.minusMillis(70L * round))));
+        }
 
-        assertThat(named(AlertName.CLUSTER_FAILED).getLast().lines())
-                .contains("standby may lack the last 3 s of direct writes");
+        String complete = "standby has every replicated write up to " + Times.second(T0.minusMillis(2_400));
+        assertThat(named(AlertName.CLUSTER_FAILED)).hasSize(published);
+        assertThat(named(AlertName.CLUSTER_FAILED).getLast().lines()).contains(complete);
+        assertThat(named(AlertName.SERVICE_UNPROTECTED).getLast().lines()).contains("When traffic moved: " + complete);
+    }
+
+    /** Case 239. */
+    @ParameterizedTest
+    @EnumSource(names = {"REFUSED", "STOPPED", "WRITTEN"})
+    void noOtherIndexHidesThatTheSourceHasLostDataAndNoAlertAdvisesARewind(ReplicationReading.State other) {
+        replicate(STANDBY, ReplicationReading.State.COPYING, null, 0);
+        apply(new DecisionInput.ReplicationRead(
+                new ReplicationReading(
+                        SEARCH.id(), STANDBY, List
+                                .of(new ReplicationReading.Problem(other, "other", "its problem"),
+                                        new ReplicationReading.Problem(ReplicationReading.State.SOURCE_LOST, "orders",
+                                                "it was restored")),
+                        0, SampleReadings.behind(Duration.ZERO, now), now)));
+        tickFor(90);
+
+        assertThat(named(AlertName.REPLICATION_STOPPED)).extracting(Alert::severity)
+                .containsExactly(Alert.Severity.PAGE);
+        assertThat(alerts.toString()).contains("other: its problem").doesNotContain("evenkeel rewind");
+    }
+
+    /** Case 234. */
+    @Test
+    void aConfirmedDifferenceInAReplicatedIndexPutsTheServiceAtRisk() {
+        apply(new AlertInput.Reported(new ReplicationProblems(SEARCH.id()).differences(List.of("orders"), true)));
+
+        assertThat(alerts).anyMatch(alert -> AlertName.doubtsFailover(alert, SEARCH.id(), STANDBY));
     }
 
     @Test
@@ -432,7 +472,8 @@ class DataAlertsTest {
         var behind = Duration.ofMinutes(6);
         moveTo(STANDBY);
         var sides = List.of(side(PRIMARY, 9, T0.plus(behind).minusSeconds(1)), side(STANDBY, 9, null));
-        var comparison = new DataComparison(SEARCH.id(), Duration.ZERO, sides, null, List.of(), now.plus(behind));
+        var comparison =
+                new DataComparison(SEARCH.id(), Duration.ZERO, sides, null, List.of(), now.plus(behind), List.of());
 
         apply(new DecisionInput.DataCompared(comparison, now));
         tickFor(60);
@@ -491,7 +532,8 @@ class DataAlertsTest {
     private void from(String vantage, IndexCheck... checks) {
         var sides = List.of(side(PRIMARY, 9, null), side(STANDBY, 9, null));
         state.comparisons()
-                .add(new DataComparison(SEARCH.id(), Duration.ZERO, sides, null, List.of(checks), now), vantage, now);
+                .add(new DataComparison(SEARCH.id(), Duration.ZERO, sides, null, List.of(checks), now, List.of()),
+                        vantage, now);
     }
 
     @Test

@@ -355,7 +355,7 @@ class DataGatesTest {
         world.later(3_600);
         compare(side(PRIMARY, 900), side(STANDBY, 900)).later(5);
         var written = new Documents(901, world.now);
-        world.later(1).cluster(PRIMARY, ClusterState.QUORUM_LOST).later(150).cluster(PRIMARY, ClusterState.DEGRADED);
+        world.later(1).loseMaster(PRIMARY).later(150).cluster(PRIMARY, ClusterState.DEGRADED);
         compare(new Side(PRIMARY, List.of(new IndexData("orders", true, written, written, null)), List.of()),
                 side(STANDBY, 900)).later(1);
 

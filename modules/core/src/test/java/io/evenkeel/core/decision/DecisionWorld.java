@@ -1,5 +1,7 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.WriteActivity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionOutcome;
@@ -323,5 +325,13 @@ public final class DecisionWorld {
 
     List<String> requested() {
         return requests.stream().map(request -> request.command().describe()).toList();
+    }
+
+    /** The cluster loses its master, and an agent sees that it blocks all writes, as Elasticsearch does. */
+    public DecisionWorld loseMaster(ClusterId cluster) {
+        cluster(cluster, ClusterState.QUORUM_LOST);
+        apply(new DecisionInput.DataCompared(new DataComparison(SERVICE, Duration.ZERO, List.of(), "no master",
+                List.of(), now, List.of(new WriteActivity(cluster, true, null))), now));
+        return this;
     }
 }

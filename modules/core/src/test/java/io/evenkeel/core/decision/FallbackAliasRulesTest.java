@@ -204,7 +204,7 @@ class FallbackAliasRulesTest {
         var copied = new Documents(1_000_000, trueTime.minusSeconds(300));
         var sides = List.of(new Side(PRIMARY, List.of(new IndexData("orders", true, all, due, null)), List.of()),
                 new Side(STANDBY, List.of(new IndexData("orders", true, copied, copied, null)), List.of()));
-        var comparison = new DataComparison(SERVICE, Duration.ZERO, sides, null, List.of(), trueTime);
+        var comparison = new DataComparison(SERVICE, Duration.ZERO, sides, null, List.of(), trueTime, List.of());
 
         world.later(1).apply(new DecisionInput.DataCompared(comparison, "a", world.now));
 

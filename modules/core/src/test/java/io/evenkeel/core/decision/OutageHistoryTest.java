@@ -61,7 +61,7 @@ class OutageHistoryTest {
         for (int round = 0; round < 2 * minutes; round++) {
             world.later(30)
                     .apply(new DecisionInput.DataCompared(new DataComparison(SERVICE, Duration.ZERO, sides.get(), null,
-                            List.of(), world.now.plus(kafkaBehind)), world.now));
+                            List.of(), world.now.plus(kafkaBehind), List.of()), world.now));
         }
     }
 
@@ -125,7 +125,7 @@ class OutageHistoryTest {
 
     @Test
     void aClusterThatFirstLosesItsMastersFailsOver() {
-        world.cluster(PRIMARY, ClusterState.QUORUM_LOST).later(1_200);
+        world.loseMaster(PRIMARY).later(1_200);
 
         assertThat(failsOver(PRIMARY, ClusterState.FAILED)).isTrue();
     }

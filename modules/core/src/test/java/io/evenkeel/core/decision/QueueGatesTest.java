@@ -1,5 +1,6 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.data.Strictness;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static io.evenkeel.core.decision.DecisionWorld.SERVICE;
 import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
@@ -218,7 +219,8 @@ class QueueGatesTest {
     void aReadingFromBeforeAnOutageDoesNotCount() {
         read(STANDBY, NOTHING).later(1).cluster(STANDBY, ClusterState.FAILED).cluster(STANDBY, ClusterState.HEALTHY);
 
-        assertThat(world.state.comparisons().judge(SEARCH, STANDBY, world.now).detail()).contains("since the outage");
+        assertThat(world.state.comparisons().about(SEARCH, STANDBY, world.now).judge(Strictness.REWIND).detail())
+                .contains("since the outage");
     }
 
     @Test

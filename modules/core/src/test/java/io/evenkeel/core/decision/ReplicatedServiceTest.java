@@ -1,5 +1,6 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.data.Strictness;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static io.evenkeel.core.decision.DecisionWorld.SERVICE;
 import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
@@ -19,7 +20,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.DirectIndices;
-import io.evenkeel.core.decision.state.DataVerdict;
+import io.evenkeel.core.data.DataVerdict;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.ReplicatedData;
@@ -75,8 +76,9 @@ class ReplicatedServiceTest {
     }
 
     private void readLag(Instant writesAsOf, Instant deletesAsOf, Gaps.Gap... pauses) {
-        read(STANDBY, State.COPYING, new ReplicatedData(world.now,
-                List.of(new Lag("orders", writesAsOf, deletesAsOf, List.of(pauses))), List.of(), null));
+        read(STANDBY, State.COPYING, new ReplicatedData(world.now, List.of(
+                SampleReadings.lag(writesAsOf, deletesAsOf, new ReplicatedData.Activity(null, List.of(pauses), null))),
+                List.of(), null));
     }
 
     private Mark.Wish aliasOf(ClusterId cluster) {
@@ -106,7 +108,7 @@ class ReplicatedServiceTest {
     }
 
     private DataVerdict verdict() {
-        return world.state.comparisons().judge(SEARCH, STANDBY, world.now);
+        return world.state.comparisons().about(SEARCH, STANDBY, world.now).judge(Strictness.REWIND);
     }
 
     private ServiceStatus status() {
@@ -130,16 +132,15 @@ class ReplicatedServiceTest {
         assertThat(verdict()).isInstanceOf(DataVerdict.Unknown.class);
 
         read(State.COPYING, 2);
-        assertThat(verdict().detail())
-                .isEqualTo("standby has the indices; the replication into standby is 2 s behind, 120 s allowed");
+        assertThat(verdict().detail()).isEqualTo("standby/orders is 2 s behind, 120 s allowed");
         assertThat(status().mark(STANDBY).orElseThrow().wish()).isEqualTo(Mark.Wish.SET);
 
         world.later(120)
                 .apply(new DecisionInput.ReplicationRead(
                         ReplicationReading.failed(SERVICE, STANDBY, "no answer", world.now)));
         compare();
-        assertThat(verdict()).isEqualTo(
-                new DataVerdict.Behind("the replication into standby is 123 s behind, 120 s allowed: no answer"));
+        assertThat(verdict())
+                .isEqualTo(new DataVerdict.Behind("standby/orders is 123 s behind, 120 s allowed: no answer"));
     }
 
     @ParameterizedTest
@@ -167,6 +168,23 @@ class ReplicatedServiceTest {
         assertStays(reason);
     }
 
+    /** Case 247. */
+    @Test
+    void aGrowingLagCausesNoNewStateAndNoRoutingCheck() {
+        read(State.COPYING, 0);
+        var ready = status();
+        read(State.COPYING, 990);
+        world.later(90);
+        read(State.COPYING, 995);
+        var blocked = status();
+        read(State.COPYING, 1_001);
+
+        assertThat(status()).isNotEqualTo(blocked)
+                .matches(blocked::differsOnlyInNumbers)
+                .matches(ready::hasSameRouting);
+        assertThat(status().differsOnlyInNumbers(ready)).isFalse();
+    }
+
     @Test
     void onePercentMayBeMissing() {
         read(State.WRITTEN, 0, new Flaw(Cause.FOREIGN_WRITES, "orders", 10, 1_000));
@@ -179,22 +197,6 @@ class ReplicatedServiceTest {
         read(State.COPYING, 0, new Flaw(Cause.UNKNOWN, "orders"));
 
         assertStays("standby/orders cannot be checked");
-    }
-
-    @Test
-    void timeWithoutAMasterIsNoLag() {
-        read(State.COPYING, 1);
-        world.cluster(PRIMARY, ClusterState.QUORUM_LOST).later(150);
-
-        assertFailsOver();
-    }
-
-    @Test
-    void aLagFromBeforeTheOutageRemains() {
-        read(State.COPYING, 1);
-        world.later(600).cluster(PRIMARY, ClusterState.QUORUM_LOST).later(150);
-
-        assertStays("is 601 s behind");
     }
 
     @Test
@@ -212,7 +214,7 @@ class ReplicatedServiceTest {
     void theTimeInWhichAShardWasLostIsNoLagAndIsNotSubtractedTwice(int earlierLag, boolean passes) {
         read(State.COPYING, 0);
         var lostAt = world.now;
-        world.cluster(PRIMARY, ClusterState.QUORUM_LOST).later(300).cluster(PRIMARY, ClusterState.DEGRADED).later(300);
+        world.loseMaster(PRIMARY).later(300).cluster(PRIMARY, ClusterState.DEGRADED).later(300);
         readLag(lostAt.minusSeconds(earlierLag), lostAt.minusSeconds(earlierLag), new Gaps.Gap(lostAt, world.now));
 
         assertThat(catchUpAfterDeathOf(PRIMARY).isYes()).isEqualTo(passes);
@@ -325,10 +327,10 @@ class ReplicatedServiceTest {
     @Test
     void aRejectedDocumentStopsASwitchButNoFailover() {
         read(State.COPYING, 0, new Flaw(Cause.REJECTED, "orders", 1, 900));
-        var doubts = world.state.comparisons().doubts(SEARCH, STANDBY);
+        var data = world.state.comparisons().about(SEARCH, STANDBY, world.now);
 
-        assertThat(doubts.cautiously(verdict()).allowsMove()).isTrue();
-        assertThat(doubts.strictly(verdict()).detail()).isEqualTo("standby has rejected 1 document");
+        assertThat(data.judge(Strictness.LEAVE_WORKING).allowsMove()).isTrue();
+        assertThat(data.judge(Strictness.SWITCH).detail()).isEqualTo("standby/orders has rejected 1 of 900 documents");
     }
 
     @Test
@@ -354,7 +356,7 @@ class ReplicatedServiceTest {
         route53LeadsToTheStandby();
         read(State.COPYING, 0);
 
-        assertPermit(Mode.MANUAL, "when the traffic moved, the replication into standby is 501 s behind");
+        assertPermit(Mode.MANUAL, "when the traffic moved, standby/orders is 501 s behind");
     }
 
     @ParameterizedTest
@@ -410,11 +412,11 @@ class ReplicatedServiceTest {
         }
         world.later(86_400);
         read(State.COPYING, 1);
-        assertThat(comparisons.judgeSurvivor(SEARCH, STANDBY, world.now).allowsMove()).isTrue();
+        assertThat(comparisons.about(SEARCH, STANDBY, world.now).judge(Strictness.LEAVE_FAILED).allowsMove()).isTrue();
 
         world.later(5)
-                .apply(new DecisionInput.ReplicationRead(new ReplicationReading(SERVICE, STANDBY, State.COPYING, null,
-                        "no 'evenkeel writer' has started to copy", 0, 0, null, world.now)));
+                .apply(new DecisionInput.ReplicationRead(
+                        SampleReadings.of(STANDBY, State.COPYING, "no writer has started to copy", null, world.now)));
 
         assertStays("cannot be checked");
     }

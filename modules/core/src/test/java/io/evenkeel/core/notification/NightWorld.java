@@ -1,5 +1,6 @@
 package io.evenkeel.core.notification;
 
+import java.util.function.Consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionOutcome;
@@ -75,6 +76,7 @@ final class NightWorld {
     final List<Notification> sent = new ArrayList<>();
     private Instant now = MIDNIGHT.plus(Duration.ofHours(19));
     private long version = 1;
+    private Consumer<Alert> listener = _ -> {};
 
     NightWorld() {
         var services = List.of(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY));
@@ -123,8 +125,15 @@ final class NightWorld {
 
     private void alert(AlertInput input) {
         for (Alert alert : AlertRules.apply(alerts, alertPolicy, input, now)) {
+            listener.accept(alert);
             notify(new NotificationInput.Alerted(alert));
         }
+    }
+
+    /** Passes each later version of an alert to the listener, even if it causes no notification. */
+    NightWorld onAlert(Consumer<Alert> next) {
+        listener = next;
+        return this;
     }
 
     private void notify(NotificationInput input) {
@@ -204,6 +213,12 @@ final class NightWorld {
     NightWorld succeeds() {
         assertThat(requests).as("requests; sent so far: %s", sent).isNotEmpty();
         report(requests.removeFirst(), ActionOutcome.Status.SUCCEEDED, "done");
+        return this;
+    }
+
+    /** The pre-flight check stops the oldest open request. */
+    NightWorld refuses(String detail) {
+        report(requests.removeFirst(), ActionOutcome.Status.REFUSED, detail);
         return this;
     }
 

@@ -1,5 +1,7 @@
 package io.evenkeel.core.notification;
 
+import io.evenkeel.core.alert.AlertName;
+import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -114,6 +116,65 @@ class NightsTest {
         dies(NightWorld.STANDBY);
         world.at("21:20:00");
         isAsWanted(3);
+    }
+
+    private Stream<Alert> firing() {
+        return world.sent.stream().flatMap(sent -> sent.alerts().stream()).filter(Alert::fires);
+    }
+
+    /** This test and the next three are case 240. */
+    @Test
+    void aPrimaryThatKeepsFailingIsNotPromisedAFailover() {
+        for (int minute = 0; minute < 6; minute++) {
+            world.at("20:0" + minute + ":00")
+                    .cluster(NightWorld.PRIMARY, ClusterState.FAILED)
+                    .at("20:0" + minute + ":45")
+                    .cluster(NightWorld.PRIMARY, ClusterState.DEGRADED);
+        }
+
+        assertThat(firing().filter(AlertName::pagesFailure)).last().satisfies(page -> {
+            assertThat(page.title()).isEqualTo("search is down. primary keeps failing. Consider a switch");
+            assertThat(page.command()).startsWith("evenkeel switch search --to standby");
+        });
+    }
+
+    @Test
+    void anOverloadAfterAFailureDoesNotInheritItsFailover() {
+        var alerts = new ArrayList<Alert>();
+        world.cluster(NightWorld.PRIMARY, ClusterState.FAILED)
+                .at("20:00:30")
+                .onAlert(alerts::add)
+                .cluster(NightWorld.PRIMARY, ClusterState.OVERLOADED)
+                .at("20:05:00");
+
+        assertThat(alerts).extracting(Alert::title).isNotEmpty().noneMatch(title -> title.contains("Traffic moves"));
+    }
+
+    @Test
+    void aFailoverThatTheLastCheckStopsHasItsWholeReasonInThePage() {
+        var alerts = new ArrayList<Alert>();
+        dies(NightWorld.PRIMARY);
+        world.at("20:01:35")
+                .onAlert(alerts::add)
+                .refuses("evidence: primary serves the test search again, so it has recovered")
+                .at("20:01:40");
+
+        assertThat(alerts.getLast().title())
+                .isEqualTo("search is down. Traffic is NOT moved: it may have just recovered");
+        assertThat(alerts.getLast().lines()).anyMatch(line -> line.endsWith("so it has recovered"));
+    }
+
+    @Test
+    void theResolvedAlertAfterAFailbackNamesThePrimary() {
+        var alerts = new ArrayList<Alert>();
+        dies(NightWorld.PRIMARY);
+        world.at("20:02:00").succeeds().at("20:02:30").clientsReach(NightWorld.STANDBY).at("20:10:00");
+        isStable(NightWorld.PRIMARY);
+        world.at("20:30:00").onAlert(alerts::add).clientsReach(NightWorld.PRIMARY);
+
+        assertThat(alerts).filteredOn(alert -> !alert.fires())
+                .extracting(Alert::title)
+                .containsExactly("search runs on primary again");
     }
 
     @Test

@@ -205,7 +205,7 @@ class BrokenPartsTest {
                                 .map(side -> new DataComparison.Side(side.cluster(), read.sides().getFirst().indices(),
                                         side.followers()))
                                 .toList(),
-                        null, read.checks(), read.readAt()), vantage, at)
+                        null, read.checks(), read.readAt(), List.of()), vantage, at)
                 : real);
     }
 

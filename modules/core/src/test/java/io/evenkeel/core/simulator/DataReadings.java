@@ -1,5 +1,6 @@
 package io.evenkeel.core.simulator;
 
+import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.DataComparison;
@@ -55,9 +56,13 @@ final class DataReadings {
         }
         if (steps++ % STEPS_PER_COMPARISON == 0) {
             var sides = clusters().filter(Cluster::works).map(this::readSide).toList();
+            var writes = clusters().filter(cluster -> !cluster.unusable().isNow())
+                    .map(cluster -> new WriteActivity(cluster.id(), cluster.blocksWrites(),
+                            data.copy(cluster).documents().toString()))
+                    .toList();
             simulation.decision()
                     .copy("comparisons", new DecisionInput.DataCompared(new DataComparison(service.id(), Duration.ZERO,
-                            sides, null, List.of(), world.timeline().instant()), world.clocks().ofInputs()));
+                            sides, null, List.of(), world.timeline().instant(), writes), world.clocks().ofInputs()));
         }
     }
 

@@ -39,7 +39,7 @@ final class Policies {
     private static DecisionPolicy.Service service(World.Service service, ServiceData.Kind kind) {
         var direct = switch (kind) {
             case EXTERNAL -> DirectIndices.of(new DirectIndex(INDEX, "at", DecisionPolicy.MAX_LAG));
-            case REPLICATED -> DirectIndices.of(DirectIndex.replicated(INDEX, DecisionPolicy.MAX_LAG));
+            case REPLICATED -> DirectIndices.of(new DirectIndex(INDEX, null, DecisionPolicy.MAX_LAG, true));
             case QUEUED, UNCHECKED -> null;
         };
         return new DecisionPolicy.Service(service.id(), service.primary().id(), service.standby().id(), direct).with(

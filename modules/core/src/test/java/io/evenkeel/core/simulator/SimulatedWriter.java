@@ -1,5 +1,6 @@
 package io.evenkeel.core.simulator;
 
+import io.evenkeel.core.facts.ReplicatedData.Activity;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
@@ -20,15 +21,14 @@ import java.util.Map;
 
 /** The reports that a writer stores in the inactive cluster of a service with replicated indices. */
 final class SimulatedWriter {
-    private record Report(State state, Instant completeAsOf, ReplicatedData data) {}
+    private record Report(State state, ReplicatedData data) {}
 
     private final World world;
     private final ServiceId service;
     private final ServiceData data;
     /** A cluster keeps its last report, also while it has the traffic. */
     private final Map<Cluster, Report> reports = new HashMap<>();
-    /** When the index with the flaw was last copied. */
-    private Instant flawless = Instant.EPOCH;
+    private Instant polledAt = Instant.EPOCH;
     private final List<Gaps.Gap> pauses = new ArrayList<>();
 
     SimulatedWriter(World world, ServiceId service, ServiceData data) {
@@ -45,27 +45,30 @@ final class SimulatedWriter {
         var now = world.timeline().instant();
         var copy = data.copy(data.inactive());
         var caughtUpAt = Instant.ofEpochMilli(copy.caughtUpAt());
-        var lags = new ArrayList<>(List.of(Lag.completeAsOf(Policies.INDEX, caughtUpAt)));
-        if (data.flaw() == ServiceData.Flaw.NONE) {
-            flawless = caughtUpAt;
+        var lags = new ArrayList<>(
+                List.of(Lag.completeAsOf(Policies.INDEX, caughtUpAt).of(Policies.INDEX, Policies.INDEX, true)));
+        var flawAt = Instant.ofEpochMilli(data.flawSince());
+        var stalled = Lag.completeAsOf(Policies.INDEX, flawAt);
+        if (data.active().works()) {
+            polledAt = now;
         }
-        if (data.flaw() == ServiceData.Flaw.LOST_SHARD) {
-            lags.add(pause(now));
-        } else {
-            pauses.clear();
+        switch (data.flaw()) {
+            case LOST_SHARD -> lags.add(stalled.with(1, new Activity(null, pause(now), null)));
+            case FAILED_READS ->
+                lags.add(stalled.with(1, new Activity(flawAt, List.of(), new Gaps.Gap(flawAt, polledAt))));
+            case UNUSED_REBUILD -> lags.add(stalled.of(Policies.INDEX, "rebuild", false));
+            case NONE, STRAY_DOCUMENT, EMPTY_REFUSED_INDEX, CLOSED_INDEX -> pauses.clear();
         }
-        reports.put(data.inactive(),
-                new Report(state(copy), flawless, new ReplicatedData(now, lags, flaws(copy), null)));
+        reports.put(data.inactive(), new Report(state(copy), new ReplicatedData(now, lags, flaws(copy), null)));
     }
 
-    private Lag pause(Instant now) {
+    private List<Gaps.Gap> pause(Instant now) {
         if (data.active().works()) {
             var from = now.minusMillis(ServiceData.STEP);
             boolean continues = !pauses.isEmpty() && pauses.getLast().to().equals(from);
             pauses.add(new Gaps.Gap(continues ? pauses.removeLast().from() : from, now));
         }
-        var lostAt = Instant.ofEpochMilli(data.flawSince());
-        return new Lag(Policies.INDEX, lostAt, lostAt, pauses);
+        return pauses;
     }
 
     private State state(ServiceData.Copy copy) {
@@ -93,9 +96,10 @@ final class SimulatedWriter {
         if (!cluster.works()) {
             return ReplicationReading.failed(service, cluster.id(), "no response", now);
         }
-        return report == null
-                ? new ReplicationReading(service, cluster.id(), State.COPYING, null, null, 0, 0, null, now)
-                : new ReplicationReading(service, cluster.id(), report.state(),
-                        Duration.between(report.completeAsOf(), now), null, 0, 0, report.data(), now);
+        if (report == null) {
+            return new ReplicationReading(service, cluster.id(), List.of(), 0, null, now);
+        }
+        var problem = new ReplicationReading.Problem(report.state(), Policies.INDEX, "it is " + report.state());
+        return new ReplicationReading(service, cluster.id(), List.of(problem), 0, report.data(), now);
     }
 }

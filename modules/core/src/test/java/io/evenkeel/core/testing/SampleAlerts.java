@@ -444,8 +444,8 @@ public final class SampleAlerts {
                 DirectIndices.of(DirectIndex.replicated("orders", DecisionPolicy.MAX_LAG)));
         policy = new AlertPolicy(List.of(service), Set.of("pager"));
         return onPrimary()
-                .on(new DecisionInput.ReplicationRead(new ReplicationReading(service.id(), service.standby(),
-                        replication, null, problem, 0, saved, null, now)))
+                .on(new DecisionInput.ReplicationRead(
+                        SampleReadings.of(service.standby(), replication, problem, null, now).withUnreplicated(saved)))
                 .pass(Duration.ZERO);
     }
 

@@ -1,5 +1,6 @@
 package io.evenkeel.core.testing;
 
+import java.util.stream.Stream;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.ReplicatedData;
@@ -22,15 +23,14 @@ public final class SampleReadings {
                 List.of(flaws), null);
     }
 
+    public static ReplicatedData.Lag lag(Instant writesAsOf, Instant deletesAsOf, ReplicatedData.Activity activity) {
+        return new ReplicatedData.Lag("orders", "orders", true, writesAsOf, deletesAsOf, 0, activity);
+    }
+
+    /** @param problem null if replication works */
     public static ReplicationReading of(ClusterId cluster, ReplicationReading.State state, @Nullable String problem,
-            ReplicatedData data, Instant now) {
-        var lag = data.lags().stream().map(ReplicatedData.Lag::deletesAsOf).min(Comparator.naturalOrder());
-        long rejected = data.flaws()
-                .stream()
-                .filter(flaw -> flaw.cause() == ReplicatedData.Cause.REJECTED)
-                .mapToLong(ReplicatedData.Flaw::missing)
-                .sum();
-        return new ReplicationReading(SERVICE, cluster, state,
-                lag.map(time -> Duration.between(time, now)).orElse(null), problem, rejected, 0, data, now);
+            @Nullable ReplicatedData data, Instant now) {
+        var problems = Stream.ofNullable(problem).map(reason -> new ReplicationReading.Problem(state, null, reason));
+        return new ReplicationReading(SERVICE, cluster, problems.toList(), 0, data, now);
     }
 }

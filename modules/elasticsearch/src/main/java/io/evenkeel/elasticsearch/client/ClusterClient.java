@@ -228,7 +228,7 @@ public final class ClusterClient implements AutoCloseable {
                 throw new UnreadableResponseException(
                         "a response of " + name + " is larger than " + (maxResponseBytes >> 20) + " MiB", failed);
             }
-            throw new ClusterException(ClusterException.Kind.UNAVAILABLE,
+            throw new ClusterException(ClusterException.Kind.UNAVAILABLE, name,
                     name + " does not respond: " + failed.getMessage(), failed);
         }
     }

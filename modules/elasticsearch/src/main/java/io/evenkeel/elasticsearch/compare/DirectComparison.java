@@ -48,6 +48,7 @@ public final class DirectComparison {
     private final SortedSet<String> examples = new TreeSet<>();
     private final List<DocumentId> confirmed = new ArrayList<>();
     private long differing;
+    private long lackingRight;
 
     /** @param maxLag how long a write may take to reach the other cluster */
     public DirectComparison(IndexPair pair, Names names, Duration maxLag, Progress progress) {
@@ -120,6 +121,11 @@ public final class DirectComparison {
                 .toList();
     }
 
+    /** Returns how many of the differing documents are missing or outdated in the right index, rather than surplus. */
+    public long lackingRight() {
+        return lackingRight;
+    }
+
     /** Returns some of the documents that were confirmed to differ. */
     public List<DocumentId> confirmed() {
         return List.copyOf(confirmed);
@@ -135,6 +141,7 @@ public final class DirectComparison {
             examples.add(IndexResult.describeSurplus(surplus, names.primary(), names.standby()));
         }
         differing = Math.max(differing, Math.abs(surplus));
+        lackingRight = Math.max(lackingRight, surplus);
     }
 
     public IndexResult compareAll() throws ClusterException, InterruptedException {
@@ -143,6 +150,7 @@ public final class DirectComparison {
 
     private void add(List<Difference> differences) {
         differing += Difference.count(differences);
+        lackingRight += Difference.count(differences.stream().filter(found -> found.left() != null).toList());
         for (var found : differences.stream().limit(IndexResult.EXAMPLES - examples.size()).toList()) {
             examples.add(found.describe(names.primary(), names.standby()));
             confirmed.add(found.id());

@@ -1,5 +1,6 @@
 package io.evenkeel.events.codec;
 
+import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.Coverage;
@@ -25,7 +26,7 @@ import io.evenkeel.events.avro.ReplicationLag;
 import io.evenkeel.events.avro.WritePause;
 import java.util.Arrays;
 
-/** Converts data comparisons, and readings of queues, replication and index definitions, to and from Avro. */
+/** Converts data comparisons, and readings of queues and index definitions, to and from Avro. */
 final class ComparisonCodec {
 
     private ComparisonCodec() {}
@@ -39,7 +40,12 @@ final class ComparisonCodec {
                         .map(check -> new io.evenkeel.events.avro.IndexCheck(check.cluster().value(),
                                 check.unsearchable(), check.writeBlock()))
                         .toList(),
-                AvroValues.microsOrNull(comparison.readAt()));
+                AvroValues.microsOrNull(comparison.readAt()),
+                comparison.writes()
+                        .stream()
+                        .map(writes -> new io.evenkeel.events.avro.WriteActivity(writes.cluster().value(),
+                                writes.isBlocked(), writes.seqNos()))
+                        .toList());
     }
 
     private static ComparedSide encode(Side side) {
@@ -62,7 +68,12 @@ final class ComparisonCodec {
                                 AvroValues.cutOrNull(check.getUnsearchable()),
                                 AvroValues.cutOrNull(check.getWriteBlock())))
                         .toList(),
-                AvroValues.instantOrNull(avro.getReadAtMicros()));
+                AvroValues.instantOrNull(avro.getReadAtMicros()),
+                avro.getWrites()
+                        .stream()
+                        .map(writes -> new WriteActivity(new ClusterId(writes.getCluster()), writes.getBlocked(),
+                                AvroValues.cutOrNull(writes.getSeqNos())))
+                        .toList());
     }
 
     private static Side decode(ComparedSide avro) {
@@ -113,74 +124,6 @@ final class ComparisonCodec {
         return new QueueReading.Comparison(new Coverage(avro.getDocuments(), avro.getLeftOut(), avro.getSampled()),
                 avro.getWrong(), avro.getLacking(), AvroValues.instantOrNull(avro.getComparedAtMicros()),
                 AvroValues.instantOrNull(avro.getEqualAtMicros()));
-    }
-
-    static io.evenkeel.events.avro.ReplicationReading encode(ReplicationReading reading) {
-        var lag = reading.lag();
-        return new io.evenkeel.events.avro.ReplicationReading(reading.service().value(), reading.cluster().value(),
-                reading.state().name(), lag == null ? null : AvroValues.micros(lag), reading.problem(),
-                reading.rejected(), reading.unreplicated(), reading.data() == null ? null : encode(reading.data()),
-                AvroValues.micros(reading.readAt()));
-    }
-
-    private static io.evenkeel.events.avro.ReplicatedData encode(ReplicatedData data) {
-        var lags = data.lags()
-                .stream()
-                .map(lag -> new ReplicationLag(lag.entry(), AvroValues.micros(lag.writesAsOf()),
-                        AvroValues.micros(lag.deletesAsOf()),
-                        lag.pauses()
-                                .stream()
-                                .map(pause -> new WritePause(AvroValues.micros(pause.from()),
-                                        AvroValues.micros(pause.to())))
-                                .toList()));
-        var flaws = data.flaws()
-                .stream()
-                .map(flaw -> new CopyFlaw(flaw.cause().name(), flaw.index(), flaw.missing(), flaw.documents()));
-        var sync = data.sync();
-        return new io.evenkeel.events.avro.ReplicatedData(AvroValues.micros(data.checkedAt()), lags.toList(),
-                flaws.toList(), AvroValues.microsOrNull(data.progressAt()),
-                sync == null
-                        ? null
-                        : new io.evenkeel.events.avro.SyncProgress(sync.percent(), sync.documentsPerSecond(),
-                                sync.remainingSeconds()));
-    }
-
-    private static ReplicatedData decode(io.evenkeel.events.avro.ReplicatedData avro) {
-        var lags = avro.getLags()
-                .stream()
-                .map(lag -> new ReplicatedData.Lag(lag.getEntry(), AvroValues.instant(lag.getWritesAsOfMicros()),
-                        AvroValues.instant(lag.getDeletesAsOfMicros()),
-                        lag.getPauses()
-                                .stream()
-                                .map(pause -> new Gaps.Gap(AvroValues.instant(pause.getFromMicros()),
-                                        AvroValues.instant(pause.getToMicros())))
-                                .toList()));
-        var flaws = avro.getFlaws()
-                .stream()
-                .map(flaw -> new ReplicatedData.Flaw(ReplicatedData.Cause.parse(flaw.getCause()),
-                        AvroValues.cutOrNull(flaw.getIndex()), flaw.getMissing(), flaw.getDocuments()));
-        var sync = avro.getSync();
-        return new ReplicatedData(AvroValues.instant(avro.getCheckedAtMicros()), lags.toList(), flaws.toList(),
-                AvroValues.instantOrNull(avro.getProgressAtMicros()),
-                sync == null
-                        ? null
-                        : new SyncProgress(sync.getPercent(), sync.getDocumentsPerSecond(),
-                                sync.getRemainingSeconds()));
-    }
-
-    /**
-     * Decodes a replication reading. A replication state that only a newer Evenkeel version knows is read as STOPPED,
-     * which allows no planned switch.
-     */
-    static ReplicationReading decode(io.evenkeel.events.avro.ReplicationReading avro) {
-        var state = Arrays.stream(ReplicationReading.State.values())
-                .filter(each -> each.name().equals(avro.getState()))
-                .findFirst();
-        return new ReplicationReading(new ServiceId(avro.getService()), new ClusterId(avro.getCluster()),
-                state.orElse(ReplicationReading.State.STOPPED),
-                avro.getLagMicros() == null ? null : AvroValues.duration(avro.getLagMicros()),
-                AvroValues.cutOrNull(avro.getProblem()), avro.getRejected(), avro.getUnreplicated(),
-                avro.getData() == null ? null : decode(avro.getData()), AvroValues.instant(avro.getReadAtMicros()));
     }
 
     static io.evenkeel.events.avro.DefinitionReading encode(DefinitionReading reading) {

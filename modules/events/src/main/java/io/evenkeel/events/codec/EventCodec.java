@@ -78,7 +78,7 @@ public final class EventCodec {
             case TrafficCheck check -> FailoverCodec.encode(check);
             case MarkReading reading -> FailoverCodec.encode(reading);
             case QueueReading reading -> ComparisonCodec.encode(reading);
-            case ReplicationReading reading -> ComparisonCodec.encode(reading);
+            case ReplicationReading reading -> ReplicationCodec.encode(reading);
             case DefinitionReading reading -> ComparisonCodec.encode(reading);
             case DataComparison comparison -> ComparisonCodec.encode(comparison);
             case ClusterFacts facts -> FactsCodec.encode(facts);
@@ -132,7 +132,7 @@ public final class EventCodec {
             case io.evenkeel.events.avro.Delivery delivery -> NotificationCodec.decode(delivery);
             case io.evenkeel.events.avro.TrafficCheck check -> FailoverCodec.decode(check);
             case io.evenkeel.events.avro.MarkReading reading -> FailoverCodec.decode(reading);
-            case io.evenkeel.events.avro.ReplicationReading reading -> ComparisonCodec.decode(reading);
+            case io.evenkeel.events.avro.ReplicationReading reading -> ReplicationCodec.decode(reading);
             case io.evenkeel.events.avro.DefinitionReading reading -> ComparisonCodec.decode(reading);
             case io.evenkeel.events.avro.QueueReading reading -> ComparisonCodec.decode(reading);
             case io.evenkeel.events.avro.DataComparison comparison -> ComparisonCodec.decode(comparison);

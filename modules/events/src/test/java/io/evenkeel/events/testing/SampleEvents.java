@@ -1,5 +1,6 @@
 package io.evenkeel.events.testing;
 
+import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
@@ -280,20 +281,22 @@ public final class SampleEvents {
                                                 new IndexData.Documents(7, T0.minusSeconds(1)), T0.minusSeconds(2))),
                                         List.of("orders"), true, "a history")),
                                 "primary: no answer",
-                                List.of(new IndexCheck(CLUSTER, "orders: HTTP 500",
-                                        "orders has index.blocks.write")),
-                                T0.plusSeconds(3)),
+                                List.of(new IndexCheck(CLUSTER, "orders: HTTP 500", "orders has index.blocks.write")),
+                                T0.plusSeconds(3), List.of(new WriteActivity(CLUSTER, true, "a digest"))),
                         new QueueReading(new ServiceId("search"), CLUSTER, "products", Duration.ofMillis(7),
                                 new QueueReading.Backlog(9, T0, 2), true, "the index has a new history",
                                 new QueueReading.Comparison(new Coverage(5_000, 7, 3_000L), 3, 2, T0.plusSeconds(1),
                                         T0)),
-                        new ReplicationReading(new ServiceId("search"), CLUSTER, ReplicationReading.State.WRITTEN,
-                                Duration.ofMillis(700), "written", 2, 3,
-                                new ReplicatedData(T0,
-                                        List.of(new ReplicatedData.Lag("shop-*", T0, T0.minusSeconds(3),
-                                                List.of(new Gaps.Gap(T0, T0.plusSeconds(1))))),
-                                        List.of(new ReplicatedData.Flaw(ReplicatedData.Cause.REJECTED, "shop-1", 2,
-                                                900)),
+                        new ReplicationReading(new ServiceId("search"), CLUSTER, List.of(
+                                new ReplicationReading.Problem(ReplicationReading.State.WRITTEN, "shop-1", "written")),
+                                3,
+                                new ReplicatedData(T0, List.of(ReplicatedData.Lag.completeAsOf("shop-*", T0),
+                                        new ReplicatedData.Lag("shop-*", "shop-1", false, T0, T0.minusSeconds(3), 40,
+                                                new ReplicatedData.Activity(T0,
+                                                        List.of(new Gaps.Gap(T0, T0.plusSeconds(1))),
+                                                        new Gaps.Gap(T0, T0.plusSeconds(2))))),
+                                        List.of(new ReplicatedData.Flaw(ReplicatedData.Cause.REJECTED, "shop-1", 2, 900,
+                                                false), new ReplicatedData.Flaw(ReplicatedData.Cause.CLOSED, "shop-2")),
                                         T0, new SyncProgress(42, 12_000, 180L)),
                                 T0),
                         ReplicationReading.failed(new ServiceId("search"), CLUSTER, "no answer", T0),

@@ -1,5 +1,6 @@
 package io.evenkeel.integration.replication;
 
+import io.evenkeel.core.data.Strictness;
 import static io.evenkeel.core.decision.event.RewindPermit.Mode.AUTOMATIC;
 import static io.evenkeel.core.decision.event.RewindPermit.Mode.STOPPED;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
@@ -11,8 +12,8 @@ import static org.awaitility.Awaitility.await;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.TrafficMove;
-import io.evenkeel.core.decision.state.Comparisons;
-import io.evenkeel.core.decision.state.DataVerdict;
+import io.evenkeel.core.data.Comparisons;
+import io.evenkeel.core.data.DataVerdict;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.ReplicatedData;
@@ -99,7 +100,7 @@ final class ReplicateSurvivorFaultIT extends ShopServiceFixture {
             comparisons.noteOutage(new ClusterTransition(PRIMARY, ClusterState.HEALTHY, ClusterState.FAILED, since, 2,
                     1, since, "dead", Voters.of(3, 1), List.of(), List.of(), "r1"));
         }
-        return comparisons.judgeSurvivor(policy, survivor, now);
+        return comparisons.about(policy, survivor, now).judge(Strictness.LEAVE_FAILED);
     }
 
     private void assertTakesOver(ClusterId survivor) {
@@ -158,7 +159,7 @@ final class ReplicateSurvivorFaultIT extends ShopServiceFixture {
 
         shop.change(STANDBY, "0= 1= 2= 3= 4= 5=2 6=2 7=2 8=2 9=2 stray=1");
         assertThat(awaitChecks(STANDBY, 1).getLast().flaws())
-                .containsExactly(new Flaw(Cause.FOREIGN_WRITES, shop.name, 10, 1_000));
+                .containsExactly(new Flaw(Cause.FOREIGN_WRITES, shop.name, 10, 1_000, false));
         assertTakesOver(STANDBY);
 
         shop.change(STANDBY, "10=");
@@ -179,7 +180,7 @@ final class ReplicateSurvivorFaultIT extends ShopServiceFixture {
         service.startWriter();
 
         assertThat(awaitChecks(STANDBY, 3)).extracting(ReplicatedData::flaws)
-                .containsOnly(List.of(new Flaw(Cause.FOREIGN_WRITES, shop.name, 500, 1_000)));
+                .containsOnly(List.of(new Flaw(Cause.FOREIGN_WRITES, shop.name, 500, 1_000, false)));
     }
 
     @Test
@@ -308,6 +309,46 @@ final class ReplicateSurvivorFaultIT extends ShopServiceFixture {
         service.awaitState(PRIMARY, State.WRITTEN);
         assertThat(shop.changes(PRIMARY, 100)).contains("6=4");
         assertTakesOver(PRIMARY);
+    }
+
+    /** Case 231. The new writer has only the report of the old one. */
+    @Test
+    void afterAVerifiedSwitchARestoreOfTheOldClusterBlocksAlthoughTheNewOneIsDead() throws Exception {
+        var writer = start(200);
+        shop.call(PRIMARY, "PUT", "/_snapshot/@", "{'type': 'fs', 'settings': {'location': '@'}}");
+        shop.call(PRIMARY, "PUT", "/_snapshot/@/old?wait_for_completion=true", "{'indices': '@'}");
+        shop.write("@", IntStream.range(200, 800), 1);
+        switchToStandby();
+        standby.fault = (_, _) -> FaultyProxy.DROP;
+        stop(writer);
+        service.startWriter();
+        assertThat(awaitChecks(PRIMARY, 2)).allMatch(data -> data.flaws().isEmpty());
+
+        shop.call(PRIMARY, "POST", "/@/_close", "");
+        shop.call(PRIMARY, "POST", "/_snapshot/@/old/_restore?wait_for_completion=true", "{'indices': '@'}");
+
+        assertThat(awaitChecks(PRIMARY, 2).getLast().flaws())
+                .containsExactly(new Flaw(Cause.HISTORY_CHANGED, shop.name));
+    }
+
+    /** Case 237. */
+    @Test
+    void anEditedPatternKeepsTheVerdictAndCopiesNothingAgain() throws Exception {
+        var writer = start(1_000);
+        var copy = shop.get(STANDBY,
+                "/@/_stats/indexing?filter_path=indices.*.uuid,indices.*.primaries.indexing.index_total");
+        for (String entries : List.of("{name: '@', filledBy: replication, maxLag: 1m}",
+                "{name: '@-*', filledBy: replication}, {name: '@*', filledBy: replication}")) {
+            stop(writer);
+            service.editIndices(entries);
+            writer = service.startWriter();
+            service.awaitCaughtUp(STANDBY);
+            assertThat(service.read(STANDBY).data().flaws()).isEmpty();
+        }
+
+        assertThat(shop.get(STANDBY,
+                "/@/_stats/indexing?filter_path=indices.*.uuid,indices.*.primaries.indexing.index_total"))
+                .isEqualTo(copy);
     }
 
     @Test

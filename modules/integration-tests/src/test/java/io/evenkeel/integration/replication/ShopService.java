@@ -1,5 +1,6 @@
 package io.evenkeel.integration.replication;
 
+import io.evenkeel.core.facts.ReplicatedData;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -60,7 +61,7 @@ final class ShopService implements AutoCloseable {
     private final ShopCommands commands;
     private final Path directory;
     private final Path file;
-    private final ReplicatedService service;
+    private ReplicatedService service;
     private final EventSerdes serdes;
     private final EventPublisher publisher;
     private final KafkaSettings kafka;
@@ -166,6 +167,15 @@ final class ShopService implements AutoCloseable {
         publisher.send(topics.serviceStates(), next).toCompletableFuture().join();
     }
 
+    /** Replaces the entries of {@code indices}. A running writer keeps the old ones. */
+    void editIndices(String entries) throws IOException {
+        Files.writeString(file,
+                Files.readString(file).replaceFirst("indices: .*", shop.expand("indices: [" + entries + "]}]")));
+        var config = ConfigFile.read(file);
+        service.close();
+        service = WriterSetup.forReading(config, WriterSetup.replicated(config).getFirst());
+    }
+
     DecisionPolicy.Service policy() {
         return service.service();
     }
@@ -219,9 +229,12 @@ final class ShopService implements AutoCloseable {
         var began = Instant.now();
         await().atMost(Shop.LIMIT).untilAsserted(() -> {
             var reading = read(cluster);
-            assertThat(reading.lag()).as("%s%n%s", reading, shop.log())
-                    .isNotNull()
-                    .isLessThan(Duration.between(began, Instant.now()));
+            assertThat(reading.data()).as("%s%n%s", reading, shop.log()).isNotNull().satisfies(data -> {
+                assertThat(data.flaws())
+                        .noneMatch(flaw -> flaw.cause().precedesLag() || flaw.cause() == ReplicatedData.Cause.UNKNOWN);
+                assertThat(data.lags())
+                        .allMatch(lag -> lag.writesAsOf().isAfter(began) && lag.deletesAsOf().isAfter(began));
+            });
             assertThat(readCaughtUp(cluster)).isInstanceOf(CallResult.Done.class);
         });
     }

@@ -131,6 +131,21 @@ final class WritesAppendFaultIT {
                         Map.of(), directory, directory.resolve("rsyslog.log")));
     }
 
+    /** Case 268. Each cluster has generated its own id for each of the shipper's lines. */
+    @Test
+    void aRepairDoesNotDoubleTheLinesThatAShipperWroteToBothClusters() throws Exception {
+        BOTH.forEach(index::createBehindAlias);
+        BOTH.forEach(cluster -> index.call(cluster, "POST", "/_bulk?refresh=true",
+                "{\"index\": {}}\n{\"message\": \"old\"}\n".repeat(100)));
+        index.startWriter();
+        log(10, Instant.now());
+
+        assertThat(report(1, "compare search --repair --yes").repaired()).isZero();
+
+        BOTH.forEach(cluster -> assertThat(index.documents(cluster)).hasSize(110));
+        assertThat(index.read(STANDBY).comparison().lacking()).isZero();
+    }
+
     @Test
     void eachClusterRollsOverAndExpiresAtItsOwnTime() throws Exception {
         BOTH.forEach(index::createBehindAlias);

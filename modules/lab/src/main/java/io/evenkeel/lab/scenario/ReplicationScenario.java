@@ -110,7 +110,7 @@ final class ReplicationScenario {
     }
 
     private static Optional<String> findLack(Alert alert) {
-        return alert.lines().stream().filter(line -> line.contains("may lack the last")).findFirst();
+        return alert.lines().stream().filter(line -> line.contains("has every replicated write up to")).findFirst();
     }
 
     void awaitWrites(String name, IntSupplier acknowledged, int count) throws InterruptedException {

@@ -137,7 +137,7 @@ final class SurvivorScenarios {
 
         try (var _ = new ItemClient(orders::resolve)) {
             stage.act("the writer hangs under writes", lab.writer()::pause);
-            awaitBlocked("the replication into standby is");
+            awaitBlocked("s behind");
             lab.writer().resume();
         }
         replication.awaitProtected();

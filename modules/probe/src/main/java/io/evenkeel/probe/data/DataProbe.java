@@ -1,5 +1,7 @@
 package io.evenkeel.probe.data;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
@@ -37,6 +39,10 @@ public final class DataProbe {
 
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
     private static final int NODES_TRIED = 5;
+    private static final String BLOCKS = "/_cluster/state/blocks?local=true&filter_path=blocks.global.*.levels";
+
+    /** @param blocksWrites whether the node has no master, and therefore rejects all writes */
+    private record Node(String url, boolean hasMaster, boolean blocksWrites) {}
 
     private final Service service;
     private final List<Cluster> clusters;
@@ -46,6 +52,7 @@ public final class DataProbe {
     private final Map<ClusterId, IndexChecker> checkers = new HashMap<>();
     /** The indices that this agent has seen in any cluster. */
     private final Set<String> existed = new HashSet<>();
+    private final FutureDocuments future = new FutureDocuments();
 
     /**
      * One of the clusters to compare.
@@ -64,9 +71,23 @@ public final class DataProbe {
         long began = System.nanoTime();
         var problems = new ArrayList<String>();
         var readers = new LinkedHashMap<ClusterId, IndexReader>();
+        var writes = new ArrayList<WriteActivity>();
         for (var cluster : clusters) {
-            connect(cluster).ifPresentOrElse(reader -> readers.put(cluster.id(), reader),
-                    () -> problems.add(cluster.id() + ": no node reports an elected master"));
+            var nodes = connect(cluster);
+            if (nodes.isEmpty()) {
+                problems.add(cluster.id() + ": no node responds as a member of the cluster");
+                continue;
+            }
+            var reader = new IndexReader(cluster.http(), nodes.getLast().url());
+            if (nodes.getLast().hasMaster()) {
+                readers.put(cluster.id(), reader);
+            } else {
+                problems.add(cluster.id() + ": no node reports an elected master");
+            }
+            if (service.direct() != null) {
+                writes.add(new WriteActivity(cluster.id(), nodes.stream().allMatch(Node::blocksWrites),
+                        reader.readSeqNos(service.direct().names()).orElse(null)));
+            }
         }
         var checks = check(readers);
         var sides = new ArrayList<Side>();
@@ -85,7 +106,7 @@ public final class DataProbe {
                 .filter(Side::partial)
                 .forEach(side -> problems.add(side.cluster() + ": some shards cannot be read"));
         return new DataComparison(service.id(), Duration.ofNanos(System.nanoTime() - began), sides,
-                problems.isEmpty() ? null : String.join("; ", problems), checks, now);
+                problems.isEmpty() ? null : String.join("; ", problems), checks, now, writes);
     }
 
     /** Checks the indices. An index that has never existed is not a failure, because its first write may create it. */
@@ -110,26 +131,42 @@ public final class DataProbe {
         return checks;
     }
 
-    /** Finds a usable node. Nodes are tried in random order, so that a dead rack does not break every comparison. */
-    private Optional<IndexReader> connect(Cluster cluster) {
+    /**
+     * Returns the members of the cluster that respond, up to the first one that sees a master. Nodes are tried in
+     * random order, so that a dead rack does not break every comparison.
+     */
+    private static List<Node> connect(Cluster cluster) {
         var urls = new ArrayList<>(cluster.urls().get());
         Collections.shuffle(urls);
-        return urls.stream()
-                .limit(NODES_TRIED)
-                .filter(url -> isMember(cluster, url))
-                .findFirst()
-                .map(url -> new IndexReader(cluster.http(), url));
+        var nodes = new ArrayList<Node>();
+        for (String url : urls.subList(0, Math.min(urls.size(), NODES_TRIED))) {
+            var state = read(cluster, url, Elasticsearch.STATE);
+            boolean hasMaster = Elasticsearch.hasMaster(state);
+            // Without the check of the UUID, a URL that leads to the other cluster would compare that cluster with
+            // itself.
+            if ((hasMaster || state.has("version"))
+                    && cluster.known().origin(Elasticsearch.clusterUuid(state)) == ClusterIdentity.Origin.OWN) {
+                nodes.add(new Node(url, hasMaster, !hasMaster && blocksWrites(read(cluster, url, BLOCKS))));
+                if (hasMaster) {
+                    break;
+                }
+            }
+        }
+        return nodes;
     }
 
-    /**
-     * Returns whether the URL leads to a node of this cluster that sees a master. Without this check, a URL that leads
-     * to the service's other cluster would make the probe compare that cluster with itself.
-     */
-    private static boolean isMember(Cluster cluster, String url) {
-        var response = cluster.http().get(url, Elasticsearch.STATE, NODE_TIMEOUT);
-        var state = Json.tree(response instanceof ProbeResponse.Response(_, String body) ? body : "");
-        return Elasticsearch.hasMaster(state)
-                && cluster.known().origin(Elasticsearch.clusterUuid(state)) == ClusterIdentity.Origin.OWN;
+    private static JsonNode read(Cluster cluster, String url, String path) {
+        var response = cluster.http().get(url, path, NODE_TIMEOUT);
+        return Json.tree(response instanceof ProbeResponse.Response(_, String body) ? body : "");
+    }
+
+    /** Without a master, Elasticsearch blocks the level {@code write}, but OpenSearch only {@code metadata_write}. */
+    private static boolean blocksWrites(JsonNode state) {
+        return state.at("/blocks/global")
+                .findValues("levels")
+                .stream()
+                .flatMap(JsonNode::valueStream)
+                .anyMatch(level -> level.asText().equals("write"));
     }
 
     private Side readSide(DirectIndices direct, ClusterId cluster, IndexReader reader, Optional<IndexReader> other,
@@ -145,9 +182,13 @@ public final class DataProbe {
                         findDue(cluster, index, hits, now), null));
                 continue;
             }
+            var latest = now.plus(index.maxLag()).plus(direct.maxAge());
             var due = reader.readUpTo(index, now.minus(index.maxLag()));
             var hits = reader.readAll(index);
-            var all = withUsableTimes(direct, reader, index, hits.documents(), now);
+            var all = withUsableTimes(reader, index, hits, latest);
+            if (other.isPresent() && !hits.partial()) {
+                future.requireCopied(cluster, index, reader, other.get(), latest, now);
+            }
             partial |= due.partial() || hits.partial();
             var uncopied = other.flatMap(there -> findUncopied(there, index, due)).orElse(null);
             indices.add(new IndexData(index.name(), due.indexExists(), all, due.documents(), uncopied));
@@ -179,24 +220,17 @@ public final class DataProbe {
         }
     }
 
-    /** Ignores the timestamp of a single document from the future. Several such documents indicate a wrong clock. */
-    private static Documents withUsableTimes(DirectIndices direct, IndexReader reader, DirectIndex index, Documents all,
-            Instant now) throws IOException {
-        var newest = all.newest();
+    /**
+     * Leaves out the documents that are dated after {@code latest}, because their timestamps would hide any lag.
+     * {@link FutureDocuments} checks them.
+     */
+    private static Documents withUsableTimes(IndexReader reader, DirectIndex index, IndexReader.Hits all,
+            Instant latest) throws IOException {
+        var newest = all.documents().newest();
         if (all.count() > 0 && newest == null) {
             throw new IOException("no document of " + index.name() + " has the date field " + index.timeField()
                     + ". Check its timeField");
         }
-        var latest = now.plus(index.maxLag()).plus(direct.maxAge());
-        if (newest == null || !newest.isAfter(latest)) {
-            return all;
-        }
-        var times = reader.readNewest(index, 2).times().values().stream().filter(time -> !time.isAfter(latest));
-        // Use the second-newest timestamp, or fail if that is in the future too. Future timestamps would hide
-        // replication lag.
-        return new Documents(all.count(),
-                times.findFirst()
-                        .orElseThrow(() -> new IOException(index.timeField() + " of documents in " + index.name()
-                                + " is in the future. Check the documents, and the clocks of writers and agents")));
+        return (newest == null || !newest.isAfter(latest) ? all : reader.readUpTo(index, latest)).documents();
     }
 }

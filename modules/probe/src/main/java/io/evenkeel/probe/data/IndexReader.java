@@ -1,5 +1,6 @@
 package io.evenkeel.probe.data;
 
+import java.util.TreeMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -38,6 +39,8 @@ public record IndexReader(ProbeHttp http, String url) {
     private static final int ID_CHARACTERS = 2500;
     private static final String HISTORIES =
             "_stats/docs?level=shards&filter_path=error,indices.*.shards.*.commit.user_data.history_uuid";
+    private static final String SEQ_NOS = "_stats/docs?level=shards&filter_path=error,_shards.failed,indices.*.uuid,"
+            + "indices.*.shards.*.routing.primary,indices.*.shards.*.seq_no.max_seq_no";
     /**
      * The index settings that mark a follower index of cross-cluster replication, in Elasticsearch and in OpenSearch.
      */
@@ -62,11 +65,7 @@ public record IndexReader(ProbeHttp http, String url) {
     }
 
     Hits readAll(DirectIndex index) throws IOException {
-        return readNewest(index, index.isReplicated() ? 0 : 1);
-    }
-
-    Hits readNewest(DirectIndex index, int count) throws IOException {
-        return search(index, Map.of("match_all", Map.of()), count);
+        return search(index, Map.of("match_all", Map.of()), index.isReplicated() ? 0 : 1);
     }
 
     /**
@@ -82,16 +81,50 @@ public record IndexReader(ProbeHttp http, String url) {
         } catch (IOException _) {
             return Optional.empty();
         }
-        return histories.isEmpty()
-                ? Optional.empty()
-                : Optional.of(UUID.nameUUIDFromBytes(histories.toString().getBytes(UTF_8)).toString());
+        return histories.isEmpty() ? Optional.empty() : Optional.of(digest(histories));
+    }
+
+    /**
+     * Returns a digest of the highest sequence numbers of the primary shards of these indices. Both engines serve this
+     * without a master. Empty if a shard does not respond, because it may still receive writes.
+     */
+    Optional<String> readSeqNos(List<String> indices) {
+        var seqNos = new TreeMap<String, Long>();
+        try {
+            for (String entry : indices) {
+                var stats = parse(entry, send(entry, SEQ_NOS));
+                if (stats.at("/_shards/failed").asInt() > 0) {
+                    return Optional.empty();
+                }
+                stats.path("indices")
+                        .forEach(index -> index.path("shards")
+                                .forEachEntry((shard, copies) -> copies.valueStream()
+                                        .filter(copy -> copy.at("/routing/primary").asBoolean())
+                                        .forEach(copy -> seqNos.put(index.path("uuid").asText() + "/" + shard,
+                                                copy.at("/seq_no/max_seq_no").asLong()))));
+            }
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+        return seqNos.isEmpty() ? Optional.empty() : Optional.of(digest(seqNos));
+    }
+
+    private static String digest(Object value) {
+        return UUID.nameUUIDFromBytes(value.toString().getBytes(UTF_8)).toString();
     }
 
     /** Reads the documents that are not newer than the given time, including documents without a timestamp. */
     Hits readUpTo(DirectIndex index, Instant time) throws IOException {
-        var newer = Map.of("range",
+        return search(index, Map.of("bool", Map.of("must_not", after(index, time))), SAMPLE_SIZE);
+    }
+
+    long countAfter(DirectIndex index, Instant time) throws IOException {
+        return search(index, after(index, time), 0).count();
+    }
+
+    private static Map<String, ?> after(DirectIndex index, Instant time) {
+        return Map.of("range",
                 Map.of(requireNonNull(index.timeField()), Map.of("gt", time.toEpochMilli(), "format", "epoch_millis")));
-        return search(index, Map.of("bool", Map.of("must_not", newer)), SAMPLE_SIZE);
     }
 
     /**

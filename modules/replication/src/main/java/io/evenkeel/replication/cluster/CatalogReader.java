@@ -64,7 +64,7 @@ public final class CatalogReader {
                 .stream()
                 .filter(link -> link.getValue().targetUuid() != null
                         && !link.getValue().equals(last.links().get(link.getKey())))
-                .anyMatch(link -> selection.patterns().contains(link.getValue().selectedBy())
+                .anyMatch(link -> selection.claims(link.getKey(), link.getValue())
                         && target.find(link.getKey(), link.getValue().targetUuid()) == null);
     }
 
@@ -82,7 +82,7 @@ public final class CatalogReader {
         var linked = registry.links()
                 .entrySet()
                 .stream()
-                .filter(link -> selection.patterns().contains(link.getValue().selectedBy()))
+                .filter(link -> selection.claims(link.getKey(), link.getValue()))
                 .map(Map.Entry::getKey);
         var stored = Stream.of(extra.stream(), linked, registry.retired().stream().map(RetiredCopy::name))
                 .flatMap(each -> each)

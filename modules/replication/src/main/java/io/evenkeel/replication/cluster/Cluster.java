@@ -47,9 +47,9 @@ public final class Cluster {
     private static final String STATE = "/_cluster/state/version,blocks";
     private static final String STATE_FIELDS = "filter_path=error,cluster_uuid,state_uuid,version,blocks.global";
     private static final String CATALOG = Stream
-            .of("state", "aliases", "primary_terms", "routing_num_shards", "mapping_version", "settings_version",
-                    "settings.index.uuid", "settings.index.creation_date", "settings.index.number_of_shards",
-                    "settings.index.hidden", "settings.index.blocks.metadata")
+            .of("state", "aliases", "rollover_info.*.time", "primary_terms", "routing_num_shards", "mapping_version",
+                    "settings_version", "settings.index.uuid", "settings.index.creation_date",
+                    "settings.index.number_of_shards", "settings.index.hidden", "settings.index.blocks.metadata")
             .collect(Collectors.joining(",metadata.indices.*.", "metadata.indices.*.", ""));
     private static final String ROUTING =
             "routing_table.indices.*.shards.*.primary,routing_table.indices.*.shards.*.state";
@@ -257,7 +257,8 @@ public final class Cluster {
                 settings.path("hidden").asBoolean(), settings.at("/blocks/metadata").asBoolean(),
                 IntStream.range(0, shards).mapToObj(shard -> index.at("/primary_terms/" + shard).asLong()).toList(),
                 index.path("mapping_version").asLong() + index.path("settings_version").asLong(),
-                index.path("aliases").valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
+                index.path("aliases").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
+                index.path("rollover_info").propertyStream().map(Map.Entry::getKey).collect(Collectors.toSet()));
     }
 
     /**

@@ -199,27 +199,23 @@ public final class StateStore {
         return write(positionId(copyUuid, shard), position, expected);
     }
 
-    /** Returns null if no writer has replicated this selection of the service into this cluster. */
-    public @Nullable Report readReport(ServiceId service, Selection selection) throws ClusterException {
-        var found = read(reportId(service, selection), Report.class, null);
+    /** Returns null if no writer has replicated the service into this cluster. */
+    public @Nullable Report readReport(ServiceId service) throws ClusterException {
+        var found = read(reportId(service), Report.class, null);
         return found == null ? null : found.value();
     }
 
     /** Writes a report unconditionally. If two processes write, the last one wins. */
-    public void writeReport(ServiceId service, Selection selection, Report report) throws ClusterException {
-        String path = pathOf(reportId(service, selection));
+    public void writeReport(ServiceId service, Report report) throws ClusterException {
+        String path = pathOf(reportId(service));
         if (cluster.get(path + "?_source=false").status() == 404) {
             create();
         }
         cluster.send("PUT", path + "?pipeline=_none&timeout=10s", StoredJson.write(report)).orThrow();
     }
 
-    /**
-     * Returns the document id of a report. It includes a hash of the selected patterns, so that an old report is not
-     * applied to a pattern that was added later.
-     */
-    private static String reportId(ServiceId service, Selection selection) {
-        return "report-" + service + "-" + HexFormat.of().toHexDigits(Set.copyOf(selection.expressions()).hashCode());
+    private static String reportId(ServiceId service) {
+        return "report-" + service;
     }
 
     /**

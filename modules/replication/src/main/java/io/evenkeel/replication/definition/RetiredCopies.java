@@ -93,7 +93,7 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
     }
 
     private Optional<Duration> findRetention(RetiredCopy copy) {
-        return Optional.ofNullable(copy.deleted()).map(link -> retention.get(link.selectedBy()));
+        return rules.selection().findPattern(copy).map(retention::get);
     }
 
     private void delete(RetiredCopy copy, String reason) throws ClusterException {

@@ -363,7 +363,7 @@ public final class Rewind {
      * @param proceed throws if the rewind must be aborted
      */
     public void run(Report report, ConcurrencyLimits.Work proceed) throws ClusterException, InterruptedException {
-        clusters.store().writeReport(service, rules.forward().selection(), report);
+        clusters.store().writeReport(service, report.about(rules.forward().selection().expressions()));
         for (var each : uncopied.entrySet()) {
             if (!each.getKey().saveDocuments(proceed)) {
                 changes.putAll(each.getKey().describe(each.getValue()));

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.rules;
 
+import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.definition.ReservedNames;
@@ -57,6 +58,16 @@ public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps
             }
         }
         return decisions;
+    }
+
+    /** Returns an open index that is not selected, and that the alias points to in the source but not in the target. */
+    public Optional<String> findUnselected(String alias) {
+        var inTarget = target.aliases().getOrDefault(alias, Set.of());
+        return source.aliases()
+                .getOrDefault(alias, Set.of())
+                .stream()
+                .filter(index -> !steps.containsKey(index) && isOpen(index) && !inTarget.contains(index))
+                .findFirst();
     }
 
     /**

@@ -49,6 +49,11 @@ public record FollowedIndex(String selectedBy, String sourceCluster, long source
                 source.createdAt(), null, null, Set.of(), Set.of(), Set.of(), false);
     }
 
+    FollowedIndex withSelectedBy(String pattern) {
+        return new FollowedIndex(pattern, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, targetUuid,
+                targetCreatedAt, soleAliases, aliases, movingAliases, isTurned);
+    }
+
     public FollowedIndex withCopy(IndexMetadata copy) {
         return new FollowedIndex(selectedBy, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, copy.uuid(),
                 copy.createdAt(), soleAliases, aliases, movingAliases, isTurned);

@@ -14,9 +14,11 @@ import java.util.stream.Stream;
  *     together with other indices
  * @param primaryTerms by shard number. A term increases when a replica is promoted or the primary restarts
  * @param version increases with each change to the mapping or the settings
+ * @param rolledOver the aliases that a rollover has moved on from this index
  */
 public record IndexMetadata(String name, String uuid, Instant createdAt, int shards, int routingShards, boolean isOpen,
-        boolean isHidden, boolean hidesMetadata, List<Long> primaryTerms, long version, Set<String> aliases) {
+        boolean isHidden, boolean hidesMetadata, List<Long> primaryTerms, long version, Set<String> aliases,
+        Set<String> rolledOver) {
 
     /** Returns the name of the index and its aliases. */
     public Stream<String> names() {

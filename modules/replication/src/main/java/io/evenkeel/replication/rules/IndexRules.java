@@ -57,15 +57,40 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
      */
     boolean isSelected(String name, FollowedIndex link) {
         boolean isGone = !source.indices().containsKey(name) && !target.indices().containsKey(name);
-        return selection.claims(name, link)
+        // A copy that another pattern has selected may belong to a replication from another cluster.
+        boolean isOwn =
+                selection.patterns().contains(link.selectedBy()) || link.sourceCluster().equals(source.clusterUuid());
+        return isOwn && selection.claims(name, link)
                 && (hasSelected(name) || earlier.contains(name) || (isGone && selection.includes(name)));
+    }
+
+    /**
+     * Returns the registry in which each selected entry names the pattern that selects its index now. An operator may
+     * have edited the patterns since the copy was made.
+     */
+    public Registry adopt(Registry stored) {
+        var next = stored;
+        for (var each : stored.links().entrySet()) {
+            var link = each.getValue();
+            var pattern = findPattern(each.getKey());
+            if (pattern.isPresent() && link.sourceCluster().equals(source.clusterUuid())) {
+                next = next.replaceLink(each.getKey(), link, link.withSelectedBy(pattern.get()));
+            }
+        }
+        return next;
+    }
+
+    /** Returns the pattern that selects the index with this name in the source, or else in the target. */
+    public Optional<String> findPattern(String name) {
+        return Stream.of(source, target)
+                .flatMap(catalog -> Stream.ofNullable(catalog.indices().get(name)))
+                .flatMap(index -> selection.findPattern(index).stream())
+                .findFirst();
     }
 
     /** Returns whether either cluster has a selected index with this name. */
     boolean hasSelected(String name) {
-        return Stream.of(source, target)
-                .flatMap(catalog -> Stream.ofNullable(catalog.indices().get(name)))
-                .anyMatch(index -> selection.findPattern(index).isPresent());
+        return findPattern(name).isPresent();
     }
 
     /**
@@ -110,7 +135,8 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
         return registry.links()
                 .entrySet()
                 .stream()
-                .filter(link -> selection.claims(link.getKey(), link.getValue())
+                .filter(link -> selection.patterns().contains(link.getValue().selectedBy())
+                        && selection.claims(link.getKey(), link.getValue())
                         && !isSelected(link.getKey(), link.getValue()))
                 .map(Map.Entry::getKey)
                 .filter(name -> target.indices().containsKey(name) || !Selection.isIndexName(name))

@@ -26,6 +26,7 @@ public final class LagTracker {
      */
     private final TreeMap<Long, Instant> seen = new TreeMap<>();
     private @Nullable Instant reached;
+    private long reachedSeqNo = Long.MIN_VALUE;
 
     /**
      * Records the highest sequence number of the source.
@@ -48,6 +49,7 @@ public final class LagTracker {
         if (entry != null) {
             seen.headMap(entry.getKey()).clear();
             reached = entry.getValue();
+            reachedSeqNo = entry.getKey();
         }
         return Optional.ofNullable(reached);
     }
@@ -58,5 +60,14 @@ public final class LagTracker {
      */
     public synchronized void forgetReached() {
         reached = null;
+        reachedSeqNo = Long.MIN_VALUE;
+    }
+
+    /**
+     * Returns whether the target is now below the sequence number that proved its time, as after the restore of a disk.
+     * That time is then no longer true.
+     */
+    public synchronized boolean hasGoneBack(long appliedUpTo) {
+        return appliedUpTo < reachedSeqNo;
     }
 }

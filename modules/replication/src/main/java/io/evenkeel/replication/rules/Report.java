@@ -1,32 +1,35 @@
 package io.evenkeel.replication.rules;
 
-import static java.util.Objects.requireNonNull;
-
+import java.util.ArrayList;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.facts.ReplicatedData;
-import io.evenkeel.core.facts.ReplicationReading;
-import io.evenkeel.core.text.Times;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
-import java.util.Set;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.cluster.ServiceId;
+import java.util.Set;
+import io.evenkeel.core.text.Times;
+import static java.util.Objects.requireNonNull;
+import io.evenkeel.core.facts.ReplicatedData.Cause;
+import io.evenkeel.core.facts.ReplicatedData.Flaw;
+import io.evenkeel.core.facts.ReplicationReading.Problem;
+import io.evenkeel.core.facts.ReplicationReading.State;
 
 /**
- * The replication status of a service. A writer stores it in the target every second, so that the surviving cluster
- * knows how complete it is when the source dies. {@code evenkeel run} reads it from there.
+ * The report on the replication of a service. A writer stores it in the target every second, so that the surviving
+ * cluster knows how complete it is when the source dies. {@code evenkeel run} reads it from there.
  *
  * @param at when the report was written. All times come from the writer's clock
- * @param completeAsOf the target has each write and delete from before this time; null until it has caught up, and
- *     while an index is stopped for a reason other than foreign writes or a data loss in the source
- * @param hasCaughtUp whether the cluster has been complete at least once since it became the target
- * @param data what the target lacks, which determines whether a failover is allowed; null if unknown
- * @param closedInBoth the closed copies whose source index is closed too. A writer that cannot reach the source needs
- *     this list
+ * @param selection the {@linkplain Selection#expressions expressions} whose indices {@code data} covers
+ * @param problems why indices are stopped or waiting
+ * @param hasCaughtUp whether each index has caught up at least once since the cluster became the target
+ * @param data what the target lacks; null if unknown
  */
-public record Report(Instant at, ReplicationReading.State state, @Nullable Instant completeAsOf, boolean hasCaughtUp,
-        @Nullable String problem, long rejected, @Nullable ReplicatedData data, Set<String> closedInBoth) {
+public record Report(Instant at, List<String> selection, List<Problem> problems, boolean hasCaughtUp,
+        @Nullable ReplicatedData data, Memory memory) {
 
     /**
      * A report older than this is flagged as stale, because no writer seems to be running. The value is longer than a
@@ -34,41 +37,86 @@ public record Report(Instant at, ReplicationReading.State state, @Nullable Insta
      */
     private static final Duration SILENT_AFTER = Duration.ofSeconds(30);
 
-    public Report {
-        requireNonNull(at);
-        requireNonNull(state);
-        closedInBoth = Set.copyOf(closedInBoth);
+    /**
+     * What the next writer needs to know, and could not find out by itself. No verdict reads it.
+     *
+     * @param closedInBoth the closed copies whose source index is closed too
+     * @param sourceSeqNos a digest of the sequence numbers of the source at the last poll; null if there was none
+     * @param differing what the last comparison has found missing in each copy, by the UUID of the copy
+     * @param settled the UUIDs of the source indices that have replaced another one, and whose copy has kept up since
+     * @param verified the indices of a cluster that a planned switch has left, by name. Empty once replication has
+     *     reversed
+     */
+    public record Memory(Set<String> closedInBoth, @Nullable String sourceSeqNos, Map<String, Flaw> differing,
+            Set<String> settled, Map<String, Fingerprint> verified) {
+
+        public static final Memory NONE = ofVerified(Map.of());
+
+        public Memory {
+            closedInBoth = Set.copyOf(closedInBoth);
+            differing = Map.copyOf(differing);
+            settled = Set.copyOf(settled);
+            verified = Map.copyOf(verified);
+        }
+
+        public static Memory ofVerified(Map<String, Fingerprint> verified) {
+            return new Memory(Set.of(), null, Map.of(), Set.of(), verified);
+        }
     }
 
-    /** Creates a report that does not yet say what data the target lacks, or which copies are closed. */
-    public Report(Instant at, ReplicationReading.State state, @Nullable Instant completeAsOf, boolean hasCaughtUp,
-            @Nullable String problem, long rejected) {
-        this(at, state, completeAsOf, hasCaughtUp, problem, rejected, null, Set.of());
+    public Report {
+        requireNonNull(at);
+        selection = List.copyOf(selection);
+        problems = List.copyOf(problems);
+        requireNonNull(memory);
     }
 
     /** Returns the report for a target that has not caught up, and into which nothing is being copied. */
-    public static Report waiting(Instant at, ReplicationReading.State state, String problem) {
-        return new Report(at, state, null, false, problem, 0);
+    public static Report waiting(Instant at, State state, String reason) {
+        return new Report(at, List.of(), List.of(new Problem(state, null, reason)), false, null, Memory.NONE);
     }
 
-    public Report withProblem(String next) {
-        return new Report(at, state, completeAsOf, hasCaughtUp, next, rejected, data, closedInBoth);
+    public Report at(Instant next) {
+        return new Report(next, selection, problems, hasCaughtUp, data, memory);
+    }
+
+    public Report about(List<String> next) {
+        return new Report(at, next, problems, hasCaughtUp, data, memory);
     }
 
     public Report with(@Nullable ReplicatedData next) {
-        return new Report(at, state, completeAsOf, hasCaughtUp, problem, rejected, next, closedInBoth);
+        return new Report(at, selection, problems, hasCaughtUp, next, memory);
     }
 
-    public Report withClosedInBoth(Set<String> next) {
-        return new Report(at, state, completeAsOf, hasCaughtUp, problem, rejected, data, next);
+    public Report with(Memory next) {
+        return new Report(at, selection, problems, hasCaughtUp, data, next);
     }
 
-    public ReplicationReading toReading(ServiceId service, ClusterId cluster, long unreplicated, Instant now) {
-        var lag = Optional.ofNullable(completeAsOf)
-                .map(time -> time.isAfter(now) ? Duration.ZERO : Duration.between(time, now));
-        String silence = "no writer has reported since " + Times.minute(at, now);
-        return new ReplicationReading(service, cluster, state, lag.orElse(null),
-                at.plus(SILENT_AFTER).isAfter(now) ? problem : problem == null ? silence : problem + "; " + silence,
-                rejected, unreplicated, data, now);
+    /** Returns whether an index is stopped, refused or not rewound. */
+    public boolean hasStop() {
+        return problems.stream().anyMatch(problem -> problem.state() != State.COPYING);
+    }
+
+    /**
+     * Converts the report for the rules.
+     *
+     * @param current the selection of the reader. If an operator has widened a pattern, the report says nothing about
+     *     the additional indices
+     */
+    public ReplicationReading toReading(ServiceId service, Selection current, ClusterId cluster, long unreplicated,
+            Instant now) {
+        var all = new ArrayList<Problem>();
+        if (!at.plus(SILENT_AFTER).isAfter(now)) {
+            all.add(new Problem(State.COPYING, null, "no writer has reported since " + Times.minute(at, now)));
+        }
+        var covered = data;
+        for (String pattern : current.findBeyond(new Selection(selection, Set.of()))) {
+            if (covered != null) {
+                covered = covered.with(new Flaw(Cause.UNKNOWN, pattern));
+                all.add(new Problem(State.COPYING, pattern, "no writer has polled the source with this pattern yet"));
+            }
+        }
+        all.addAll(problems);
+        return new ReplicationReading(service, cluster, all, unreplicated, covered, now);
     }
 }

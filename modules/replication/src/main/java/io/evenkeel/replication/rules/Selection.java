@@ -62,11 +62,35 @@ public record Selection(List<String> expressions, Set<String> queued) {
     }
 
     /**
-     * Returns whether a registry entry claims to belong to this selection. That alone proves nothing, because stored
-     * state can be forged.
+     * Returns whether a registry entry claims to belong to this selection: a pattern has selected its index, or matches
+     * its name or one of its aliases. That alone proves nothing, because stored state can be forged.
      */
     public boolean claims(String name, FollowedIndex link) {
-        return parsed().anyMatch(pattern -> pattern.inclusion().equals(link.selectedBy()) && !pattern.excludes(name));
+        return parsed().anyMatch(pattern -> pattern.selects(name, link.aliases())
+                || (pattern.inclusion().equals(link.selectedBy()) && !pattern.excludes(name)));
+    }
+
+    /** Returns the patterns that may select an index which the other selection does not. */
+    public List<String> findBeyond(Selection other) {
+        return parsed().filter(pattern -> other.parsed().noneMatch(wider -> wider.contains(pattern)))
+                .map(IndexPattern::inclusion)
+                .toList();
+    }
+
+    /**
+     * Returns the pattern whose retention applies to the retired copy of a deleted index. If the pattern that selected
+     * it has since been edited, that is the first pattern that matches its name.
+     */
+    public Optional<String> findPattern(RetiredCopy copy) {
+        if (copy.deleted() == null) {
+            return Optional.empty();
+        }
+        if (patterns().contains(copy.deleted().selectedBy())) {
+            return Optional.of(copy.deleted().selectedBy());
+        }
+        return parsed().filter(pattern -> pattern.selects(copy.name(), Set.of()))
+                .map(IndexPattern::inclusion)
+                .findFirst();
     }
 
     /**

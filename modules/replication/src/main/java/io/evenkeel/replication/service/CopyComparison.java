@@ -1,5 +1,9 @@
 package io.evenkeel.replication.service;
 
+import java.util.function.BiConsumer;
+import io.evenkeel.core.facts.Tolerance;
+import io.evenkeel.core.facts.ReplicatedData.Cause;
+import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.ReplicationProblems;
 import io.evenkeel.core.cluster.ClusterId;
@@ -43,8 +47,12 @@ public final class CopyComparison {
     private static final Duration TURN = Duration.ofSeconds(3);
     private static final int INDICES_NAMED = 5;
 
-    /** A replication that this process is running: the cluster that it copies from, and its last status. */
-    public record Running(ClusterId source, ReplicationStatus status) {}
+    /**
+     * A replication that this process is running: the cluster that it copies from, and its last status.
+     *
+     * @param results receives the UUID of each compared copy and what that copy lacks, for the report
+     */
+    public record Running(ClusterId source, ReplicationStatus status, BiConsumer<String, Flaw> results) {}
 
     /**
      * A sample of one index whose suspected differences a later turn must confirm.
@@ -98,7 +106,7 @@ public final class CopyComparison {
         ClusterException failure = null;
         for (var index : now.status().indices().stream().filter(IndexStatus::follows).sorted(oldestFirst).toList()) {
             try {
-                finishIfPassed(index, now.source());
+                finishIfPassed(index, now);
                 if (!end.hasPassed() && isDue(index.index(), interval)) {
                     begin(index.index(), now.source());
                 }
@@ -138,14 +146,17 @@ public final class CopyComparison {
         sampledAt.put(index, clock.instant());
     }
 
-    private void finishIfPassed(IndexStatus index, ClusterId source) throws ClusterException, InterruptedException {
+    private void finishIfPassed(IndexStatus index, Running now) throws ClusterException, InterruptedException {
         var sample = samples.get(index.index());
         var complete = index.progress().completeAsOf();
         if (sample != null && complete != null && complete.isAfter(sample.at())) {
             samples.remove(index.index());
             var found = sample.pending().finish();
-            if (readUuids(index.index(), source).equals(sample.uuids())) {
+            if (readUuids(index.index(), now.source()).equals(sample.uuids())) {
                 results.put(index.index(), new Result(found, sample.comparison().confirmed()));
+                now.results()
+                        .accept(sample.uuids().getLast(), new Flaw(Cause.DIFFERS, index.index(),
+                                sample.comparison().lackingRight(), found.primary()));
             } else {
                 sampledAt.remove(index.index());
             }
@@ -191,11 +202,7 @@ public final class CopyComparison {
                 problems.differences(findings.toList(), differing.values().stream().anyMatch(CopyComparison::isMuch)));
     }
 
-    /**
-     * Returns whether too many documents differ for the copy to be usable, by the same threshold as for rejected
-     * documents.
-     */
     private static boolean isMuch(IndexResult found) {
-        return !IndexStatus.isFew(found.differing(), found.coverage().documents());
+        return !Tolerance.accepts(found.differing(), found.coverage().documents());
     }
 }

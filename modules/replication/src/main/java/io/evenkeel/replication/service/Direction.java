@@ -1,5 +1,14 @@
 package io.evenkeel.replication.service;
 
+import java.util.ArrayList;
+import java.util.concurrent.ConcurrentHashMap;
+import java.time.Instant;
+import java.util.Map;
+import io.evenkeel.replication.rules.Selection;
+import java.util.Set;
+import io.evenkeel.core.facts.ReplicatedData.Flaw;
+import io.evenkeel.core.facts.ReplicationReading.Problem;
+import io.evenkeel.core.facts.ReplicationReading.State;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.alert.ProblemReported;
@@ -53,12 +62,15 @@ final class Direction implements AutoCloseable {
     private final InstantSource clock;
     private final Clusters clusters;
     private final Reversal reversal;
-    private final TargetCheck target;
+    /** The results of comparisons that the inventory has not received yet, by the UUID of the copy. */
+    private final Map<String, Flaw> compared = new ConcurrentHashMap<>();
+    private TargetCheck target;
     private volatile @Nullable Replicator replicator;
     private List<String> warnings = List.of();
-    private Reporter reporter = new Reporter(null);
+
     private SyncMeter meter = new SyncMeter();
-    private boolean hasReported;
+    /** The time of the last report that this instance has stored; null if there is none. */
+    private @Nullable Instant reportedAt;
     /** Tracks what the target would lack in a failover. Null until the first report, and during a reversal. */
     private @Nullable TargetInventory inventory;
     private @Nullable SourceView source;
@@ -92,7 +104,8 @@ final class Direction implements AutoCloseable {
 
     /** Returns the running replication, or empty during a rewind. Any thread may call this. */
     Optional<CopyComparison.Running> findRunning() {
-        return Optional.ofNullable(replicator).map(running -> new CopyComparison.Running(active, running.status()));
+        return Optional.ofNullable(replicator)
+                .map(running -> new CopyComparison.Running(active, running.status(), compared::put));
     }
 
     /**
@@ -116,7 +129,9 @@ final class Direction implements AutoCloseable {
             close();
         }
         var running = replicator;
-        store(running == null ? start(earlier) : report(running, earlier));
+        var known = Objects.requireNonNullElseGet(earlier,
+                () -> Report.waiting(clock.instant(), State.COPYING, "replication is starting"));
+        store(running == null ? start(known) : report(running, known));
         if (running != null) {
             logNew(running.status().warnings());
         }
@@ -143,8 +158,16 @@ final class Direction implements AutoCloseable {
      */
     private @Nullable Report readReport() throws ClusterException {
         try {
-            var report = clusters.store().readReport(service.id(), service.selection());
-            return report != null && !hasReported && move != null && report.at().isBefore(move.at()) ? null : report;
+            var report = clusters.store().readReport(service.id());
+            if (report != null && reportedAt != null && report.at().isBefore(reportedAt)) {
+                // The target has gone back in time, as after the restore of its disks. Its own report describes what it
+                // has now, so nothing that this process remembers may replace that.
+                reportedAt = null;
+                forgetInventory();
+            }
+            return report != null && reportedAt == null && move != null && report.at().isBefore(move.at())
+                    ? null
+                    : report;
         } catch (ClusterException failed) {
             close();
             throw failed;
@@ -157,8 +180,7 @@ final class Direction implements AutoCloseable {
      */
     private boolean hasMissedTurn(Report earlier) {
         try {
-            return replicator != null && earlier.state() != ReplicationReading.State.COPYING
-                    && readRewind().isTurning();
+            return replicator != null && earlier.hasStop() && readRewind().isTurning();
         } catch (ClusterException _) {
             return false;
         }
@@ -169,53 +191,69 @@ final class Direction implements AutoCloseable {
     }
 
     private void store(Report report) throws ClusterException {
-        clusters.store()
-                .writeReport(service.id(), service.selection(), permit
-                        .announce(inventory == null ? report : report.withClosedInBoth(inventory.closedInBoth())));
-        hasReported = true;
+        var whole = inventory == null ? report.about(service.selection().expressions()) : inventory.complete(report);
+        clusters.store().writeReport(service.id(), permit.announce(whole));
+        reportedAt = report.at();
     }
 
-    private Report start(@Nullable Report earlier) throws ClusterException, InterruptedException {
-        var known = Objects.requireNonNullElseGet(earlier,
-                () -> Report.waiting(clock.instant(), ReplicationReading.State.COPYING, "replication is starting"));
+    private Report start(Report earlier) throws ClusterException, InterruptedException {
         boolean isTurning = false;
         try {
             var rewind = readRewind();
             isTurning = rewind.isTurning();
             if (isTurning) {
                 forgetInventory();
-                return reversal.advance(rewind);
+                return reversal.advance(rewind, target);
             }
-            return follow(known);
+            return follow(earlier);
         } catch (ClusterException failed) {
             countError(failed);
-            var state = Failure.of(failed).effect() == Effect.REFUSE
-                    ? ReplicationReading.State.REFUSED
-                    : isTurning ? ReplicationReading.State.REWINDING : known.state();
-            var report = new Report(clock.instant(), state, isTurning ? null : known.completeAsOf(),
-                    !isTurning && known.hasCaughtUp(), failed.getMessage(), known.rejected());
-            return report.with(isTurning ? findDataInReversal() : checkData(known));
+            return isTurning ? reportFailedReversal(failed) : reportFailedStart(earlier, failed);
         }
     }
 
     /**
-     * Returns what to report about the data in the target after a step of the reversal has failed. After a verified
-     * switchover, the target may still be usable, so the last stored report applies. Otherwise the target is unusable
-     * until it is rewound.
+     * After a verified switchover, the target may still be usable, so the last stored report applies. Otherwise the
+     * target is unusable until it is rewound.
      */
-    private @Nullable ReplicatedData findDataInReversal() throws ClusterException {
+    private Report reportFailedReversal(ClusterException failed) throws ClusterException {
+        var report = Report.waiting(clock.instant(), isRefusal(failed) ? State.REFUSED : State.REWINDING,
+                failed.getMessage());
+        if (move == null || !move.isVerified()) {
+            return report.with(ReplicatedData.unusable(Cause.NEEDS_REWIND, clock.instant()));
+        }
         var stored = readReport();
-        return move != null && move.isVerified()
-                ? Optional.ofNullable(stored).map(Report::data).orElse(null)
-                : ReplicatedData.unusable(Cause.NEEDS_REWIND, clock.instant());
+        return stored == null
+                ? report
+                : report.with(Reversal.checkAlone(stored, target, clock.instant())).with(stored.memory());
+    }
+
+    /** Keeps the stops of the earlier report, because nothing shows that they have ended. The source may be dead. */
+    private Report reportFailedStart(Report earlier, ClusterException failed)
+            throws ClusterException, InterruptedException {
+        var problems = new ArrayList<Problem>();
+        problems.add(new Problem(isRefusal(failed) ? State.REFUSED : State.COPYING, null, failed.getMessage()));
+        earlier.problems().stream().filter(problem -> problem.state() != State.COPYING).forEach(problems::add);
+        ReplicatedData checked;
+        if (earlier.memory().verified().isEmpty()) {
+            checked = checkData(earlier);
+        } else {
+            forgetInventory();
+            checked = Reversal.checkAlone(earlier, target, clock.instant());
+        }
+        return new Report(clock.instant(), List.of(), ReportLimits.limit(problems, checked), earlier.hasCaughtUp(),
+                checked, earlier.memory());
+    }
+
+    private static boolean isRefusal(ClusterException failed) {
+        return Failure.of(failed).effect() == Effect.REFUSE;
     }
 
     private Report follow(Report earlier) throws ClusterException, InterruptedException {
-        reporter = new Reporter(earlier);
         meter = new SyncMeter();
         var now = permit.rewind();
-        if (!earlier.hasCaughtUp() && now.mode() == RewindPermit.Mode.STOPPED) {
-            return Report.waiting(clock.instant(), ReplicationReading.State.COPYING, String.valueOf(now.reason()))
+        if (!hasCaughtUp(earlier) && now.mode() == RewindPermit.Mode.STOPPED) {
+            return Report.waiting(clock.instant(), State.COPYING, String.valueOf(now.reason()))
                     .with(Objects.requireNonNullElseGet(checkData(earlier),
                             () -> ReplicatedData.unusable(Cause.INITIAL_SYNC, clock.instant())));
         }
@@ -231,34 +269,54 @@ final class Direction implements AutoCloseable {
         return report(started, earlier);
     }
 
-    private Report report(Replicator running, @Nullable Report earlier) throws InterruptedException {
+    /** A wider pattern may need an initial sync, so the report on a narrower one does not count. */
+    private boolean hasCaughtUp(Report report) {
+        return report.hasCaughtUp()
+                && service.selection().findBeyond(new Selection(report.selection(), Set.of())).isEmpty();
+    }
+
+    private Report report(Replicator running, Report earlier) throws InterruptedException {
         var checked = checkData(earlier);
-        var sync = meter.measure(running.status(), clusters.target().counters().documents(), clock.instant());
-        var report = reporter.report(running.status(), requireNonNull(inventory).closedAndComplete(), clock.instant())
-                .with(checked == null ? null : checked.withSync(sync.orElse(null)));
-        if (move != null && !move.isVerified() && !report.hasCaughtUp()
-                && report.state() == ReplicationReading.State.WRITTEN) {
+        var status = running.status();
+        var closed = requireNonNull(inventory).closedAndComplete();
+        boolean hasCaughtUp = hasCaughtUp(earlier)
+                || status.indices().stream().allMatch(index -> closed.contains(index.index()) || index.hasCaughtUp());
+        var problems = new ArrayList<Problem>();
+        if (checkFailure != null) {
+            problems.add(new Problem(State.COPYING, null, "failed to check the copies: " + checkFailure));
+        }
+        problems.addAll(inventory.problems());
+        problems.addAll(StatusProblems.list(status, closed));
+        if (move != null && !move.isVerified() && !hasCaughtUp
+                && problems.removeIf(problem -> problem.state() == State.WRITTEN)) {
             // The traffic came back before replication had reversed. So the foreign writes in the target come from
             // applications, and a rewind must save them.
-            return report.with(ReplicatedData.unusable(Cause.NEEDS_REWIND, clock.instant()));
+            problems.add(new Problem(State.STOPPED, null,
+                    "the cluster has writes from the time when it had the traffic. A rewind saves them"));
+            checked = ReplicatedData.unusable(Cause.NEEDS_REWIND, clock.instant());
         }
-        return checkFailure == null ? report : report.withProblem("failed to check the copies: " + checkFailure);
+        var sync = meter.measure(status, clusters.target().counters().documents(), clock.instant());
+        return new Report(clock.instant(), List.of(), ReportLimits.limit(problems, checked), hasCaughtUp,
+                checked == null ? null : checked.withSync(sync.orElse(null)), Report.Memory.NONE);
     }
 
     /**
      * Determines what the target would lack in a failover. If the target cannot be checked, the last result is kept, so
      * the reported lag grows.
      */
-    private @Nullable ReplicatedData checkData(@Nullable Report earlier) throws InterruptedException {
+    private @Nullable ReplicatedData checkData(Report earlier) throws InterruptedException {
         if (inventory == null) {
-            data = earlier == null ? null : earlier.data();
-            inventory = new TargetInventory(service.selection().patterns(), earlier);
+            data = earlier.data();
+            inventory = new TargetInventory(service.service().replicated(), earlier);
         }
         if (nextCheck.hasPassed()) {
-            Optional.ofNullable(replicator)
-                    .flatMap(Replicator::lastPoll)
-                    .filter(poll -> source == null || !poll.at().equals(source.at()))
-                    .ifPresent(poll -> source = SourceView.read(clusters.source(), poll));
+            var poll = replicator == null ? null : replicator.lastPoll().orElse(null);
+            if (poll != null && (source == null || !poll.at().equals(source.at()))) {
+                source = SourceView.read(clusters.source(), poll, inventory.replacements());
+            }
+            for (String copy : List.copyOf(compared.keySet())) {
+                inventory.noteComparison(copy, requireNonNull(compared.remove(copy)));
+            }
             var began = clock.instant();
             try {
                 data = inventory.update(source, target.read(), began);
@@ -275,6 +333,7 @@ final class Direction implements AutoCloseable {
     private void forgetInventory() {
         inventory = null;
         source = null;
+        target = new TargetCheck(clusters, service.selection());
         nextCheck = Deadline.after(Duration.ZERO);
     }
 

@@ -68,12 +68,12 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, C
     public ReplicationReading read(ClusterId cluster, InstantSource clock) {
         try {
             long unreplicated = new UnreplicatedStore(cluster(cluster)).count(id());
-            var report = new StateStore(cluster(cluster).client()).readReport(id(), selection());
+            var report = new StateStore(cluster(cluster).client()).readReport(id());
             return Objects
                     .requireNonNullElseGet(report,
                             () -> Report.waiting(clock.instant(), ReplicationReading.State.COPYING,
                                     "no writer has started to copy, which is normal in the first minute after a start"))
-                    .toReading(id(), cluster, unreplicated, clock.instant());
+                    .toReading(id(), selection(), cluster, unreplicated, clock.instant());
         } catch (ClusterException failed) {
             return ReplicationReading.failed(id(), cluster, failed.getMessage(), clock.instant());
         }

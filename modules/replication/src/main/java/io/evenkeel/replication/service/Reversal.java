@@ -1,5 +1,8 @@
 package io.evenkeel.replication.service;
 
+import io.evenkeel.replication.rules.Fingerprint;
+import java.time.Instant;
+import java.util.stream.Stream;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.event.RewindPermit;
@@ -67,6 +70,8 @@ final class Reversal {
     /** The damage to the old cluster since a verified switchover; null until it has been checked. */
     private @Nullable List<Flaw> flaws;
     private List<String> flawsFoundIn = List.of();
+    /** The indices of the old cluster as they were just before {@link #flaws} was determined. */
+    private Map<String, Fingerprint> fingerprints = Map.of();
     private Deadline nextReport = Deadline.after(Duration.ZERO);
     /**
      * Whether a rewind has been attempted. Only the first attempt is reported as progress, because a rewind that always
@@ -88,10 +93,12 @@ final class Reversal {
     }
 
     /** Runs the rewind if it may start now, and returns the report to store in the old cluster. */
-    Report advance(Rewind rewind) throws ClusterException, InterruptedException {
+    Report advance(Rewind rewind, TargetCheck target) throws ClusterException, InterruptedException {
         noteWrites(rewind.readWrites());
         if (verified != null && (flaws == null || !rewind.clusterStates().equals(flawsFoundIn))) {
-            flaws = TargetInventory.findWorst(rewind.findFlaws().stream());
+            var before = target.readFingerprints();
+            flaws = ReportLimits.findWorst(rewind.findFlaws().stream());
+            fingerprints = before;
             flawsFoundIn = rewind.clusterStates();
         }
         var now = permit.get();
@@ -169,7 +176,7 @@ final class Reversal {
         if (nextReport.hasPassed()) {
             nextReport = Deadline.after(REPORT_EVERY);
             var now = clock.instant();
-            reports.store(Report.waiting(now, step.state(), requireNonNull(step.problem()))
+            reports.store(step.at(now)
                     .with(requireNonNull(step.data()).withProgressAt(isProgress ? now : null).withSync(progress)));
         }
     }
@@ -197,9 +204,36 @@ final class Reversal {
 
     private Report waiting(State state, String problem) {
         var now = clock.instant();
-        return Report.waiting(now, state, problem)
-                .with(verified == null || flaws == null
-                        ? ReplicatedData.unusable(Cause.NEEDS_REWIND, now)
-                        : new ReplicatedData(now, verified.lags(), flaws, null));
+        var report = Report.waiting(now, state, problem);
+        if (verified == null || flaws == null) {
+            return report.with(ReplicatedData.unusable(Cause.NEEDS_REWIND, now));
+        }
+        return report.with(new ReplicatedData(now, verified.lags(), flaws, null))
+                .with(Report.Memory.ofVerified(fingerprints));
+    }
+
+    /**
+     * Checks the old cluster of a planned switch without the new one, which may be dead.
+     *
+     * @param stored the last report, whose fingerprints show what the cluster had when it was last known to be complete
+     */
+    static @Nullable ReplicatedData checkAlone(Report stored, TargetCheck target, Instant now) throws ClusterException {
+        var data = stored.data();
+        if (data == null || stored.memory().verified().isEmpty()) {
+            return data;
+        }
+        var current = target.readFingerprints();
+        var found = stored.memory()
+                .verified()
+                .entrySet()
+                .stream()
+                .flatMap(index -> index.getValue().findLoss(index.getKey(), current.get(index.getKey())).stream());
+        // A shard may have returned since the last check, and a closed index may have been opened.
+        var lasting = data.flaws()
+                .stream()
+                .filter(flaw -> flaw.cause() != Cause.UNKNOWN)
+                .filter(flaw -> flaw.cause() != Cause.CLOSED
+                        || Optional.ofNullable(current.get(flaw.index())).filter(Fingerprint::isOpen).isEmpty());
+        return new ReplicatedData(now, data.lags(), ReportLimits.findWorst(Stream.concat(lasting, found)), null);
     }
 }

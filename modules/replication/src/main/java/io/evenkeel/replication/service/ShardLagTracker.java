@@ -1,22 +1,26 @@
 package io.evenkeel.replication.service;
 
-import io.evenkeel.core.facts.ReplicatedData.Lag;
-import io.evenkeel.core.time.Gaps;
-import io.evenkeel.replication.rules.LagTracker;
-import java.time.Duration;
-import java.time.Instant;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.time.Duration;
+import io.evenkeel.core.time.Gaps;
+import java.time.Instant;
+import io.evenkeel.replication.rules.LagTracker;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.core.facts.ReplicatedData.Activity;
+import io.evenkeel.core.facts.ReplicatedData.Lag;
 
 /**
- * Tracks the lag of one shard for failover decisions. Unlike the lag that the replicator reports, it keeps running
- * while an index is stopped. It also records <em>pauses</em>: periods in which the source shard accepted no writes,
- * because it was closed or unassigned. No I/O. Not thread-safe.
+ * Tracks the lag of one shard for the report. Unlike the lag that the replicator reports, it keeps running while an
+ * index is stopped. It also collects the {@link Activity} of the source shard, which is the evidence that can excuse a
+ * lag. No I/O. Not thread-safe.
  */
 final class ShardLagTracker {
+
     /**
      * The longest time between two polls that still counts as one pause of the source shard. If the polls are further
      * apart, the shard may have accepted writes between them.
@@ -24,7 +28,6 @@ final class ShardLagTracker {
     private static final Duration LONGEST_BETWEEN_POLLS = Duration.ofSeconds(15);
     private static final int PAUSES_KEPT = 10;
 
-    private final String entry;
     private final LagTracker writes = new LagTracker();
     private final LagTracker deletes = new LagTracker();
     /**
@@ -33,36 +36,78 @@ final class ShardLagTracker {
      */
     private List<Lag> lags;
     private @Nullable Instant pausedAt;
+    private @Nullable Long maxSeqNo;
+    private @Nullable Instant lastWriteAt;
 
     /** @param known the lags that apply until the shard has caught up with a poll */
-    ShardLagTracker(String entry, List<Lag> known) {
-        this.entry = entry;
+    ShardLagTracker(List<Lag> known) {
         lags = known;
     }
 
+    /** Returns the lags, with only the activity that matters for them. */
     List<Lag> lags() {
-        return lags;
+        return lags.stream().map(lag -> {
+            var activity = lag.activity();
+            var oldest = Collections.min(List.of(lag.writesAsOf(), lag.deletesAsOf()));
+            var lastWrite = lastWriteAt == null ? activity.lastWriteAt() : lastWriteAt;
+            var failedReads = activity.failedReads();
+            return lag.with(0, new Activity(lastWrite != null && lastWrite.isAfter(oldest) ? lastWrite : null,
+                    activity.pauses(), failedReads != null && failedReads.to().isAfter(oldest) ? failedReads : null));
+        }).toList();
     }
 
-    /** Records that the source had no higher sequence number at this time. */
-    void observe(long maxSeqNo, Instant at) {
-        writes.observe(maxSeqNo, at);
-        deletes.observe(maxSeqNo, at);
+    /**
+     * Records that the source had no higher sequence number at this time.
+     *
+     * @param isKnown whether the previous writer has already seen this number. It matters only for the first poll
+     */
+    void observe(long seqNo, Instant at, boolean isKnown) {
+        if (maxSeqNo == null ? !isKnown : maxSeqNo != seqNo) {
+            lastWriteAt = at;
+        }
+        maxSeqNo = seqNo;
+        writes.observe(seqNo, at);
+        deletes.observe(seqNo, at);
+    }
+
+    /** Records the stored position of the copy. A position that has gone back takes the time that it proved with it. */
+    void reach(String entry, Position position) {
+        if (position.needsRewind() || writes.hasGoneBack(position.source().writtenUpTo())) {
+            forget();
+        } else {
+            reach(entry, position.source().writtenUpTo(), position.source().deletedUpTo());
+        }
     }
 
     /** Records that the copy has the writes and the deletes up to these sequence numbers. */
-    void reach(long writtenUpTo, long deletedUpTo) {
-        writes.completeAsOf(writtenUpTo).ifPresent(writesAsOf -> {
-            // If the deletes have not caught up yet, use the earlier lag, or else the time of the writes. A new copy
-            // can miss only the deletes that happened during its initial sync.
-            var deletesAsOf = deletes.completeAsOf(deletedUpTo)
-                    .or(() -> lags.stream().map(Lag::deletesAsOf).min(Comparator.naturalOrder()))
-                    .orElse(writesAsOf);
-            var oldest = Collections.min(List.of(writesAsOf, deletesAsOf));
-            var pauses =
-                    lags.stream().flatMap(lag -> lag.pauses().stream()).filter(pause -> pause.to().isAfter(oldest));
-            lags = List.of(new Lag(entry, writesAsOf, deletesAsOf, lags.size() == 1 ? pauses.toList() : List.of()));
-        });
+    void reach(String entry, long writtenUpTo, long deletedUpTo) {
+        var writesAsOf = writes.completeAsOf(writtenUpTo).orElse(null);
+        if (writesAsOf == null) {
+            return;
+        }
+        // If the deletes have not caught up yet, use the earlier lag, or else the time of the writes. A new copy can
+        // miss only the deletes that happened during its initial sync.
+        var deletesAsOf = deletes.completeAsOf(deletedUpTo)
+                .or(() -> lags.stream().map(Lag::deletesAsOf).min(Comparator.naturalOrder()))
+                .orElse(writesAsOf);
+        var oldest = Collections.min(List.of(writesAsOf, deletesAsOf));
+        var before = lags.size() == 1 ? lags().getFirst().activity() : Activity.NONE;
+        var pauses = before.pauses().stream().filter(pause -> pause.to().isAfter(oldest)).toList();
+        lags = List.of(new Lag(entry, null, true, writesAsOf, deletesAsOf, 0,
+                new Activity(before.lastWriteAt(), pauses, before.failedReads())));
+    }
+
+    /** Records that the source served this poll of the shard, but fails replication's reads of it. */
+    void noteFailedReads(Instant at) {
+        var from = lags.stream()
+                .flatMap(lag -> Stream.ofNullable(lag.activity().failedReads()))
+                .map(Gaps.Gap::from)
+                .min(Comparator.naturalOrder())
+                .orElse(at);
+        lags = lags.stream()
+                .map(lag -> lag.with(0,
+                        new Activity(lag.activity().lastWriteAt(), lag.activity().pauses(), new Gaps.Gap(from, at))))
+                .toList();
     }
 
     /**
@@ -83,14 +128,15 @@ final class ShardLagTracker {
         if (!lag.writesAsOf().isBefore(to) && !lag.deletesAsOf().isBefore(to)) {
             return lag;
         }
-        var pauses = new ArrayList<>(lag.pauses());
+        var activity = lag.activity();
+        var pauses = new ArrayList<>(activity.pauses());
         boolean continues = !pauses.isEmpty() && pauses.getLast().to().equals(from);
         pauses.add(new Gaps.Gap(continues ? pauses.removeLast().from() : from, to));
         if (pauses.size() > PAUSES_KEPT) {
             pauses.remove(Collections.min(pauses.subList(0, PAUSES_KEPT),
                     Comparator.comparing(pause -> Duration.between(pause.from(), pause.to()))));
         }
-        return new Lag(lag.entry(), lag.writesAsOf(), lag.deletesAsOf(), pauses);
+        return lag.with(0, new Activity(activity.lastWriteAt(), pauses, activity.failedReads()));
     }
 
     /** Forgets the lag, because the copy is no longer known to be complete as of any time, as during a rewind. */

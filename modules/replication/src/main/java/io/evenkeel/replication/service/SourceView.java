@@ -1,5 +1,7 @@
 package io.evenkeel.replication.service;
 
+import java.util.UUID;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.IndexStatus;
@@ -23,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * The selected indices of the source at one poll, whether or not they are being copied.
  *
  * @param indices by name. Indices that the source has deleted are omitted
+ * @param rules the catalogs of both clusters and the registry, as that poll has read them
  */
-record SourceView(Instant at, Map<String, Index> indices) {
+record SourceView(Instant at, Map<String, Index> indices, IndexRules rules) {
 
     /**
      * One selected index of the source.
@@ -34,9 +37,22 @@ record SourceView(Instant at, Map<String, Index> indices) {
      * @param stats the statistics of the primary shards that responded, by shard number
      * @param paused the shards that the source reports as closed or unassigned
      * @param content whether the index has documents; null unless replication has refused or stopped it
+     * @param failedReads the shards for which the source fails replication's reads
+     * @param documents the number of documents; null unless {@link Replacements} needs it and the source has counted
+     *     them
      */
     record Index(String entry, @Nullable IndexMetadata metadata, Map<Integer, ShardStats> stats, Set<Integer> paused,
-            @Nullable Content content) {}
+            @Nullable Content content, Set<Integer> failedReads, @Nullable Long documents) {
+
+        /** Returns how many sequence numbers the shards that responded have used. */
+        long writes() {
+            return countWrites(stats);
+        }
+    }
+
+    private static long countWrites(Map<Integer, ShardStats> shards) {
+        return shards.values().stream().mapToLong(shard -> shard.maxSeqNo() + 1).sum();
+    }
 
     enum Content {
         EMPTY, DOCUMENTS, UNKNOWN
@@ -51,7 +67,7 @@ record SourceView(Instant at, Map<String, Index> indices) {
      * Builds the view from the data of a poll. It sends requests only for the indices and shards that the poll did not
      * cover.
      */
-    static SourceView read(Cluster source, Replicator.Poll poll) {
+    static SourceView read(Cluster source, Replicator.Poll poll, Replacements replacements) {
         var rules = poll.rules();
         var names = rules.names().stream().filter(name -> !isDeleted(rules, name)).toList();
         var present = names.stream().flatMap(name -> findComparable(rules, name).stream()).toList();
@@ -75,17 +91,29 @@ record SourceView(Instant at, Map<String, Index> indices) {
             var index = findComparable(rules, name).orElse(null);
 
             if (index == null) {
-                indices.put(name, new Index(findEntry(rules, name), null, Map.of(), Set.of(), null));
+                indices.put(name, new Index(findEntry(rules, name), null, Map.of(), Set.of(), null, Set.of(), null));
             } else {
                 var shards = stats.getOrDefault(index.uuid(), Map.of());
                 var paused = index.isOpen()
                         ? unassigned.getOrDefault(name, Set.of())
                         : IntStream.range(0, index.shards()).boxed().collect(Collectors.toSet());
-                indices.put(name, new Index(findEntry(rules, name), index, shards, paused,
-                        refused.contains(Selection.label(name)) ? readContent(source, index, shards) : null));
+                var documents = replacements.needsCount(rules, index, countWrites(shards))
+                        ? attempt(() -> Optional.of(source.count(name)), Optional.<Long>empty())
+                        : Optional.<Long>empty();
+                indices.put(name,
+                        new Index(findEntry(rules, name), index, shards, paused,
+                                refused.contains(Selection.label(name)) ? readContent(source, index, shards) : null,
+                                poll.failedBySource().getOrDefault(name, Set.of()), documents.orElse(null)));
             }
         }
-        return new SourceView(poll.at(), indices);
+        return new SourceView(poll.at(), indices, rules);
+    }
+
+    /** Returns a digest of the highest sequence numbers of all shards. Each write changes it. */
+    String seqNos() {
+        var writes = new StringBuilder();
+        indices.forEach((name, index) -> writes.append(name).append('=').append(index.writes()).append(' '));
+        return UUID.nameUUIDFromBytes(writes.toString().getBytes(UTF_8)).toString();
     }
 
     private static boolean isDeleted(IndexRules rules, String name) {
@@ -106,11 +134,7 @@ record SourceView(Instant at, Map<String, Index> indices) {
 
     private static String findEntry(IndexRules rules, String name) {
         var link = rules.registry().links().get(name);
-        return link != null && rules.selection().claims(name, link)
-                ? link.selectedBy()
-                : Optional.ofNullable(rules.source().indices().get(name))
-                        .flatMap(rules.selection()::findPattern)
-                        .orElse(name);
+        return rules.findPattern(name).orElse(link == null ? name : link.selectedBy());
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.evenkeel.replication.service;
 
+import java.util.stream.Collectors;
+import io.evenkeel.replication.rules.Fingerprint;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.facts.ReplicatedData.Cause;
@@ -41,7 +43,23 @@ final class TargetCheck {
      * @param positions by shard number. A shard has no position until its copying begins
      */
     record Copy(FollowedIndex link, @Nullable IndexMetadata index, Map<Integer, Position> positions,
-            Optional<Flaw> flaw) {}
+            Optional<Flaw> flaw) {
+
+        boolean isClosed() {
+            return index != null && !index.isOpen();
+        }
+
+        /** Returns whether a rewind has begun for this copy, rather than an initial sync. */
+        boolean isRewound() {
+            return link.isTurned() || positions.values()
+                    .stream()
+                    .anyMatch(position -> position.rewoundAt() != null || position.needsRewind());
+        }
+
+        long documents() {
+            return positions.values().stream().mapToLong(position -> position.target().documents()).sum();
+        }
+    }
 
     /** A cached count of lost documents, which is valid until the position or the shard changes. */
     private record Count(Stored<Position> position, long maxSeqNo, long lost) {}
@@ -93,6 +111,20 @@ final class TargetCheck {
                             : inspect(link.getValue(), index, stats.getOrDefault(index.uuid(), Map.of()), earlier));
         }
         return copies;
+    }
+
+    /** Returns the fingerprints of the selected indices by name, whether or not they are copies. */
+    Map<String, Fingerprint> readFingerprints() throws ClusterException {
+        var catalog = clusters.target().readCatalog(selection.covering(Stream.empty()));
+        var indices = catalog.indices()
+                .values()
+                .stream()
+                .filter(index -> selection.findPattern(index).isPresent() && selection.findRefusal(index).isEmpty())
+                .toList();
+        var stats = clusters.target().readStatsWithClosed(indices);
+        return indices.stream()
+                .collect(Collectors.toMap(IndexMetadata::name,
+                        index -> Fingerprint.of(index, stats.getOrDefault(index.uuid(), Map.of()))));
     }
 
     /** Returns the registry entries of the selection, without the indices that the source has deleted. */

@@ -1,104 +1,66 @@
 package io.evenkeel.replication.service;
 
-import static java.util.Objects.requireNonNull;
-
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import java.time.Duration;
+import io.evenkeel.replication.rules.FailureCode;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.time.Instant;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.evenkeel.replication.rules.Position;
 import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.Selection;
+import java.util.Set;
+import java.util.stream.Stream;
+import static java.util.Objects.requireNonNull;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicatedData.Lag;
-import io.evenkeel.core.facts.Tolerance;
-import io.evenkeel.core.time.Gaps;
-import io.evenkeel.elasticsearch.index.ShardStats;
-import io.evenkeel.replication.rules.FailureCode;
-import io.evenkeel.replication.rules.IndexMetadata;
-import io.evenkeel.replication.rules.Position;
-import io.evenkeel.replication.rules.Report;
-import io.evenkeel.replication.rules.Selection;
-import io.evenkeel.replication.service.SourceView.Content;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import io.evenkeel.core.facts.ReplicationReading.Problem;
+import io.evenkeel.core.facts.ReplicationReading.State;
 
 /**
- * Determines what the target would lack in a failover: the lag of each selected pattern, and defects such as an
- * unfinished initial sync or a damaged copy. It combines the polls of the source ({@link SourceView}) with the checks
- * of the target ({@link TargetCheck}).
+ * Determines what the target lacks: the lag of each selected pattern, and defects such as an unfinished initial sync or
+ * a damaged copy. It combines the polls of the source ({@link SourceView}) with the checks of the target
+ * ({@link TargetCheck}). It only states facts, and {@code core.data} judges them.
  *
  * <p>
- * Only missing data matters here, not the reason why an index is stopped (decision 0112). No I/O. Not thread-safe.
+ * No I/O. Not thread-safe.
  */
 final class TargetInventory {
-    /**
-     * How many lags in a report may list their pauses (periods in which the source accepted no writes). This limits the
-     * size of the report. Further lags are reported without pauses, which can only overstate them.
-     */
-    private static final int LAGS_WITH_PAUSES = 20;
-    /** An index with one of these flaws may have no lag in the report. */
-    private static final Set<Cause> WITHOUT_LAG = EnumSet.of(Cause.INITIAL_SYNC, Cause.NEEDS_REWIND, Cause.NOT_COPIED);
 
-    /**
-     * What is known about one index of the source across polls: the lag of each shard, and the UUIDs that reveal a
-     * re-creation or a resync.
-     */
-    private static final class Tracked {
-        private final Map<Integer, ShardLagTracker> shards = new TreeMap<>();
-        /** The initial lags of a shard that has no {@link ShardLagTracker} yet. */
-        private List<Lag> known;
-        private @Nullable String sourceUuid;
-        private @Nullable String copyUuid;
-        /** Whether replication refuses the index, and the index had documents when it was last readable. */
-        private boolean hasUncopiedDocuments;
-
-        Tracked(List<Lag> known) {
-            this.known = known;
-        }
-
-        List<Lag> lags() {
-            return shards.isEmpty() ? known : shards.values().stream().flatMap(shard -> shard.lags().stream()).toList();
-        }
-
-        boolean hasCaughtUp() {
-            return shards.isEmpty()
-                    ? !known.isEmpty()
-                    : shards.values().stream().noneMatch(shard -> shard.lags().isEmpty());
-        }
-    }
-
-    private final List<String> entries;
-    private final @Nullable ReplicatedData earlier;
-    private final Map<String, Tracked> indices = new HashMap<>();
-    private final Set<String> closedAndComplete = new HashSet<>();
+    private final List<DirectIndex> entries;
+    /** The last report of the previous writer. If there is none, it has no data. */
+    private final Report earlier;
+    private final Map<String, TrackedIndex> indices = new HashMap<>();
+    /** The lags that each stale alias had when it last pointed to the same indices in both clusters. */
+    private Map<String, List<Lag>> staleAliases = Map.of();
+    private final Replacements replacements;
+    /** See {@link Report.Memory}. */
+    private final Map<String, Flaw> differing;
     private final Set<String> closedInBoth;
-    private @Nullable Instant lastPoll;
+    private final Set<String> closedAndComplete = new HashSet<>();
+    private final List<Problem> problems = new ArrayList<>();
+    private @Nullable SourceView lastPoll;
     private @Nullable Long synced;
     private @Nullable Instant progressAt;
 
-    /**
-     * @param entries the patterns of the selection
-     * @param report the last report of the writer that replicated in this direction before; null if there is none
-     */
-    TargetInventory(List<String> entries, @Nullable Report report) {
+    /** @param earlier the last report of the writer that replicated in this direction before */
+    TargetInventory(List<DirectIndex> entries, Report earlier) {
         this.entries = entries;
-        earlier = report == null ? null : report.data();
-        closedInBoth = new TreeSet<>(report == null ? Set.of() : report.closedInBoth());
-        progressAt = earlier == null ? null : earlier.progressAt();
+        this.earlier = earlier;
+        replacements = new Replacements(earlier.memory().settled());
+        differing = new HashMap<>(earlier.memory().differing());
+        closedInBoth = new HashSet<>(earlier.memory().closedInBoth());
+        progressAt = earlier.data() == null ? null : earlier.data().progressAt();
     }
 
     /** Returns the indices that are closed in the source, and whose copy was complete at the last update. */
@@ -106,9 +68,31 @@ final class TargetInventory {
         return closedAndComplete;
     }
 
-    /** Returns the indices whose source and copy were both closed at the last poll. */
-    Set<String> closedInBoth() {
-        return closedInBoth;
+    /** Returns the problems that the last update has found, and that the replicator does not know. */
+    List<Problem> problems() {
+        return problems;
+    }
+
+    Replacements replacements() {
+        return replacements;
+    }
+
+    /** Returns the report with the selection that its data covers, and with what the next writer needs. */
+    Report complete(Report report) {
+        var memory =
+                new Report.Memory(closedInBoth, lastPoll == null ? earlier.memory().sourceSeqNos() : lastPoll.seqNos(),
+                        differing, replacements.settled(), Map.of());
+        return report.about(lastPoll == null && earlier.data() != null ? earlier.selection() : expressions())
+                .with(memory);
+    }
+
+    private List<String> expressions() {
+        return entries.stream().map(DirectIndex::name).toList();
+    }
+
+    /** Records the result of a comparison. It lasts until the next comparison of that copy, or until a resync. */
+    void noteComparison(String copyUuid, Flaw found) {
+        differing.compute(copyUuid, (_, _) -> found.missing() > 0 ? found : null);
     }
 
     /**
@@ -119,39 +103,124 @@ final class TargetInventory {
      */
     @Nullable
     ReplicatedData update(@Nullable SourceView source, Map<String, TargetCheck.Copy> copies, Instant now) {
+        differing.keySet()
+                .retainAll(copies.values().stream().map(copy -> copy.link().targetUuid()).collect(Collectors.toSet()));
+        problems.clear();
+        copies.forEach((name, copy) -> {
+            if (copy.positions()
+                    .values()
+                    .stream()
+                    .anyMatch(position -> position.isStoppedBy(FailureCode.SOURCE_LOST_WRITES))) {
+                noteSourceLoss(name);
+            }
+        });
         if (source == null) {
-            return earlier == null || copies.isEmpty() ? earlier : withoutSource(earlier, copies, now);
+            var known = earlier.data();
+            return known == null || copies.isEmpty() ? known : withoutSource(known, copies, now);
         }
+        var aliases = new Aliases(source);
+        // No selected pattern counts as complete beyond the time of this poll, because the target lacks any index that
+        // was created later.
+        var lags = new ArrayList<>(
+                entries.stream().map(entry -> Lag.completeAsOf(entry.pattern().inclusion(), source.at())).toList());
+        lags.addAll(trackAliases(aliases.findStale(), source.at()));
         indices.keySet().retainAll(source.indices().keySet());
         closedAndComplete.clear();
         closedInBoth.clear();
+        var replacing = replacements.update(source, copies, this::maxLag);
+        boolean isKnown = lastPoll == null && source.seqNos().equals(earlier.memory().sourceSeqNos());
         var flaws = new ArrayList<Flaw>();
         source.indices().forEach((name, index) -> {
-            var copy = Optional.ofNullable(copies.get(name))
-                    .filter(found -> index.metadata() == null
-                            || found.link().sourceUuid().equals(index.metadata().uuid()));
-            var tracked = indices.computeIfAbsent(name, _ -> new Tracked(
-                    copy.isPresent() && lastPoll == null ? findKnown(index.entry()) : findKnownOfNew(index)));
-            track(tracked, index, copy, source.at());
-            findFlaw(name, index, copy, tracked).ifPresent(flaws::add);
+            var copy = findCopy(index, copies.get(name));
+            boolean hasAlias = aliases.leadTo(name, copy);
+            var tracked = indices.computeIfAbsent(name, _ -> new TrackedIndex(name, findKnown(index, copy, hasAlias)));
+            tracked.update(index, source.at(), copy, now, isKnown);
+            lags.addAll(tracked.lags(index.entry(), hasAlias));
+            Stream.of(tracked.findFlaw(index, copy), findDiffering(copy), Optional.ofNullable(replacing.get(name)))
+                    .flatMap(Optional::stream)
+                    .forEach(flaw -> flaws.add(flaw.withAlias(hasAlias)));
+            if (tracked.hasSourceLostWrites()) {
+                noteSourceLoss(name);
+            }
             noteClosed(name, index, copy);
         });
-        lastPoll = source.at();
+        lastPoll = source;
         noteProgress(copies.values(), now);
-        // No selected pattern counts as complete beyond the time of this poll, because the target lacks any index that
-        // was created later.
-        var lags = Stream.concat(entries.stream().map(entry -> Lag.completeAsOf(entry, source.at())),
-                indices.values().stream().flatMap(index -> index.lags().stream()));
-        return new ReplicatedData(now, merge(lags), findWorst(flaws.stream()), progressAt);
+        return new ReplicatedData(now, ReportLimits.merge(lags.stream()),
+                ReportLimits.findWorst(flaws.stream(), this::findEntry), progressAt);
     }
 
-    private void noteClosed(String name, SourceView.Index index, Optional<TargetCheck.Copy> copy) {
-        var metadata = index.metadata();
-        if (metadata != null && !metadata.isOpen()) {
-            if (isComplete(metadata, index.stats(), copy)) {
-                closedAndComplete.add(name);
+    /** Ignores the copy of an earlier index with the same name. */
+    private static TargetCheck.@Nullable Copy findCopy(SourceView.Index index, TargetCheck.@Nullable Copy copy) {
+        return copy != null && (index.metadata() == null || copy.link().sourceUuid().equals(index.metadata().uuid()))
+                ? copy
+                : null;
+    }
+
+    private Optional<Flaw> findDiffering(TargetCheck.@Nullable Copy copy) {
+        return Optional.ofNullable(copy == null ? null : differing.get(copy.link().targetUuid()));
+    }
+
+    private Duration maxLag(String entry) {
+        return entries.stream()
+                .filter(each -> each.pattern().inclusion().equals(entry))
+                .findFirst()
+                .orElse(entries.getFirst())
+                .maxLag();
+    }
+
+    private String findEntry(Flaw flaw) {
+        return entries.stream()
+                .filter(entry -> entry.covers(String.valueOf(flaw.index())))
+                .map(DirectIndex::name)
+                .findFirst()
+                .orElse("");
+    }
+
+    private void noteSourceLoss(String name) {
+        problems.add(new Problem(State.SOURCE_LOST, name, Position.SOURCE_LOSS.message()));
+    }
+
+    /**
+     * Returns the lags of the stale aliases. Through such an alias, clients find what its old indices had when the
+     * alias moved in the source.
+     */
+    private List<Lag> trackAliases(List<Aliases.Stale> stale, Instant polledAt) {
+        var next = new HashMap<String, List<Lag>>();
+        for (var alias : stale) {
+            var lags = staleAliases.get(alias.alias());
+            if (lags == null) {
+                var ofIndices = alias.inTarget()
+                        .stream()
+                        .filter(indices::containsKey)
+                        .flatMap(name -> requireNonNull(indices.get(name)).lags(alias.entry(), true).stream());
+                var known = Stream.of(findKnown(alias.entry(), true).stream(), ofIndices,
+                        Stream.of(Lag.completeAsOf(alias.entry(), polledAt)));
+                lags = ReportLimits.merge(known.flatMap(each -> each)
+                        .map(lag -> lag.of(alias.entry(), alias.alias(), true).with(0, lag.activity())));
             }
-            copy.filter(TargetInventory::isClosed).ifPresent(_ -> closedInBoth.add(name));
+            next.put(alias.alias(), lags);
+            problems.add(new Problem(State.COPYING, alias.alias(), alias.describe()));
+        }
+        staleAliases = next;
+        return next.values().stream().flatMap(List::stream).toList();
+    }
+
+    private void noteClosed(String name, SourceView.Index index, TargetCheck.@Nullable Copy copy) {
+        var metadata = index.metadata();
+        if (metadata == null || metadata.isOpen() || copy == null) {
+            return;
+        }
+        boolean isComplete = copy.flaw().isEmpty() && IntStream.range(0, metadata.shards()).allMatch(number -> {
+            var position = copy.positions().get(number);
+            var shard = index.stats().get(number);
+            return position != null && shard != null && position.stopped() == null && position.isComplete(shard);
+        });
+        if (isComplete) {
+            closedAndComplete.add(name);
+        }
+        if (copy.isClosed()) {
+            closedInBoth.add(name);
         }
     }
 
@@ -160,124 +229,60 @@ final class TargetInventory {
      * previous writer's report, and those of its flaws that only a poll of the source could clear.
      */
     private ReplicatedData withoutSource(ReplicatedData known, Map<String, TargetCheck.Copy> copies, Instant now) {
-        var carried = known.flaws().stream().filter(flaw -> WITHOUT_LAG.contains(flaw.cause()));
-        var found = copies.entrySet()
+        var flaws = new ArrayList<>(known.flaws()
                 .stream()
-                .flatMap(copy -> isClosed(copy.getValue()) && !closedInBoth.contains(copy.getKey())
-                        ? Stream.of(new Flaw(Cause.CLOSED, copy.getKey()))
-                        : copy.getValue().flaw().stream());
-        return new ReplicatedData(now, known.lags(), findWorst(Stream.concat(carried, found)), known.progressAt());
+                .filter(flaw -> flaw.cause().precedesLag() || flaw.cause() == Cause.REPLACEMENT)
+                .toList());
+        copies.forEach((name, copy) -> {
+            boolean hasAlias = copy.index() == null || !copy.index().aliases().isEmpty();
+            var found = copy.isClosed() && !closedInBoth.contains(name)
+                    ? Optional.of(new Flaw(Cause.CLOSED, name))
+                    : copy.flaw();
+            Stream.concat(found.stream(), findDiffering(copy).stream())
+                    .forEach(flaw -> flaws.add(flaw.withAlias(hasAlias)));
+        });
+        return new ReplicatedData(now, known.lags(), ReportLimits.findWorst(flaws.stream(), this::findEntry),
+                known.progressAt());
     }
 
     /**
-     * Returns the initial lags of an index that is not tracked yet. If the last poll did not see the index, the target
-     * was complete as of that poll, because the service did not have the index.
+     * Returns the initial lags of an index that is not tracked yet. Unless the previous writer has reported on its
+     * copy, it may lack documents as old as the index itself. For example, an alias or a wider pattern may have just
+     * selected it.
      */
-    private List<Lag> findKnown(String entry) {
-        if (lastPoll != null) {
-            return List.of(Lag.completeAsOf(entry, lastPoll));
-        }
-        boolean hasCaughtUp =
-                earlier != null && earlier.flaws().stream().noneMatch(flaw -> WITHOUT_LAG.contains(flaw.cause()));
-        return hasCaughtUp
-                ? requireNonNull(earlier).lags().stream().filter(lag -> lag.entry().equals(entry)).toList()
-                : List.of();
-    }
-
-    /**
-     * Returns the initial lags of a newly selected index. It may have existed for a long time, for example if an alias
-     * has just selected it, so it may lack documents as old as the index itself.
-     */
-    private List<Lag> findKnownOfNew(SourceView.Index index) {
-        var known = findKnown(index.entry());
-        var created = Stream.ofNullable(index.metadata())
-                .filter(_ -> !known.isEmpty())
-                .map(metadata -> Lag.completeAsOf(index.entry(), metadata.createdAt()));
-        return merge(Stream.concat(known.stream(), created));
-    }
-
-    private static void track(Tracked tracked, SourceView.Index index, Optional<TargetCheck.Copy> copy, Instant at) {
+    private List<Lag> findKnown(SourceView.Index index, TargetCheck.@Nullable Copy copy, boolean hasAlias) {
+        var known = findKnown(index.entry(), hasAlias);
         var metadata = index.metadata();
-        if (metadata == null) {
-            return;
+        if (known.isEmpty() || metadata == null) {
+            return known;
         }
-        String copyUuid = copy.map(found -> found.link().targetUuid()).orElse(null);
-        boolean isRecreated = tracked.sourceUuid != null && !tracked.sourceUuid.equals(metadata.uuid());
-        // A copy without a registry entry does not count as a resync, because it means that the source has deleted the
-        // index since this poll.
-        boolean isResynced = copy.isPresent() && tracked.copyUuid != null && !tracked.copyUuid.equals(copyUuid);
-        if (isRecreated || isResynced) {
-            // A re-created index has no document that is older than the index itself. A resync starts from nothing.
-            tracked.known = isRecreated ? List.of(Lag.completeAsOf(index.entry(), metadata.createdAt())) : List.of();
-            tracked.shards.clear();
-        }
-        tracked.sourceUuid = metadata.uuid();
-        tracked.copyUuid = copyUuid;
-        if (index.content() != Content.UNKNOWN) {
-            tracked.hasUncopiedDocuments = index.content() == Content.DOCUMENTS && copyUuid == null;
-        }
-        for (int number = 0; number < metadata.shards(); number++) {
-            var clock = tracked.shards.computeIfAbsent(number, _ -> new ShardLagTracker(index.entry(), tracked.known));
-            advance(clock, index, index.stats().get(number), copy.isEmpty() ? null : copy.get().positions().get(number),
-                    at);
-            clock.notePause(index.paused().contains(number), at);
-        }
-        if (copy.filter(found -> found.link().isTurned()).isPresent()) {
-            tracked.shards.values().forEach(ShardLagTracker::forget);
-        }
+        boolean isReported = lastPoll == null && copy != null
+                && new Selection(earlier.selection(), Set.of()).findPattern(metadata).isPresent();
+        return isReported
+                ? known
+                : ReportLimits.merge(Stream.concat(known.stream(),
+                        Stream.of(Lag.completeAsOf(index.entry(), metadata.createdAt()))));
     }
 
-    private static void advance(ShardLagTracker clock, SourceView.Index index, @Nullable ShardStats stats,
-            @Nullable Position position, Instant at) {
-        // Ignore the statistics of a source that has lost data. A position that is merely ahead of them proves no loss,
-        // because it was read later.
-        if (stats != null && (position == null || (position.source().history().equals(stats.history())
-                && !position.isStoppedBy(FailureCode.SOURCE_LOST_WRITES)))) {
-            clock.observe(stats.maxSeqNo(), at);
+    /**
+     * Returns what was last known about the indices of an entry: from the last poll, or else from the earlier report.
+     */
+    private List<Lag> findKnown(String entry, boolean hasAlias) {
+        if (lastPoll != null) {
+            return List.of(Lag.completeAsOf(entry, lastPoll.at()));
         }
-        if (position == null) {
-            // A shard without a copy lacks nothing as long as the source has no documents.
-            long nothing = stats != null && index.content() == Content.EMPTY ? stats.maxSeqNo() : -1;
-            clock.reach(nothing, nothing);
-        } else if (position.needsRewind()) {
-            clock.forget();
-        } else {
-            clock.reach(position.source().writtenUpTo(), position.source().deletedUpTo());
+        var data = earlier.data();
+        if (data == null || data.flaws()
+                .stream()
+                .anyMatch(flaw -> flaw.cause().precedesLag() && (flaw.hasAlias() || !hasAlias))) {
+            return List.of();
         }
-    }
-
-    private static Optional<Flaw> findFlaw(String name, SourceView.Index index, Optional<TargetCheck.Copy> copy,
-            Tracked tracked) {
-        if (index.content() == Content.EMPTY) {
-            return Optional.empty();
-        }
-        if (tracked.hasUncopiedDocuments) {
-            return Optional.of(new Flaw(Cause.NOT_COPIED, Selection.label(name)));
-        }
-        if (!tracked.hasCaughtUp()) {
-            boolean isRewound = copy.filter(found -> found.link().isTurned() || found.positions()
-                    .values()
-                    .stream()
-                    .anyMatch(position -> position.rewoundAt() != null || position.needsRewind())).isPresent();
-            return Optional.of(new Flaw(isRewound ? Cause.NEEDS_REWIND : Cause.INITIAL_SYNC, name));
-        }
-        return copy.filter(TargetInventory::isClosed).isPresent()
-                && (index.metadata() == null || index.metadata().isOpen())
-                        ? Optional.of(new Flaw(Cause.CLOSED, name))
-                        : copy.flatMap(TargetCheck.Copy::flaw);
-    }
-
-    private static boolean isClosed(TargetCheck.Copy copy) {
-        return copy.index() != null && !copy.index().isOpen();
-    }
-
-    private static boolean isComplete(IndexMetadata source, Map<Integer, ShardStats> stats,
-            Optional<TargetCheck.Copy> copy) {
-        return copy.filter(found -> found.flaw().isEmpty() && IntStream.range(0, source.shards()).allMatch(number -> {
-            var position = found.positions().get(number);
-            var shard = stats.get(number);
-            return position != null && shard != null && position.stopped() == null && position.isComplete(shard);
-        })).isPresent();
+        // If the entries have been edited, the index may have belonged to any of them.
+        boolean isEdited = !earlier.selection().equals(expressions());
+        return data.lags()
+                .stream()
+                .filter(lag -> (isEdited || lag.entry().equals(entry)) && (lag.hasAlias() || !hasAlias))
+                .toList();
     }
 
     /**
@@ -294,32 +299,5 @@ final class TargetInventory {
             progressAt = now;
         }
         synced = next;
-    }
-
-    /** Merges the lags that have the same pattern and the same pauses, keeping their oldest times. */
-    private static List<Lag> merge(Stream<Lag> lags) {
-        var byPauses = new LinkedHashMap<List<?>, Lag>();
-        lags.forEach(lag -> {
-            boolean fits =
-                    byPauses.size() < LAGS_WITH_PAUSES || byPauses.containsKey(List.of(lag.entry(), lag.pauses()));
-            var pauses = fits ? lag.pauses() : List.<Gaps.Gap>of();
-            byPauses.merge(List.of(lag.entry(), pauses),
-                    new Lag(lag.entry(), lag.writesAsOf(), lag.deletesAsOf(), pauses),
-                    (one, other) -> new Lag(one.entry(), Collections.min(List.of(one.writesAsOf(), other.writesAsOf())),
-                            Collections.min(List.of(one.deletesAsOf(), other.deletesAsOf())), pauses));
-        });
-        return List.copyOf(byPauses.values());
-    }
-
-    /**
-     * Returns one flaw per cause. It prefers a flaw that blocks a failover, and then the one with the most missing
-     * documents.
-     */
-    static List<Flaw> findWorst(Stream<Flaw> flaws) {
-        var worse = Comparator.comparing((Flaw flaw) -> !Tolerance.accepts(flaw.missing(), flaw.documents()))
-                .thenComparingLong(Flaw::missing);
-        return List.copyOf(
-                flaws.collect(Collectors.toMap(Flaw::cause, flaw -> flaw, BinaryOperator.maxBy(worse), TreeMap::new))
-                        .values());
     }
 }

@@ -44,12 +44,16 @@ final class StoredJsonTest {
                      "closures": {"shop-2": {"uuid": "t", "at": "2027-01-01T00:00:00Z", "undo": null MORE}} MORE}""",
             "report",
             """
-                    {"at": "2027-01-01T00:00:00Z", "state": "COPYING", "completeAsOf": null, "hasCaughtUp": true,
-                     "problem": null, "rejected": 0, "closedInBoth": ["shop-1"], "data": {"checkedAt": "2027-01-01T00:00:00Z", "progressAt": null,
+                    {"at": "2027-01-01T00:00:00Z", "selection": ["shop*"], "hasCaughtUp": true,
+                     "problems": [{"state": "STOPPED", "index": "shop", "reason": "any text" MORE}],
+                     "memory": {"closedInBoth": ["shop-1"], "sourceSeqNos": "d", "differing": {}, "settled": ["s"],
+                     "verified": {"shop": {"histories": "d", "isOpen": true, "writes": 9, "documents": 8 MORE}} MORE},
+                     "data": {"checkedAt": "2027-01-01T00:00:00Z", "progressAt": null,
                      "sync": {"percent": 42, "documentsPerSecond": 900, "remainingSeconds": 60 MORE},
-                     "lags": [{"entry": "shop*", "writesAsOf": "2027-01-01T00:00:00Z", "deletesAsOf": "2027-01-01T00:00:00Z",
-                     "pauses": [{"from": "2027-01-01T00:00:00Z", "to": "2027-01-01T00:00:01Z" MORE}] MORE}],
-                     "flaws": [{"cause": "REJECTED", "index": "shop", "missing": 1, "documents": 9 MORE}] MORE} MORE}""",
+                     "lags": [{"entry": "shop*", "name": "shop", "hasAlias": true, "writesAsOf": "2027-01-01T00:00:00Z",
+                     "deletesAsOf": "2027-01-01T00:00:00Z", "uncopied": 3, "activity": {"lastWriteAt": null, "failedReads": null,
+                     "pauses": [{"from": "2027-01-01T00:00:00Z", "to": "2027-01-01T00:00:01Z" MORE}] MORE} MORE}],
+                     "flaws": [{"cause": "REJECTED", "index": "shop", "missing": 1, "documents": 9, "hasAlias": true MORE}] MORE} MORE}""",
             "owners", """
                     {"patterns": {"search": ["shop*"]} MORE}""", "unreplicated", """
                     {"service": "search", "index": "shop", "aliases": [], "id": "1", "routing": null, "source": "e30=",
@@ -112,7 +116,7 @@ final class StoredJsonTest {
             registry, /links/shop-2/sourceUuid
             registry, /links/shop-2/isTurned
             report, /at
-            report, /state
+            report, /problems/0/state
             owners, /patterns
             unreplicated, /id
             unreplicated, /aliases
@@ -137,7 +141,7 @@ final class StoredJsonTest {
             position, /rejected, []
             position, /outdated, [null]
             registry, /links/shop-2, null
-            report, /state, "ADDED"
+            report, /problems/0/state, "ADDED"
             report, /at, "yesterday"
             unreplicated, /source, {}
             unreplicated, /source, "%"

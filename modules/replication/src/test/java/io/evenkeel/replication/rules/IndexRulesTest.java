@@ -27,7 +27,7 @@ final class IndexRulesTest {
 
     private static IndexMetadata index(String name, String uuid, int days, String... aliases) {
         return new IndexMetadata(name, uuid, CREATED.plus(Duration.ofDays(days)), 1, 1, true, false, false, List.of(1L),
-                1, Set.of(aliases));
+                1, Set.of(aliases), Set.of());
     }
 
     private static Catalog cluster(String uuid, IndexMetadata... indices) {

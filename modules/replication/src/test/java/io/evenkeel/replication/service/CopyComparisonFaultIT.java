@@ -1,5 +1,6 @@
 package io.evenkeel.replication.service;
 
+import java.util.concurrent.atomic.AtomicLong;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,8 +41,11 @@ final class CopyComparisonFaultIT extends ShopFixture {
                             new Cluster(replication.connectAsSuperuser(STANDBY))),
                     Map.of(), Pace.DEFAULT);
     private final AtomicReference<ReplicationStatus> status = new AtomicReference<>();
+    private final AtomicLong lacking = new AtomicLong();
     private final CopyComparison comparison = new CopyComparison(service,
-            () -> Optional.of(new CopyComparison.Running(PRIMARY, status.get())), InstantSource.system());
+            () -> Optional
+                    .of(new CopyComparison.Running(PRIMARY, status.get(), (_, flaw) -> lacking.set(flaw.missing()))),
+            InstantSource.system());
 
     /** Lets replication catch up, and the comparison finish one sample and begin the next. */
     private Optional<ProblemReported> catchUpAndCompare() throws Exception {
@@ -66,6 +70,8 @@ final class CopyComparisonFaultIT extends ShopFixture {
         assertThat(List.of(alert.name(), alert.status(), alert.severity())).containsExactly(AlertName.DOCUMENTS_DIFFER,
                 Alert.Status.FIRING, Severity.WARN);
         assertThat(alert.lines()).anyMatch(line -> line.contains(shop.name) && line.contains("document 7 "));
+        assertThat(lacking).hasValue(1);
+
         shop.change(PRIMARY, "7=1");
         assertThat(catchUpAndCompare()).map(ProblemReported::status).contains(Alert.Status.RESOLVED);
     }

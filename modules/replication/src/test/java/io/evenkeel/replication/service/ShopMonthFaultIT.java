@@ -120,7 +120,7 @@ final class ShopMonthFaultIT extends ShopFixture {
 
     private void awaitSame() {
         runUntil("the standby has caught up",
-                reading -> reading.problem() == null && reading.lag() != null
+                reading -> reading.problem() == null && reading.data() != null && reading.data().flaws().isEmpty()
                         && service.readCaughtUp(PRIMARY) instanceof CallResult.Done
                         && describe(PRIMARY).equals(describe(STANDBY)));
     }

@@ -1,5 +1,13 @@
 package io.evenkeel.replication.service;
 
+import java.util.stream.Collectors;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.Registry;
+import io.evenkeel.replication.rules.RetiredCopy;
+import io.evenkeel.replication.rules.Selection;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.facts.ReplicatedData;
@@ -34,24 +42,33 @@ final class TargetInventoryTest {
     private static final IndexMetadata OPEN = index("source", true);
     private static final IndexMetadata CLOSED = index("source", false);
 
-    private TargetInventory inventory = new TargetInventory(List.of("shop*"), null);
+    private static final Report NO_REPORT = Report.waiting(Instant.EPOCH, ReplicationReading.State.COPYING, "");
+
+    private String entry = "shop*";
+    private TargetInventory inventory = inventory(NO_REPORT);
+    private Registry registry = Registry.EMPTY;
     private ReplicatedData data;
+
+    private TargetInventory inventory(Report earlier) {
+        return new TargetInventory(List.of(DirectIndex.replicated(entry, DecisionPolicy.MAX_LAG)), earlier);
+    }
 
     private static Instant at(int second) {
         return Instant.EPOCH.plusSeconds(second);
     }
 
     private static IndexMetadata index(String uuid, boolean isOpen) {
-        return new IndexMetadata("shop", uuid, Instant.EPOCH, 1, 1, isOpen, false, false, List.of(1L), 1, Set.of());
+        return new IndexMetadata("shop", uuid, Instant.EPOCH, 1, 1, isOpen, false, false, List.of(1L), 1,
+                Set.of("live"), Set.of());
     }
 
     private static SourceView.Index source(IndexMetadata index, long maxSeqNo) {
         return new SourceView.Index("shop*", index, Map.of(0, new ShardStats("node", "history", maxSeqNo, maxSeqNo, 1)),
-                index.isOpen() ? Set.of() : Set.of(0), null);
+                index.isOpen() ? Set.of() : Set.of(0), null, Set.of(), null);
     }
 
     private static SourceView.Index withoutShard(boolean isUnassigned) {
-        return new SourceView.Index("shop*", OPEN, Map.of(), isUnassigned ? Set.of(0) : Set.of(), null);
+        return new SourceView.Index("shop*", OPEN, Map.of(), isUnassigned ? Set.of(0) : Set.of(), null, Set.of(), null);
     }
 
     private static Position position(long copiedUpTo) {
@@ -68,24 +85,37 @@ final class TargetInventoryTest {
         return copy(index("copy", true), position(copiedUpTo));
     }
 
-    private void poll(int second, SourceView.Index source, TargetCheck.@Nullable Copy copy) {
-        data = inventory.update(new SourceView(at(second), Map.of("shop", source)),
+    private static Catalog catalog(Stream<IndexMetadata> indices) {
+        return new Catalog("cluster", "state", 1,
+                indices.collect(Collectors.toMap(IndexMetadata::name, index -> index)));
+    }
+
+    /** @param unselected further indices of the source */
+    private void poll(int second, SourceView.Index source, TargetCheck.@Nullable Copy copy,
+            IndexMetadata... unselected) {
+        var rules = new IndexRules(new Selection(List.of(entry), Set.of()),
+                catalog(Stream.concat(Stream.of(source.metadata()), Stream.of(unselected))),
+                catalog(Stream.ofNullable(copy).map(TargetCheck.Copy::index)), registry);
+        data = inventory.update(new SourceView(at(second), Map.of("shop", source), rules),
                 copy == null ? Map.of() : Map.of("shop", copy), at(second));
     }
 
     private long lagAt(int second) {
         return data.lags()
                 .stream()
-                .mapToLong(lag -> new Gaps(lag.pauses()).between(lag.writesAsOf(), at(second)).toSeconds())
+                .mapToLong(lag -> new Gaps(lag.activity().pauses()).between(lag.writesAsOf(), at(second)).toSeconds())
                 .max()
                 .orElseThrow();
     }
 
     private void restart() {
-        inventory = new TargetInventory(List.of("shop*"),
-                Report.waiting(at(0), ReplicationReading.State.COPYING, "")
-                        .with(data)
-                        .withClosedInBoth(inventory.closedInBoth()));
+        restartWith(entry);
+    }
+
+    private void restartWith(String nextEntry) {
+        var report = inventory.complete(NO_REPORT.with(data));
+        entry = nextEntry;
+        inventory = inventory(report);
     }
 
     @Test
@@ -104,7 +134,8 @@ final class TargetInventoryTest {
 
     @Test
     void aNewlySelectedIndexLagsSinceItWasCreated() {
-        inventory.update(new SourceView(at(5), Map.of()), Map.of(), at(5));
+        inventory.update(new SourceView(at(5), Map.of(), new IndexRules(new Selection(List.of(entry), Set.of()),
+                catalog(Stream.of()), catalog(Stream.of()), registry)), Map.of(), at(5));
         poll(6, source(OPEN, 9), null);
 
         assertThat(data.flaws()).isEmpty();
@@ -156,7 +187,7 @@ final class TargetInventoryTest {
         assertThat(inventory.closedAndComplete()).isEmpty();
 
         poll(301, source(CLOSED, 10), copy(10));
-        assertThat(data.lags()).containsExactly(Lag.completeAsOf("shop*", at(301)));
+        assertThat(data.lags()).containsExactly(Lag.completeAsOf("shop*", at(301)).of("shop*", "shop", true));
         assertThat(inventory.closedAndComplete()).containsExactly("shop");
     }
 
@@ -174,8 +205,9 @@ final class TargetInventoryTest {
     @ValueSource(booleans = {true, false})
     void aRefusedIndexIsMissingUnlessItWasEmptyWhenItCouldLastBeRead(boolean isEmpty) {
         poll(1, new SourceView.Index("shop*", OPEN, source(OPEN, 9).stats(), Set.of(),
-                isEmpty ? SourceView.Content.EMPTY : SourceView.Content.DOCUMENTS), null);
-        poll(2, new SourceView.Index("shop*", OPEN, Map.of(), Set.of(), SourceView.Content.UNKNOWN), null);
+                isEmpty ? SourceView.Content.EMPTY : SourceView.Content.DOCUMENTS, Set.of(), null), null);
+        poll(2, new SourceView.Index("shop*", OPEN, Map.of(), Set.of(), SourceView.Content.UNKNOWN, Set.of(), null),
+                null);
 
         assertThat(data.flaws()).isEqualTo(isEmpty ? List.of() : List.of(new Flaw(Cause.NOT_COPIED, "shop")));
     }
@@ -190,22 +222,23 @@ final class TargetInventoryTest {
                 Map.of("shop", new TargetCheck.Copy(copy(9).link(), copy(9).index(), Map.of(), Optional.of(lost))),
                 at(60));
 
-        assertThat(data)
-                .isEqualTo(new ReplicatedData(at(60), List.of(Lag.completeAsOf("shop*", at(1))), List.of(lost), null));
+        assertThat(data).isEqualTo(new ReplicatedData(at(60),
+                List.of(Lag.completeAsOf("shop*", at(1)).of("shop*", "shop", true)), List.of(lost), null));
     }
 
     @Test
-    void aSmallIndexThatLacksTooMuchIsNotHiddenByALargeOneThatLacksMore() {
+    void aSmallIndexThatLacksTooMuchIsNotHiddenByLargeOnesThatLackMore() {
         var small = new Flaw(Cause.REJECTED, "small", 5, 10);
+        var large =
+                IntStream.range(0, 100).mapToObj(number -> new Flaw(Cause.REJECTED, "large-" + number, 500, 1_000_000));
 
-        assertThat(TargetInventory.findWorst(Stream.of(small, new Flaw(Cause.REJECTED, "large", 500, 1_000_000))))
-                .containsExactly(small);
+        assertThat(ReportLimits.findWorst(Stream.concat(large, Stream.of(small)))).hasSize(5).contains(small);
     }
 
     @Test
     void anIndexThatWasRefusedIsInItsInitialSyncAlsoIfTheWriterWasRestartedForTheFix() {
-        poll(1, new SourceView.Index("shop*", OPEN, source(OPEN, 999).stats(), Set.of(), SourceView.Content.DOCUMENTS),
-                null);
+        poll(1, new SourceView.Index("shop*", OPEN, source(OPEN, 999).stats(), Set.of(), SourceView.Content.DOCUMENTS,
+                Set.of(), null), null);
         restart();
 
         poll(10, source(OPEN, 999), copy(499));
@@ -243,5 +276,109 @@ final class TargetInventoryTest {
         poll(3_600, source(OPEN, 999), stuck);
 
         assertThat(data.progressAt()).isEqualTo(at(1));
+    }
+
+    /** Case 230. */
+    @Test
+    void aPositionThatGoesBackTakesItsTimeWithIt() {
+        poll(240, source(OPEN, 5_024), copy(5_024));
+        poll(240, source(OPEN, 5_024), copy(1_009));
+
+        assertThat(data.flaws()).containsExactly(new Flaw(Cause.INITIAL_SYNC, "shop"));
+    }
+
+    private static SourceView.Index failingReads(long maxSeqNo) {
+        return new SourceView.Index("shop*", OPEN, source(OPEN, maxSeqNo).stats(), Set.of(), null, Set.of(0), null);
+    }
+
+    /** Case 235. */
+    @ParameterizedTest
+    @CsvSource({"10, 1", "11, 100"})
+    void failedReadsAndTheLastWriteSurviveARestartUnlessTheSourceWasWritten(long seqNoAfterRestart, int lastWrite) {
+        poll(0, source(OPEN, 9), copy(9));
+        IntStream.rangeClosed(1, 80).forEach(second -> poll(second, failingReads(10), copy(9)));
+        restart();
+        IntStream.rangeClosed(100, 150).forEach(second -> poll(second, failingReads(seqNoAfterRestart), copy(9)));
+
+        assertThat(data.lags()).filteredOn(lag -> lag.writesAsOf().equals(at(0)))
+                .extracting(Lag::activity)
+                .containsExactly(new ReplicatedData.Activity(at(lastWrite), List.of(), new Gaps.Gap(at(1), at(150))));
+    }
+
+    /** Case 233, with the write index of the alias excluded. */
+    @Test
+    void anAliasThatAlsoPointsToAnUncopiedIndexLagsUntilItIsTheSameAgain() {
+        var excluded = new IndexMetadata("tmp", "tmp", Instant.EPOCH, 1, 1, true, false, false, List.of(1L), 1,
+                Set.of("live"), Set.of());
+        poll(10, source(OPEN, 9), copy(9));
+        poll(11, source(OPEN, 9), copy(9), excluded);
+        restart();
+        poll(300, source(OPEN, 9), copy(9), excluded);
+        assertThat(data.lags()).extracting(Lag::name, Lag::writesAsOf).containsExactly(tuple("live", at(10)));
+
+        poll(301, source(OPEN, 9), copy(9));
+        assertThat(lagAt(301)).isZero();
+    }
+
+    /** Case 234. */
+    @Test
+    void aConfirmedDifferenceSurvivesARestartAndEndsWithAResync() {
+        var differs = new Flaw(Cause.DIFFERS, "shop", 10, 10);
+        inventory.noteComparison("copy", differs);
+        poll(1, source(OPEN, 9), copy(9));
+        restart();
+        assertThat(inventory.update(null, Map.of("shop", copy(9)), at(2)).flaws()).containsExactly(differs);
+
+        poll(3, source(OPEN, 9), copy(index("another copy", true), position(9)));
+        assertThat(data.flaws()).isEmpty();
+    }
+
+    private void pollReplacement(int second, int inSource, int inCopy) {
+        var position = position(inCopy - 1).with(new Position.Target("copy", 0, inCopy, Claims.NONE));
+        poll(second, new SourceView.Index("shop*", OPEN, source(OPEN, inSource - 1).stats(), Set.of(), null, Set.of(),
+                (long) inSource), copy(index("copy", true), position));
+    }
+
+    /** Case 232. */
+    @Test
+    void aReplacementNeedsNearlyAllDocumentsUntilItHasHadThemForMaxLag() {
+        var old = FollowedIndex.to("shop*", catalog(Stream.of()), index("deleted", true));
+        registry = Registry.EMPTY.retire(new RetiredCopy("shop", "old copy", at(0), old, true, true), null);
+        pollReplacement(1, 100, 100);
+        pollReplacement(57, 20_000, 2_675);
+        var lacking = new Flaw(Cause.REPLACEMENT, "shop", 17_325, 20_000);
+        assertThat(data.flaws()).containsExactly(lacking);
+        restart();
+        assertThat(inventory.update(null, Map.of("shop", copy(9)), at(60)).flaws()).containsExactly(lacking);
+
+        pollReplacement(100, 20_000, 19_900);
+        pollReplacement(220, 20_000, 20_000);
+        restart();
+        pollReplacement(221, 30_000, 20_000);
+        assertThat(data.flaws()).isEmpty();
+    }
+
+    /** Case 237. */
+    @ParameterizedTest
+    @CsvSource({"shop*, *, 100", "shop*, shop, 100", "other*, *, 0"})
+    void anEditedPatternKeepsTheTimeOfACopyThatTheLastReportCovered(String before, String after, int completeAsOf) {
+        restartWith(before);
+        poll(100, source(OPEN, 9), copy(9));
+        restartWith(after);
+        poll(110, new SourceView.Index(after, OPEN, source(OPEN, 20).stats(), Set.of(), null, Set.of(), null), copy(9));
+
+        assertThat(data.flaws()).isEmpty();
+        assertThat(lagAt(110)).isEqualTo(110 - completeAsOf);
+    }
+
+    /** Case 239. */
+    @Test
+    void aLossInTheSourceIsReportedAlsoIfTheIndexWasAlreadyStopped() {
+        var stopped = copy(index("copy", true), position(9).stop(FailureCode.FOREIGN_WRITE.because("written")));
+        poll(1, source(OPEN, 9), stopped);
+        poll(60, source(OPEN, 3), stopped);
+
+        assertThat(inventory.problems()).extracting(ReplicationReading.Problem::state)
+                .containsExactly(ReplicationReading.State.SOURCE_LOST);
     }
 }

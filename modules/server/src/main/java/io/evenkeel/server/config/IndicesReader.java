@@ -139,8 +139,10 @@ final class IndicesReader {
 
     private DirectIndex replicatedIndex(Section entry, List<DirectIndex> earlier, ServiceId service,
             List<ClusterId> clusters) {
-        var index = DirectIndex.replicated(directName(entry, earlier, true), entry.duration("maxLag",
-                DecisionPolicy.MAX_LAG, ReplicationReading.INTERVAL.multipliedBy(3), Duration.ofDays(1)));
+        var index = new DirectIndex(
+                directName(entry, earlier, true), null, entry.duration("maxLag", DecisionPolicy.MAX_LAG,
+                        ReplicationReading.INTERVAL.multipliedBy(3), Duration.ofDays(1)),
+                entry.flag("aliasesOnly", false));
         if (entry.has("keepDeleted")) {
             keepDeleted.computeIfAbsent(service, _ -> new HashMap<>())
                     .put(index.pattern().inclusion(), entry.duration("keepDeleted", Expiry.LONGEST_RETENTION,

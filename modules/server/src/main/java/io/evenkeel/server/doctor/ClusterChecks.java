@@ -35,6 +35,9 @@ import java.util.stream.Stream;
  */
 record ClusterChecks(EvenkeelConfig config, Duration timeout) {
 
+    private static final String NO_MASTER_BLOCK =
+            "/_cluster/settings?include_defaults=true&filter_path=*.cluster.no_cluster_manager_block";
+
     List<Finding> clusters() throws InterruptedException, ExecutionException {
         var findings = new ArrayList<Finding>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -60,6 +63,11 @@ record ClusterChecks(EvenkeelConfig config, Duration timeout) {
                 var access = new AccessChecks(config, cluster, seed.toString(), timeout);
                 findings.addAll(access.reads(http));
                 findings.addAll(access.privileges());
+                if (config.services()
+                        .stream()
+                        .anyMatch(service -> service.uses(cluster.id()) && !service.direct().isEmpty())) {
+                    findings.add(noMasterBlock(cluster, http.get(seed.toString(), NO_MASTER_BLOCK, timeout)));
+                }
             }
             return findings;
         } catch (IllegalArgumentException | IllegalStateException unusable) {
@@ -92,6 +100,20 @@ record ClusterChecks(EvenkeelConfig config, Duration timeout) {
                 new Finding(Finding.Level.UNKNOWN, cluster.id() + " can't be reached from here: " + detail,
                         "start it, or open " + seed + " to this host");
         };
+    }
+
+    /** Only OpenSearch has this setting. Its default accepts writes that replication cannot copy. */
+    private static Finding noMasterBlock(Cluster cluster, ProbeResponse answer) {
+        var settings = Json.tree(answer instanceof ProbeResponse.Response(_, String body) ? body : "");
+        String block = Stream.of("transient", "persistent", "defaults")
+                .map(level -> settings.path(level).at("/cluster/no_cluster_manager_block").asText())
+                .filter(value -> !value.isEmpty())
+                .findFirst()
+                .orElse("");
+        return Finding.warning(cluster.id()
+                + " accepts writes while it has no cluster manager. They are not copied, so they can block a failover",
+                "set cluster.no_cluster_manager_block: write. The other cluster then stays complete, but writes fail until a cluster manager is elected")
+                .when(block.equals("metadata_write"));
     }
 
     private static Finding canary(Cluster cluster, ProbeResponse answer) {

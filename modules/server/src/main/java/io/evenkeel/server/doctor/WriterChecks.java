@@ -1,7 +1,7 @@
 package io.evenkeel.server.doctor;
 
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.state.KnownQueue;
+import io.evenkeel.core.data.KnownQueue;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;

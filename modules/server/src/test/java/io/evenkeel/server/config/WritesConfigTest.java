@@ -1,5 +1,6 @@
 package io.evenkeel.server.config;
 
+import io.evenkeel.core.decision.policy.DirectIndex;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -199,6 +200,15 @@ final class WritesConfigTest {
                 .isEqualTo(Map.of(new ServiceId("search"), Map.of("day-*", Duration.ofDays(7))));
         assertThatThrownBy(() -> parse("{name: p, filledBy: replication, keepDeleted: 7m}"))
                 .hasMessageContaining("keepDeleted: must be a duration from 1h");
+    }
+
+    @Test
+    void onlyAReplicatedEntryCanBeUsedThroughAliasesOnly() {
+        assertThat(file("{name: p, filledBy: replication, aliasesOnly: true}", "{}").services().getFirst().direct())
+                .extracting(DirectIndex::aliasesOnly)
+                .containsExactly(false, true);
+        assertThatThrownBy(() -> parse("{name: p, filledBy: external, timeField: at, aliasesOnly: true}"))
+                .hasMessageContaining("aliasesOnly");
     }
 
     private static PerClusterSettings parseIndexSettings(String settings) {

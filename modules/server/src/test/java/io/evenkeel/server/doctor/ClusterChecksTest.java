@@ -157,6 +157,21 @@ class ClusterChecksTest {
         assertThat(problems(FILE)).extracting(Finding::fix).singleElement().asString().contains("'encoded'");
     }
 
+    @ParameterizedTest
+    @CsvSource({"metadata_write, true", "write, false"})
+    void openSearchThatAcceptsWritesWithoutAClusterManagerGetsAWarning(String block, boolean warns) throws Exception {
+        cluster.createContext("/_cluster/settings", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody()
+                        .write(Json.bytes(
+                                Map.of("persistent", Map.of("cluster", Map.of("no_cluster_manager_block", block)))));
+            }
+        });
+
+        assertThat(problems(FILE).toString().contains("no_cluster_manager_block")).isEqualTo(warns);
+    }
+
     @Test
     void aPortThatClosesPlainConnectionsMayHaveTls() throws Exception {
         cluster.createContext("/_cluster/health", HttpExchange::close);

@@ -61,6 +61,11 @@ public final class ElasticsearchNode {
         return URI.create(engine().scheme() + "://" + spec.host() + ":" + spec.httpPort());
     }
 
+    /** The directory with the data of its shards and of its cluster state. */
+    public Path dataDirectory() {
+        return files.directory().resolve("data");
+    }
+
     /** The log of the launcher and the server. */
     public Path log() {
         return processes.log(spec.name());

@@ -109,7 +109,9 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
         boolean any = false;
         for (var service : policies.now().decision().services()) {
             var known = state.services().get(service.id().value());
-            if (known != null && !known.status().equals(published.put(service.id(), known.status()))) {
+            var before = published.get(service.id());
+            if (known != null && (before == null || !before.differsOnlyInNumbers(known.status()))) {
+                published.put(service.id(), known.status());
                 forward(known.status());
                 any = true;
             }

@@ -1,5 +1,8 @@
 package io.evenkeel.topology.decision;
 
+import io.evenkeel.core.data.KnownWrites;
+import io.evenkeel.core.data.Outages;
+import io.evenkeel.core.data.AgentComparisons;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,20 +24,18 @@ import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.operation.OperationCause;
 import io.evenkeel.core.decision.operation.Progress;
-import io.evenkeel.core.decision.state.Absences;
 import io.evenkeel.core.decision.state.ClusterSituation;
-import io.evenkeel.core.decision.state.Comparisons;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.DryRuns;
 import io.evenkeel.core.decision.state.EndedStop;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.decision.state.Freeze;
-import io.evenkeel.core.decision.state.IndexChecks;
+import io.evenkeel.core.data.IndexChecks;
 import io.evenkeel.core.decision.state.Isolation;
-import io.evenkeel.core.decision.state.KnownDefinitions;
+import io.evenkeel.core.data.KnownDefinitions;
 import io.evenkeel.core.decision.state.KnownMark;
-import io.evenkeel.core.decision.state.KnownQueue;
-import io.evenkeel.core.decision.state.KnownReplication;
+import io.evenkeel.core.data.KnownQueue;
+import io.evenkeel.core.data.KnownReplication;
 import io.evenkeel.core.decision.state.KnownTraffic;
 import io.evenkeel.core.decision.state.LastMove;
 import io.evenkeel.core.decision.state.MarkHistory;
@@ -117,7 +118,7 @@ class StoredDecisionStateTest {
                 new TreeMap<>(Map.of("group", ScalingGroup.complete(List.of("i-1"), List.of("Launch"), "InProgress"))));
 
         var side = new DataComparison.Side(CLUSTER, List.of(IndexData.missing("orders")), List.of("logs"));
-        var reading = new Comparisons.Reading(
+        var reading = new AgentComparisons.Reading(
                 new DataComparison(new ServiceId("search"), Duration.ofSeconds(1), List.of(side), "a problem"), T0);
         return Map.ofEntries(
                 Map.entry("cluster",
@@ -159,27 +160,32 @@ class StoredDecisionStateTest {
                         new OneTimeOrder("o-1", new Instruction.Approve("inc-1", "search", 7L), Author.verified("ann"),
                                 "yes", T0, T0.plusSeconds(60))),
                 Map.entry("comparison", reading), Map.entry("complete-comparison", reading),
-                Map.entry("compared-side", reading), Map.entry("baseline", reading), Map.entry("away", T0),
+                Map.entry("compared-side", reading), Map.entry("baseline", reading),
+                Map.entry("write-activity",
+                        new KnownWrites(T0, new KnownWrites.Blocks(List.of(new Gaps.Gap(T0, T0)), T0),
+                                new KnownWrites.SeqNos("a digest", new Gaps.Gap(T0, T0.plusSeconds(9)), T0))),
                 Map.entry("held-data", side),
-                Map.entry("partial-comparison", new Comparisons.PartialReadings(T0, reading, side)),
-                Map.entry("absences", new Absences(List.of(new Gaps.Gap(T0, T0.plusSeconds(9))), T0)),
-                Map.entry("queue",
-                        new KnownQueue(
-                                new QueueReading(MOVE.service(), CLUSTER, "products", Duration.ofSeconds(1),
-                                        new QueueReading.Backlog(9, T0, 0), true, "a problem", null),
+                Map.entry("partial-comparison", new AgentComparisons.PartialReadings(T0, reading, side)),
+                Map.entry("outages",
+                        new Outages.Known(T0, List.of(new Outages.Outage(ClusterState.FAILED, T0, T0.plusSeconds(9))),
                                 T0)),
+                Map.entry("queue",
+                        new KnownQueue(new QueueReading(MOVE.service(), CLUSTER, "products", Duration.ofSeconds(1),
+                                new QueueReading.Backlog(9, T0, 0), true, "a problem", null), T0)),
                 Map.entry("definitions",
                         new KnownDefinitions(List.of(new KnownDefinitions.Seen(
                                 new DefinitionDifference("products", "products: aliases.shop", "present", null, true),
                                 T0)), T0, "a problem")),
                 Map.entry("replication",
                         new KnownReplication(
-                                new ReplicationReading(MOVE.service(), CLUSTER, ReplicationReading.State.WRITTEN,
-                                        Duration.ofSeconds(1), "a problem", 2, 3,
+                                new ReplicationReading(MOVE.service(), CLUSTER,
+                                        List.of(new ReplicationReading.Problem(ReplicationReading.State.WRITTEN,
+                                                "orders", "a problem")),
+                                        3,
                                         SampleReadings.behind(Duration.ofSeconds(1), T0,
                                                 new ReplicatedData.Flaw(ReplicatedData.Cause.CLOSED, "orders")),
                                         T0),
-                                T0, "no answer", T0)),
+                                T0, "no answer", T0, T0)),
                 Map.entry("last-move", new LastMove(CLUSTER, "a doubt")), Map.entry("lost", T0),
                 Map.entry("write-block", new WriteBlock(MOVE.service(), CLUSTER, "inc-2")),
                 Map.entry("ended-stop", new EndedStop("primary", T0)),

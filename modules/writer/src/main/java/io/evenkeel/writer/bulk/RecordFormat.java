@@ -31,6 +31,7 @@ public record RecordFormat(QueuedIndex index) {
     private static final Set<String> DEBEZIUM_ENVELOPE = Set.of("after", "op", "source");
     private static final Set<String> OTLP_BATCHES = Set.of("resourceLogs", "resourceMetrics", "resourceSpans");
     private static final String BEATS_METADATA = "@metadata";
+    private static final Pattern APPENDED_ID = Pattern.compile("\\d+-\\d+-\\d+");
     private static final JsonFactory UTF_8_JSON =
             JsonFactory.builder().disable(JsonFactory.Feature.CHARSET_DETECTION).build();
 
@@ -40,6 +41,11 @@ public record RecordFormat(QueuedIndex index) {
             return index.epoch() + "-" + record.partition() + "-" + record.offset();
         }
         return record.key() == null ? "" : new String(record.key(), UTF_8);
+    }
+
+    /** Returns whether the ID is that of an appended record. A log line with another ID has bypassed the queue. */
+    public static boolean isAppendedId(String id) {
+        return APPENDED_ID.matcher(id).matches();
     }
 
     /** Returns the partition to which Java's default partitioner sends the records of this document. */

@@ -46,6 +46,8 @@ record RepairRules(QueuedIndex index, @Nullable Source source, boolean deletes, 
         LEAVE_INEXACT(
                 "leave %1$s of %2$s: a filtered _source or a final pipeline prevents an exact copy from %3$s. Restore the index instead"),
         LEAVE_APPENDED("leave %s with different content. Delete the wrong one of each by hand, and repair again"),
+        LEAVE_UNQUEUED("leave %1$s that did not come through the queue: %2$s may have them under other IDs."
+                + " If it lacks them, repair with --from %3$s"),
         LEAVE_ROUTED("leave %s with custom routing in %s. Delete them by hand");
 
         private final String text;
@@ -85,6 +87,9 @@ record RepairRules(QueuedIndex index, @Nullable Source source, boolean deletes, 
         }
         var own = target.sideOf(finding.difference());
         var theirs = other.sideOf(finding.difference());
+        if (own == null && finding.isUnqueuedLine(target) && !source.isNamed()) {
+            return Optional.of(Step.LEAVE_UNQUEUED);
+        }
         boolean isAhead = own != null && (theirs == null || theirs.version() < own.version());
         boolean wasRejected = finding.rejectedBy().contains(other.cluster())
                 && (isAhead || !finding.rejectedBy().contains(target.cluster()));

@@ -1,5 +1,6 @@
 package io.evenkeel.writer.verify;
 
+import io.evenkeel.writer.bulk.RecordFormat;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.compare.Difference;
 import java.util.Set;
@@ -21,11 +22,23 @@ public record Finding(Difference difference, @Nullable LastRecord truth, Set<Clu
         return truth == null || !copy.hasApplied(truth, copy.sideOf(difference));
     }
 
-    /** Returns whether the copy may have missed a write. Surplus documents and dead-lettered log lines do not count. */
+    /**
+     * Returns whether this is a log line that has bypassed the queue. A shipper that writes to both clusters gets
+     * another generated ID in each, so the other copy may have the same line under another ID.
+     */
+    public boolean isUnqueuedLine(InspectedCopy copy) {
+        return copy.index().appends() && !RecordFormat.isAppendedId(difference.id().id());
+    }
+
+    /**
+     * Returns whether the copy may have missed a write. Surplus documents do not count, and neither do log lines that
+     * are dead letters or have bypassed the queue.
+     */
     boolean isLackingIn(InspectedCopy copy) {
         var own = copy.sideOf(difference);
         var other = copy.copy().isPrimary() ? difference.right() : difference.left();
-        if (!countsAgainst(copy) || (copy.index().appends() && rejectedBy.contains(copy.cluster()))) {
+        if (!countsAgainst(copy) || isUnqueuedLine(copy)
+                || (copy.index().appends() && rejectedBy.contains(copy.cluster()))) {
             return false;
         }
         if (own == null || truth != null) {

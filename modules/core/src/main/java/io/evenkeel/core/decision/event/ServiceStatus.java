@@ -76,4 +76,36 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
         return service + " runs on " + active
                 + (phase instanceof ServicePhase.Switching(var to) ? " and switches to " + to : "");
     }
+
+    /**
+     * Returns whether the other state differs at most in the numbers of its texts. A lag changes with each reading, and
+     * that alone is no reason to publish a state.
+     */
+    public boolean differsOnlyInNumbers(ServiceStatus other) {
+        return withoutNumbers().equals(other.withoutNumbers());
+    }
+
+    private ServiceStatus withoutNumbers() {
+        var plainMarks = marks.stream()
+                .map(mark -> new Mark(mark.cluster(), mark.wish(), withoutNumbers(mark.reason()), mark.checkedAt()))
+                .toList();
+        var plainReadiness = readiness == null
+                ? null
+                : new Readiness(withoutNumbers(readiness.failover()), withoutNumbers(readiness.planned()));
+        return new ServiceStatus(service, active, phase, since, version, steering, plainMarks, rewind, move,
+                plainReadiness);
+    }
+
+    private static List<Readiness.Block> withoutNumbers(List<Readiness.Block> blocks) {
+        return blocks.stream().map(block -> new Readiness.Block(block.gate(), withoutNumbers(block.detail()))).toList();
+    }
+
+    private static String withoutNumbers(String text) {
+        return text.replaceAll("\\d[\\d,]*", "");
+    }
+
+    /** Returns whether Route 53 should look the same in both states. What the gates have found does not affect it. */
+    public boolean hasSameRouting(ServiceStatus other) {
+        return version == other.version && steering.equals(other.steering);
+    }
 }

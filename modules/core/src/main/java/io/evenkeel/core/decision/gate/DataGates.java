@@ -1,9 +1,11 @@
 package io.evenkeel.core.decision.gate;
 
+import java.util.Optional;
+import io.evenkeel.core.data.Strictness;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.state.DataVerdict;
+import io.evenkeel.core.data.DataVerdict;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.Remedy;
@@ -16,40 +18,20 @@ final class DataGates {
     private DataGates() {}
 
     static GateAnswer catchUp(GateContext.Move move) {
-        var comparisons = move.state().comparisons();
-        var doubts = comparisons.doubts(move.service(), move.to());
-        // Only a FAILED cluster gets the lenient rule. While the old cluster still serves, an operator has time to
-        // repair a few documents first.
-        var verdict = move.source().state() == ClusterState.FAILED
-                ? comparisons.judgeSurvivor(move.service(), move.to(), move.now())
-                : isFailover(move) ? doubts.cautiously(verdict(move)) : doubts.strictly(verdict(move));
+        var data = move.state().comparisons().about(move.service(), move.to(), move.now());
+        var verdict = data.judge(strictness(move));
         if (verdict.allowsMove()) {
             return GateAnswer.yes(GateName.CATCH_UP, verdict.detail());
         }
-        return GateAnswer.notYet(GateName.CATCH_UP, verdict.detail())
+        return GateAnswer.notYet(GateName.CATCH_UP, verdict.detail() + ". " + data.describeCost(strictness(move)))
                 .endedBy(new Remedy.Switch(move.service().id(), move.to(), GateName.CATCH_UP));
     }
 
-    static DataVerdict verdict(GateContext.Move move) {
-        return move.state().comparisons().judge(move.service(), move.to(), writtenUntil(move), move.now());
-    }
-
-    /**
-     * Returns until when the old cluster accepted writes. A cluster cannot be read during an outage, so the last
-     * comparison before the outage still counts.
-     */
-    private static Instant writtenUntil(GateContext.Move move) {
-        if (move.source().state() != ClusterState.OVERLOADED) {
-            return move.state().comparisons().absentSince(move.from()).orElse(move.now());
+    private static Strictness strictness(GateContext.Move move) {
+        if (move.source().state() == ClusterState.FAILED) {
+            return Strictness.LEAVE_FAILED;
         }
-        return move.state()
-                .faults()
-                .values()
-                .stream()
-                .filter(fault -> fault.action() == Action.FAIL_OVER && fault.cluster().equals(move.from()))
-                .map(Fault::firstFailureAt)
-                .max(Comparator.naturalOrder())
-                .orElse(move.now());
+        return isFailover(move) ? Strictness.LEAVE_WORKING : Strictness.SWITCH;
     }
 
     /**
@@ -60,6 +42,7 @@ final class DataGates {
     static GateAnswer follower(GateContext.Move move) {
         return move.state()
                 .comparisons()
+                .agents()
                 .describeFollowers(move.service(), move.to())
                 .map(steps -> isFailover(move)
                         ? GateAnswer.yes(GateName.FOLLOWER, steps)

@@ -8,7 +8,7 @@ import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.policy.FactUse;
-import io.evenkeel.core.decision.state.DataVerdict;
+import io.evenkeel.core.data.DataVerdict;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.facts.NodePreflight;
 import io.evenkeel.core.facts.SearchPreflight;
@@ -82,11 +82,6 @@ public final class Gates {
     /** Returns whether the action is armed, that is, not in dry run. */
     public static boolean isArmed(GateContext context) {
         return ModeGates.armedForOrder(context).isYes();
-    }
-
-    /** Returns whether the cluster that would get the traffic has caught up, by the strict rule of a planned switch. */
-    public static DataVerdict data(GateContext.Move move) {
-        return DataGates.verdict(move);
     }
 
     /** Returns whether the {@code standby} gate passes. */

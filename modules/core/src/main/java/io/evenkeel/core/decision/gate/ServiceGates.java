@@ -75,7 +75,6 @@ final class ServiceGates {
      */
     private static boolean isRedElsewhere(GateContext.Move context) {
         return DataGates.leavesFailedPrimary(context) && context.state()
-                .comparisons()
                 .isRedElsewhere(context.service(), context.state().cluster(context.to()), context.now());
     }
 }

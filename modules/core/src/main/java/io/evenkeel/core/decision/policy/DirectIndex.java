@@ -13,8 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param timeField a date field that holds the time at which a document was written; null if Evenkeel replicates the
  *     index
  * @param maxLag how far a cluster may lag and still take the traffic
+ * @param aliasesOnly whether clients use these indices only through aliases, so that an index without one does not
+ *     matter to them yet. Only a replicated entry can have it
  */
-public record DirectIndex(String name, @Nullable String timeField, Duration maxLag) {
+public record DirectIndex(String name, @Nullable String timeField, Duration maxLag, boolean aliasesOnly) {
+
+    public DirectIndex(String name, @Nullable String timeField, Duration maxLag) {
+        this(name, timeField, maxLag, false);
+    }
 
     public static DirectIndex replicated(String name, Duration maxLag) {
         return new DirectIndex(name, null, maxLag);

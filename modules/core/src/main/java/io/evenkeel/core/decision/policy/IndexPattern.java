@@ -76,4 +76,19 @@ public record IndexPattern(String inclusion, List<String> exclusions) {
     public boolean selects(String index, Collection<String> aliases) {
         return !excludes(index) && (includes(index) || aliases.stream().anyMatch(this::includes));
     }
+
+    /** Returns whether this pattern selects every index that the other one selects. In doubt, it returns false. */
+    public boolean contains(IndexPattern other) {
+        return includes(other.inclusion) && exclusions.stream()
+                .allMatch(exclusion -> other.excludes(exclusion) || areDisjoint(exclusion, other.inclusion));
+    }
+
+    private static boolean areDisjoint(String exclusion, String inclusion) {
+        if (!inclusion.contains("*")) {
+            return !matches(exclusion, inclusion);
+        }
+        String one = exclusion.split("\\*", -1)[0];
+        String other = inclusion.split("\\*", -1)[0];
+        return !one.startsWith(other) && !other.startsWith(one);
+    }
 }

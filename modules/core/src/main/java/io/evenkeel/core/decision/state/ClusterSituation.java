@@ -156,9 +156,9 @@ public record ClusterSituation(ClusterId cluster, ClusterState state, ClusterCau
     }
 
     /**
-     * Returns whether the cluster is dead or has no master. It can then neither get a write block nor accept writes.
+     * Returns whether the cluster is dead or has no master. It then cannot get a write block.
      */
-    public boolean acceptsNoWrites() {
-        return state.acceptsNoWrites();
+    public boolean isLost() {
+        return state.isLost();
     }
 }

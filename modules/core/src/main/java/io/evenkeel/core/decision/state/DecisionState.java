@@ -1,5 +1,6 @@
 package io.evenkeel.core.decision.state;
 
+import io.evenkeel.core.data.Comparisons;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
@@ -358,5 +359,15 @@ public final class DecisionState {
     @Override
     public String toString() {
         return tables.toString();
+    }
+
+    /**
+     * Returns whether the cluster is red only in indices that the service does not use. The newest readings since it
+     * turned red must have found all shards of the service.
+     */
+    public boolean isRedElsewhere(DecisionPolicy.Service service, ClusterSituation situation, Instant now) {
+        var since = situation.since();
+        return situation.isOnlyRed() && since != null
+                && comparisons.hasAllShards(service, situation.cluster(), since, now);
     }
 }

@@ -1,6 +1,6 @@
 /**
- * The state of DECISION, and the rules that evaluate the stored readings of a service's data. The records are stored as
- * JSON, so a renamed component loses its stored value. Start at {@link io.evenkeel.core.decision.state.DecisionState}.
+ * The state of DECISION. The records are stored as JSON, so a renamed component loses its stored value. Start at
+ * {@link io.evenkeel.core.decision.state.DecisionState}.
  */
 @NullMarked
 package io.evenkeel.core.decision.state;

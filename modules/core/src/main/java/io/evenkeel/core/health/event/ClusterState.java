@@ -16,7 +16,7 @@ public enum ClusterState {
     FAILED,
     /** Test searches time out or are rejected because of load. The same load would overwhelm the standby next. */
     OVERLOADED,
-    /** The test search works, but no master is elected: searches work and writes fail. */
+    /** The test search works, but no master is elected. Elasticsearch then rejects writes, but OpenSearch may not. */
     QUORUM_LOST,
     /** Too few vantage points report on the cluster or can evaluate it. */
     UNKNOWN,
@@ -28,7 +28,8 @@ public enum ClusterState {
         return this == FAILED || this == OVERLOADED;
     }
 
-    public boolean acceptsNoWrites() {
+    /** Returns whether the cluster is dead or has no master. That does not prove that it accepts no writes. */
+    public boolean isLost() {
         return this == FAILED || this == QUORUM_LOST;
     }
 }

@@ -68,13 +68,11 @@ final class FailoverRule extends ActionRule {
 
     private void observe(ServiceId service, ServiceData data, long elapsed) {
         var times = unobserved.computeIfAbsent(service, _ -> new Unobserved());
-        long unexplained = state(data.active()).acceptsNoWrites() ? 0 : elapsed;
+        long unexplained = state(data.active()).isLost() ? 0 : elapsed;
         boolean hasCaughtUp = world.now() - data.copy(data.inactive()).caughtUpAt() <= ServiceData.STEP;
-        times.sinceCaughtUp =
-                hasCaughtUp ? 0 : times.sinceCaughtUp + (data.acceptsWrites(data.active()) ? 0 : unexplained);
+        times.sinceCaughtUp = hasCaughtUp ? 0 : times.sinceCaughtUp + (data.takesWrites() ? 0 : unexplained);
         times.sinceReadable = data.active().works() ? 0 : times.sinceReadable + unexplained;
-        times.sinceShardLoss =
-                data.flaw() == ServiceData.Flaw.LOST_SHARD ? times.sinceShardLoss + (hasCaughtUp ? 0 : unexplained) : 0;
+        times.sinceShardLoss = data.flaw().stallsShard() ? times.sinceShardLoss + (hasCaughtUp ? 0 : unexplained) : 0;
     }
 
     private Optional<Excuse> findExcuse(World.Service service, ServiceData data) {

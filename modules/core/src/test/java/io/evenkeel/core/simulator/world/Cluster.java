@@ -198,6 +198,11 @@ public final class Cluster {
         return hasMaster() && !unusable.isNow();
     }
 
+    /** Clusters with an even number of nodes behave like OpenSearch, which accepts writes without a master. */
+    public boolean blocksWrites() {
+        return nodes.size() % 2 == 1 && !hasMaster();
+    }
+
     public boolean hasMaster() {
         int eligible = 0;
         int serving = 0;

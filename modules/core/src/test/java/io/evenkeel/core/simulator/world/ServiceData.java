@@ -26,7 +26,20 @@ public final class ServiceData {
 
     /** Something that replication reports, although the inactive cluster lacks no data because of it. */
     public enum Flaw {
-        NONE, STRAY_DOCUMENT, EMPTY_REFUSED_INDEX, CLOSED_INDEX, LOST_SHARD
+        NONE,
+        STRAY_DOCUMENT,
+        EMPTY_REFUSED_INDEX,
+        CLOSED_INDEX,
+        LOST_SHARD,
+        /** A circuit breaker rejects the writes to one shard, and replication's reads of it. */
+        FAILED_READS,
+        /** An index without an alias is being rebuilt faster than replication copies it. */
+        UNUSED_REBUILD;
+
+        /** Whether the copy of one shard lacks the last write to it, and the source accepts no further one. */
+        public boolean stallsShard() {
+            return this == LOST_SHARD || this == FAILED_READS;
+        }
     }
 
     /** @param newest when the last of the documents was written */
@@ -145,6 +158,12 @@ public final class ServiceData {
         return cluster.works() && !cluster.restrictions().contains(service.id().value());
     }
 
+    /** Whether applications can write to the active cluster. Without a master, nothing can copy those writes. */
+    public boolean takesWrites() {
+        return !active.unusable().isNow() && !active.blocksWrites()
+                && !active.restrictions().contains(service.id().value());
+    }
+
     /** Only a planned switch blocks writes and waits for them, so any other move leaves a cluster to be rewound. */
     public void moveTo(Cluster next) {
         if (!next.equals(active)) {
@@ -189,7 +208,7 @@ public final class ServiceData {
     }
 
     private void write() {
-        if (acceptsWrites(active)) {
+        if (takesWrites()) {
             copy(active).documents = new Documents(copy(active).documents.count() + 1, world.now());
             history.add(copy(active).documents);
             lacking += STEP;

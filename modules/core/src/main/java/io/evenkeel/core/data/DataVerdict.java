@@ -1,4 +1,4 @@
-package io.evenkeel.core.decision.state;
+package io.evenkeel.core.data;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -23,21 +23,4 @@ public sealed interface DataVerdict {
         return this instanceof CaughtUp || this instanceof NotChecked;
     }
 
-    /**
-     * Combines the verdicts for several indices. The result has the details of those that block, or of all if none
-     * blocks.
-     */
-    static DataVerdict worst(List<DataVerdict> verdicts) {
-        var blocking = verdicts.stream().filter(verdict -> !verdict.allowsMove()).toList();
-        if (blocking.isEmpty()) {
-            return new CaughtUp(join(verdicts));
-        }
-        return blocking.stream().anyMatch(Behind.class::isInstance)
-                ? new Behind(join(blocking))
-                : new Unknown(join(blocking));
-    }
-
-    private static String join(List<DataVerdict> verdicts) {
-        return verdicts.stream().map(DataVerdict::detail).distinct().collect(Collectors.joining("; "));
-    }
 }

@@ -1,10 +1,10 @@
-package io.evenkeel.core.decision.state;
+package io.evenkeel.core.data;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.DirectIndices;
-import io.evenkeel.core.decision.state.Comparisons.PartialReadings;
-import io.evenkeel.core.decision.state.Comparisons.Reading;
+import io.evenkeel.core.data.AgentComparisons.PartialReadings;
+import io.evenkeel.core.data.AgentComparisons.Reading;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.text.Times;
 import io.evenkeel.core.time.Durations;
@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from the readings of one vantage point whether the target cluster has caught up with the source in the direct
- * indices.
+ * Derives from the readings of one vantage point what the target cluster lacks in the direct indices.
  *
  * <p>
  * The target must have had the data at the last complete comparison. A source that fails gradually cannot be compared
@@ -32,13 +31,11 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>
- * For a replicated index, these rules detect only that it is missing or was emptied. {@link KnownReplication} tracks
- * its lag.
+ * For a replicated index, these rules detect only that it is missing. {@link KnownReplication} tracks its lag.
  *
- * @param upTo until when the source accepted writes
- * @param absences the outages of the source. A reading does not age during an outage
+ * @param excused the periods in which the source accepted no writes. A reading does not age during them
  */
-record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, Instant upTo, Gaps absences) {
+record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, Instant now, Gaps excused) {
 
     /**
      * How long the last complete comparison stays valid while the target cluster keeps getting new documents. The time
@@ -47,50 +44,30 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
     private static final Duration UNCOMPARED = Duration.ofHours(1);
 
     /**
-     * Returns whether the target cluster has caught up, or empty if the readings are too old to decide.
+     * Returns what the target cluster lacks, or empty if the readings are too old.
      *
+     * @param original the newest complete reading of the source cluster. The target may have been down at that time
      * @param partial the comparisons with the remaining shards of the source cluster, since the complete comparison
      * @param own the newest complete reading of the target cluster
      */
-    Optional<DataVerdict> judge(Reading complete, @Nullable PartialReadings partial, Reading own) {
-        var verdict = compare(name -> index(complete, source, name), complete, own);
-        if (isFresh(complete.at(), upTo, direct.maxAge())) {
-            return Optional.of(verdict);
-        }
-        if (!verdict.allowsMove()) {
-            return Optional.empty();
-        }
-        if (partial != null && hasFollowed(complete, partial)) {
-            return Optional.of(compare(partial.seen()::index, own, own));
-        }
-        return hasKeptUp(complete, own)
-                ? Optional.of(new DataVerdict.CaughtUp(
-                        target + " was complete at " + Times.minute(complete.at(), upTo) + ", and has kept up since"))
-                : Optional.empty();
-    }
-
-    /**
-     * Returns what the target cluster lacks in the indices that an external program replicates. The list is empty if
-     * the readings are too old.
-     *
-     * @param original the newest complete reading of the source cluster. The target may have been down at that time
-     */
-    List<DataFact> findFacts(Reading complete, Reading original, @Nullable PartialReadings partial, Reading own) {
-        Function<String, IndexData> now = name -> discountOwnWrites(index(complete, target, name),
+    Optional<List<DataFact>> findFacts(Reading complete, Reading original, @Nullable PartialReadings partial,
+            Reading own) {
+        Function<String, IndexData> current = name -> discountOwnWrites(index(complete, target, name),
                 index(own, target, name), index(original, source, name));
-        if (isFresh(original.at(), upTo, direct.maxAge())) {
-            return findFacts(name -> index(original, source, name), original, now);
+        if (isFresh(original.at(), now, direct.maxAge())) {
+            return Optional.of(findFacts(name -> index(original, source, name), original, current));
         }
         // What the target cluster lacked at the last comparison is still missing, unless it has arrived since.
         var earlier = findFacts(name -> index(original, source, name), original,
-                name -> now.apply(name).hasLessThan(index(complete, target, name))
+                name -> current.apply(name).hasLessThan(index(complete, target, name))
                         ? index(complete, target, name)
-                        : now.apply(name));
+                        : current.apply(name));
         if (partial != null && hasFollowed(complete, partial)) {
-            return Stream.concat(earlier.stream(), findFacts(partial.seen()::index, partial.last(), now).stream())
-                    .toList();
+            return Optional.of(
+                    Stream.concat(earlier.stream(), findFacts(partial.seen()::index, partial.last(), current).stream())
+                            .toList());
         }
-        return hasKeptUp(complete, own) ? earlier : List.of();
+        return hasKeptUp(complete, own) ? Optional.of(earlier) : Optional.empty();
     }
 
     /**
@@ -98,29 +75,38 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
      * document does not prove that the target has caught up, because a client may have written that document directly.
      * The document count must confirm it.
      */
-    private static IndexData discountOwnWrites(IndexData compared, IndexData now, IndexData original) {
-        return now.hasLessThan(compared) || now.all().count() >= original.due().count() ? now : compared;
+    private static IndexData discountOwnWrites(IndexData compared, IndexData current, IndexData original) {
+        return current.hasLessThan(compared) || current.all().count() >= original.due().count() ? current : compared;
     }
 
     private List<DataFact> findFacts(Function<String, IndexData> originals, Reading reading,
             Function<String, IndexData> copies) {
         var facts = new ArrayList<DataFact>();
-        for (var entry : direct.entries().stream().filter(entry -> !entry.isReplicated()).toList()) {
+        for (var entry : direct.entries()) {
             var original = originals.apply(entry.name());
             var copy = copies.apply(entry.name());
             String behind = target + " is behind " + source + ": "
                     + copy.describeLoss(original).orElseGet(() -> copy.describeAmount(original));
+            if (!copy.exists()) {
+                facts.add(new DataFact.OutOfSync(behind));
+            }
+            if (entry.isReplicated()) {
+                continue;
+            }
             var lag = copy.findOverdue(original, entry.maxLag(), reading.agentTime())
-                    .map(period -> absences.between(reading.toKafkaTime(period.from()),
+                    .map(period -> excused.between(reading.toKafkaTime(period.from()),
                             reading.toKafkaTime(period.to())))
                     .orElse(entry.maxLag());
             facts.add(new DataFact.Lag(lag, entry.maxLag(),
                     lag.compareTo(entry.maxLag()) > 0
                             ? behind
-                            : target + " is at most " + Durations.text(entry.maxLag()) + " behind " + source));
+                            : target + " is at most " + Durations.text(entry.maxLag()) + " behind " + source,
+                    "would lack the newest writes until they are copied"));
             long missing = original.due().count() - copy.all().count();
             if (missing > 0) {
                 facts.add(new DataFact.Missing(missing, original.due().count(), behind));
+                // Nothing else shows whether the external program still works.
+                facts.add(new DataFact.OutOfSync(behind));
             } else if (copy.all().count() == 0 && original.all().count() > 0) {
                 // The copy is empty. The source's documents look recent, but documents that are updated all the time
                 // always do, so they may have existed for long.
@@ -136,44 +122,23 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
      */
     private boolean hasFollowed(Reading complete, PartialReadings partial) {
         return isFresh(complete.at(), partial.first(), UNCOMPARED)
-                && isFresh(partial.last().at(), upTo, direct.maxAge());
+                && isFresh(partial.last().at(), now, direct.maxAge());
     }
 
     private boolean isFresh(Instant readAt, Instant at, Duration maxAge) {
-        return absences.between(readAt, at).compareTo(maxAge) <= 0;
+        return excused.between(readAt, at).compareTo(maxAge) <= 0;
     }
 
     private boolean hasKeptUp(Reading complete, Reading own) {
-        var lastWrite = own.at().isBefore(upTo) ? own.at() : upTo;
-        return isFresh(complete.at(), upTo, UNCOMPARED) && isFresh(own.at(), upTo, direct.maxAge())
+        var lastWrite = own.at().isBefore(now) ? own.at() : now;
+        return isFresh(complete.at(), now, UNCOMPARED) && isFresh(own.at(), now, direct.maxAge())
                 && direct.entries()
                         .stream()
                         .allMatch(entry -> entry.isReplicated()
                                 ? !index(own, target, entry.name()).isFractionOf(index(complete, source, entry.name()))
                                 : index(own, target, entry.name()).hasKeptUp(index(complete, source, entry.name()),
                                         own.toAgentTime(lastWrite),
-                                        Duration.between(absences.before(lastWrite, entry.maxLag()), lastWrite)));
-    }
-
-    private DataVerdict compare(Function<String, IndexData> originals, Reading copy, Reading own) {
-        var lags = new ArrayList<String>();
-        for (var entry : direct.entries()) {
-            String name = entry.name();
-            var original = originals.apply(name);
-            // Use the newest reading, because the target cluster may have lost an index since the source cluster died.
-            var now = index(own, target, name);
-            (entry.isReplicated()
-                    ? now.describeLoss(original).filter(_ -> !now.exists() || original.due().count() > 0)
-                    : now.describeLoss(original)
-                            .or(() -> index(copy, target, name).describeLag(original, entry.maxLag())))
-                    .ifPresent(lags::add);
-        }
-        if (!lags.isEmpty()) {
-            return new DataVerdict.Behind(target + " is behind " + source + ": " + String.join("; ", lags));
-        }
-        return new DataVerdict.CaughtUp(direct.entries().stream().allMatch(DirectIndex::isReplicated)
-                ? target + " has the indices"
-                : target + " is at most " + Durations.text(direct.longestLag()) + " behind " + source);
+                                        Duration.between(excused.before(lastWrite, entry.maxLag()), lastWrite)));
     }
 
     private static IndexData index(Reading reading, ClusterId cluster, String name) {
@@ -181,5 +146,11 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
                 .side(cluster)
                 .map(side -> side.index(name))
                 .orElseGet(() -> IndexData.missing(name));
+    }
+
+    /** Returns whether the last complete comparison is recent, or later readings show that the target has kept up. */
+    boolean isCurrent(Reading complete, @Nullable PartialReadings partial, Reading own) {
+        return isFresh(complete.at(), now, direct.maxAge()) || (partial != null && hasFollowed(complete, partial))
+                || hasKeptUp(complete, own);
     }
 }

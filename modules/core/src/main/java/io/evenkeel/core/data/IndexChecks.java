@@ -1,4 +1,4 @@
-package io.evenkeel.core.decision.state;
+package io.evenkeel.core.data;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;

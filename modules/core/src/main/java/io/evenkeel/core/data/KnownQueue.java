@@ -1,5 +1,6 @@
-package io.evenkeel.core.decision.state;
+package io.evenkeel.core.data;
 
+import io.evenkeel.core.facts.Tolerance;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.policy.WriteQueue;
@@ -52,14 +53,6 @@ public record KnownQueue(QueueReading reading, Instant at) {
                 .map(wrong -> name() + ": " + wrong);
     }
 
-    /** Describes the wrong documents if more than 1 % of the documents differ in any way. */
-    Optional<String> describeManyWrong() {
-        return Optional.ofNullable(reading.comparison())
-                .filter(found -> !found.isNearlyEqual())
-                .flatMap(_ -> describeWrong())
-                .map(wrong -> wrong + ", 1 % allowed" + howToRepair());
-    }
-
     /** Reports if the writer has not compared the index for a long time. */
     public Optional<String> describeOldComparison(Instant now) {
         return Optional.ofNullable(reading.comparison())
@@ -68,7 +61,7 @@ public record KnownQueue(QueueReading reading, Instant at) {
                 .map(time -> reading.index() + " was last compared at " + Times.minute(time, now));
     }
 
-    String howToRepair() {
+    private String howToRepair() {
         return ". To repair: " + CommandLine.of(new Remedy.Repair(reading.service(), reading.index()));
     }
 
@@ -97,9 +90,20 @@ public record KnownQueue(QueueReading reading, Instant at) {
      * @param awayAt when the last outage of the cluster began or ended; null if it had none
      */
     List<DataFact> facts(WriteQueue queue, @Nullable Instant awayAt, Instant now) {
-        return describeLoss().<List<DataFact>>map(loss -> List.of(new DataFact.OtherHistory(loss)))
-                .orElseGet(
-                        () -> Stream.concat(Stream.of(findLag(queue, awayAt, now)), findMissing().stream()).toList());
+        var loss = describeLoss();
+        if (loss.isPresent()) {
+            return List.of(new DataFact.OtherHistory(loss.get()));
+        }
+        var lag = findLag(queue, awayAt, now);
+        var found = reading.comparison();
+        if (found == null || found.wrong() == 0) {
+            return List.of(lag);
+        }
+        long documents = found.coverage().covered();
+        String wrong = describeWrong().orElseThrow()
+                + (Tolerance.accepts(found.wrong(), documents) ? "" : ", 1 % allowed") + howToRepair();
+        return List.of(lag, new DataFact.Missing(found.lacking(), documents, wrong),
+                new DataFact.Differing(found.wrong(), documents, wrong));
     }
 
     private DataFact findLag(WriteQueue queue, @Nullable Instant awayAt, Instant now) {
@@ -117,16 +121,10 @@ public record KnownQueue(QueueReading reading, Instant at) {
         String shared = backlog.sharedSeconds() == 0
                 ? ""
                 : " (not counting " + backlog.sharedSeconds() + " s that both clusters are behind)";
-        return new DataFact.Lag(lag, queue.maxLag(), name() + " is " + Plural.of(backlog.writes(), "write") + " and "
-                + lag.toSeconds() + " s behind, " + queue.maxLag().toSeconds() + " s allowed" + shared);
-    }
-
-    private Optional<DataFact> findMissing() {
-        var found = reading.comparison();
-        return found == null
-                ? Optional.empty()
-                : describeWrong().map(wrong -> new DataFact.Missing(found.lacking(), found.coverage().covered(),
-                        found.isComplete() ? wrong : wrong + ", 1 % allowed" + howToRepair()));
+        return new DataFact.Lag(lag, queue.maxLag(),
+                name() + " is " + Plural.of(backlog.writes(), "write") + " and " + lag.toSeconds() + " s behind, "
+                        + queue.maxLag().toSeconds() + " s allowed" + shared,
+                "would return outdated results until it has caught up. No queued write would be lost");
     }
 
     private String name() {

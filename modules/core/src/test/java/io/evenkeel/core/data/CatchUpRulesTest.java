@@ -1,5 +1,13 @@
-package io.evenkeel.core.facts;
+package io.evenkeel.core.data;
 
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
+import io.evenkeel.core.time.Gaps;
+import io.evenkeel.core.facts.IndexData;
+import java.util.List;
+import io.evenkeel.core.cluster.ServiceId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.facts.IndexData.Documents;
@@ -11,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class IndexDataTest {
+class CatchUpRulesTest {
 
     private static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
 
@@ -30,8 +38,17 @@ class IndexDataTest {
             gap from an outage  | 60 9 8 0 | 60 0  | orders has 2 of 4 documents
             """)
     void aCopyIsBehindIfItLacksMoreThanRecentWrites(String name, String source, String copy, @Nullable String lag) {
-        assertThat(index(copy).describeLag(index(source), Duration.ofMinutes(2))).as(name)
-                .isEqualTo(Optional.ofNullable(lag));
+        var primary = new DataComparison.Side(new ClusterId("primary"), List.of(index(source)), List.of());
+        var standby = new DataComparison.Side(new ClusterId("standby"), List.of(index(copy)), List.of());
+        var reading = new AgentComparisons.Reading(
+                new DataComparison(new ServiceId("search"), Duration.ZERO, List.of(primary, standby), null), NOW);
+        var rules = new CatchUpRules(DirectIndices.of(new DirectIndex("orders", "at", Duration.ofMinutes(2))),
+                primary.cluster(), standby.cluster(), NOW, Gaps.NONE);
+
+        var verdict = Strictness.SWITCH.judge(rules.findFacts(reading, reading, null, reading).orElseThrow());
+
+        assertThat(verdict.detail()).as(name)
+                .isEqualTo(lag == null ? "standby is at most 2m behind primary" : "standby is behind primary: " + lag);
     }
 
     private static IndexData index(String ages) {

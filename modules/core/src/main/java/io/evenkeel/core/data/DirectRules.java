@@ -1,12 +1,14 @@
-package io.evenkeel.core.decision.state;
+package io.evenkeel.core.data;
 
+import java.util.ArrayList;
+import io.evenkeel.core.time.Gaps;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.DirectIndices;
-import io.evenkeel.core.decision.state.Comparisons.PartialReadings;
-import io.evenkeel.core.decision.state.Comparisons.Reading;
+import io.evenkeel.core.data.AgentComparisons.PartialReadings;
+import io.evenkeel.core.data.AgentComparisons.Reading;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.text.Times;
@@ -39,7 +41,7 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
      * @param awayAt when its last outage began or ended
      */
     record ClusterReadings(ClusterId cluster, @Nullable Reading whole, @Nullable PartialReadings partial,
-            @Nullable Instant awayAt, Absences absences) {
+            @Nullable Instant awayAt) {
 
         boolean wasAwaySince(Reading reading) {
             return awayAt != null && reading.at().isBefore(awayAt);
@@ -47,39 +49,45 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
     }
 
     /**
-     * Evaluates whether the target cluster has caught up with the source cluster.
+     * Returns what the comparisons show about the target cluster. They are the only readings of external indices, so
+     * without a valid comparison it is unknown what those lack.
      *
-     * @param upTo until when the source accepted writes
+     * @param excused the periods in which the source accepted no writes
      */
-    DataVerdict judge(Instant upTo) {
+    List<DataFact> findFacts(Gaps excused, Instant now) {
+        var facts = new ArrayList<DataFact>();
+        findBlindSpot().ifPresent(facts::add);
         if (complete == null || !covers(complete, source) || !covers(complete, target)) {
-            return unknown("was never compared");
-        }
-        if (target.wasAwaySince(complete)) {
-            return unknown("was not compared since its outage");
-        }
-        return catchUp(upTo).judge(complete, source.partial(), requireNonNull(target.whole()))
-                .orElseGet(() -> unknown("was last compared at " + Times.minute(complete.at(), upTo)));
-    }
-
-    /** Returns what the target cluster lacks in the indices that an external program replicates. */
-    List<DataFact> findExternalFacts(Instant now) {
-        if (complete == null || !covers(complete, source) || !covers(complete, target)) {
-            return List.of(new DataFact.Unknown(describeUnknown("was never compared")));
+            facts.add(withoutComparison("was never compared"));
+            return facts;
         }
         var own = requireNonNull(target.whole());
-        if (target.wasAwaySince(complete) && !hasSameShards(complete, own)) {
-            return List.of(new DataFact.Unknown(describeUnknown("was not compared since its outage")));
+        if (target.wasAwaySince(complete)) {
+            String why = "was not compared since its outage";
+            if (!hasSameShards(complete, own)) {
+                facts.add(withoutComparison(why));
+                return facts;
+            }
+            facts.add(new DataFact.NotCompared(describeUnknown(why)));
         }
-        var facts = catchUp(now).findFacts(complete, requireNonNull(source.whole()), source.partial(), own);
-        return facts.isEmpty()
-                ? List.of(new DataFact.Unknown(
-                        describeUnknown("was last compared at " + Times.minute(complete.at(), now))))
-                : facts;
+        var rules = catchUp(excused, now);
+        String outdated = "was last compared at " + Times.minute(complete.at(), now);
+        facts.addAll(rules.findFacts(complete, requireNonNull(source.whole()), source.partial(), own)
+                .orElseGet(() -> List.of(withoutComparison(outdated))));
+        if (!rules.isCurrent(complete, source.partial(), own)) {
+            facts.add(new DataFact.NotCompared(describeUnknown(outdated)));
+        }
+        return facts;
+    }
+
+    private DataFact withoutComparison(String why) {
+        return direct.entries().stream().allMatch(DirectIndex::isReplicated)
+                ? new DataFact.NotCompared(describeUnknown(why))
+                : new DataFact.Unknown(describeUnknown(why));
     }
 
     /** Returns a problem that makes the amount of missing data unknown, for any kind of index. */
-    Optional<DataFact> findBlindSpot() {
+    private Optional<DataFact> findBlindSpot() {
         if (target.partial() != null) {
             return Optional.of(new DataFact.Unknown("shards of " + target.cluster() + " cannot be read"));
         }
@@ -90,8 +98,10 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
                         .flatMap(cluster -> newestSide(cluster).stream())
                         .flatMap(side -> side.indices().stream())
                         .noneMatch(IndexData::exists);
-        return Optional.<DataFact>of(new DataFact.Unknown("no cluster has " + String.join(" or ", direct.names())))
-                .filter(_ -> findsNothing);
+        if (findsNothing) {
+            return Optional.of(new DataFact.Unknown("no cluster has " + String.join(" or ", direct.names())));
+        }
+        return Optional.empty();
     }
 
     /**
@@ -135,11 +145,11 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
         long expected = copy.all().count() == 0
                 ? due
                 : Math.min(due, side(before, target).orElseThrow().index(name).all().count());
-        return Optional
-                .<DataFact>of(new DataFact.Missing(expected - copy.all().count(), expected,
-                        target.cluster() + " lacks data: "
-                                + copy.describeLoss(original).orElse(copy.describeAmount(original))))
-                .filter(_ -> copy.all().count() < expected);
+        if (copy.all().count() >= expected) {
+            return Optional.empty();
+        }
+        return Optional.of(new DataFact.Missing(expected - copy.all().count(), expected, target.cluster()
+                + " lacks data: " + copy.describeLoss(original).orElse(copy.describeAmount(original))));
     }
 
     private static Optional<Side> newestSide(ClusterReadings cluster) {
@@ -155,12 +165,14 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
         return (history.isPresent() && present.isPresent()) ? history.equals(present) : !target.wasAwaySince(before);
     }
 
-    /** Describes why the last complete comparison did not show the target as caught up. */
-    Optional<String> describeDoubt() {
-        return Optional.ofNullable(complete)
-                .map(reading -> judge(reading.at()))
-                .filter(verdict -> !verdict.allowsMove())
-                .map(DataVerdict::detail);
+    /** Describes what the target lacked in the last complete comparison. */
+    Optional<String> describeLastDifference() {
+        if (complete == null || !covers(complete, source) || !covers(complete, target)) {
+            return Optional.empty();
+        }
+        var facts = catchUp(Gaps.NONE, complete.at()).findFacts(complete, complete, null, complete).orElseThrow();
+        var verdict = Strictness.SWITCH.judge(facts);
+        return verdict.allowsMove() ? Optional.empty() : Optional.of(verdict.detail());
     }
 
     boolean hasAllShards(Instant since, Instant now) {
@@ -169,8 +181,8 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
                 && !own.at().plus(direct.maxAge()).isBefore(now);
     }
 
-    private CatchUpRules catchUp(Instant upTo) {
-        return new CatchUpRules(direct, source.cluster(), target.cluster(), upTo, source.absences().upTo(upTo));
+    private CatchUpRules catchUp(Gaps excused, Instant now) {
+        return new CatchUpRules(direct, source.cluster(), target.cluster(), now, excused);
     }
 
     private boolean covers(Reading reading, ClusterReadings cluster) {
@@ -181,10 +193,6 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
 
     private static Optional<Side> side(Reading reading, ClusterReadings cluster) {
         return reading.comparison().side(cluster.cluster());
-    }
-
-    private DataVerdict unknown(String why) {
-        return new DataVerdict.Unknown(describeUnknown(why));
     }
 
     private String describeUnknown(String why) {

@@ -1,4 +1,4 @@
-package io.evenkeel.core.decision.state;
+package io.evenkeel.core.data;
 
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.DefinitionDifference;

@@ -1,0 +1,446 @@
+package io.evenkeel.core.data;
+
+import io.evenkeel.core.health.event.ClusterState;
+import java.util.SortedMap;
+import io.evenkeel.core.facts.WriteActivity;
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.TrafficMove;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.DefinitionReading;
+import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.state.Table;
+import io.evenkeel.core.state.Tables;
+import io.evenkeel.core.time.Gaps;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the agents' comparisons of the two clusters of each service, and derives facts from them.
+ *
+ * <p>
+ * The comparisons of each vantage point are evaluated separately, and the median verdict wins. So one vantage point of
+ * three can neither allow nor block a move. If records are not signed, all agents count as one vantage point.
+ *
+ * <p>
+ * In table keys, {@code source} stands for {@code service/vantage}. This class is not thread-safe.
+ */
+public final class AgentComparisons {
+
+    /**
+     * A vantage point is ignored once its newest comparison is this much older than that of another vantage point. For
+     * direct indices, the maximum age of a comparison is added to this time.
+     */
+    private static final Duration SILENT_AFTER = Duration.ofMinutes(10);
+    private static final Duration LOSS_COUNTS = Duration.ofHours(1);
+    private static final Comparator<DataVerdict> BEST_FIRST =
+            Comparator.comparing((DataVerdict verdict) -> !verdict.allowsMove())
+                    .thenComparing(DataVerdict.Behind.class::isInstance);
+
+    /**
+     * One agent's comparison of the indices in the two clusters of a service.
+     *
+     * <p>
+     * The rules use Kafka's clock, but the timestamps of documents agree only with the agent's. Convert one of the two
+     * before you compare them. The stored timestamps stay as they are, so that they are equal in every reading.
+     *
+     * @param at when the agent began to read, by Kafka's clock
+     */
+    public record Reading(DataComparison comparison, Instant at) {
+
+        /** Returns when the agent began to read, by its own clock. */
+        Instant agentTime() {
+            return Objects.requireNonNullElse(comparison.readAt(), at);
+        }
+
+        Instant toAgentTime(Instant kafkaTime) {
+            return kafkaTime.plus(Duration.between(at, agentTime()));
+        }
+
+        Instant toKafkaTime(Instant timestamp) {
+            return timestamp.plus(Duration.between(agentTime(), at));
+        }
+    }
+
+    /**
+     * Consecutive readings of a cluster in which some shards could not be read.
+     *
+     * @param seen for each index, the reading that had its newest document, so that the loss of more shards cannot hide
+     *     a lag
+     */
+    public record PartialReadings(Instant first, Reading last, Side seen) {}
+
+    /**
+     * The newest comparison, by {@code source}, which is {@code service/vantage}. {@code complete} has the newest
+     * comparison that covers both clusters, and {@code bySide} has, by {@code source@cluster}, the newest that covers
+     * that cluster.
+     */
+    private final Table<Reading> newest;
+    private final Table<Reading> complete;
+    private final Table<Reading> bySide;
+    /**
+     * The reading against which a later loss in the replicated indices is detected, by {@code service/vantage@cluster}.
+     * It is the first complete reading since a writer last checked those indices. If no writer has checked them since
+     * an outage, it is the last reading before that outage.
+     */
+    private final Table<Reading> baseline;
+    /**
+     * The readings in which shards were missing, by {@code service/vantage@cluster}. A row is removed when the cluster
+     * is read completely again.
+     */
+    private final Table<PartialReadings> partial;
+    /** Each index as it was last read, or as it was before it was lost, by {@code service/vantage@cluster}. */
+    private final Table<Side> held;
+    /** Since when the cluster has been missing an index that it had, by {@code service/vantage@cluster}. */
+    private final Table<Instant> lostAt;
+
+    /**
+     * The time of the newest complete comparison in which the cluster had less data than in the previous comparison, by
+     * {@code service/vantage@cluster}.
+     */
+    private final Table<Instant> shrunkAt;
+
+    /** The evidence on when the cluster accepted no writes, by {@code service/vantage@cluster}. */
+    private final Table<KnownWrites> writes;
+
+    private final Outages outages;
+
+    AgentComparisons(Tables tables, Outages outages) {
+        this.outages = outages;
+        newest = tables.table("comparison", Reading.class);
+        complete = tables.table("complete-comparison", Reading.class);
+        bySide = tables.table("compared-side", Reading.class);
+        baseline = tables.table("baseline", Reading.class);
+        partial = tables.table("partial-comparison", PartialReadings.class);
+        held = tables.table("held-data", Side.class);
+        lostAt = tables.table("lost", Instant.class);
+        shrunkAt = tables.table("shrunk", Instant.class);
+        writes = tables.table("write-activity", KnownWrites.class);
+    }
+
+    /**
+     * Stores a comparison.
+     *
+     * @param vantage empty if the comparison is not signed
+     * @param checkedAt returns when a writer last checked the replicated indices in a cluster
+     */
+    void add(String vantage, Reading reading, Function<ClusterId, Optional<Instant>> checkedAt) {
+        var comparison = reading.comparison();
+        String source = comparison.service() + "/" + vantage;
+        keepNewer(newest, source, reading);
+        comparison.writes().forEach(activity -> add(source + "@" + activity.cluster(), activity, reading));
+        for (var side : comparison.sides()) {
+            add(source + "@" + side.cluster(), side, reading, checkedAt.apply(side.cluster()).orElse(null));
+        }
+        if (comparison.sides().size() == 2 && comparison.sides().stream().noneMatch(Side::partial)) {
+            noteShrinking(source, reading);
+            keepNewer(complete, source, reading);
+        }
+    }
+
+    private void add(String key, WriteActivity activity, Reading reading) {
+        var known = Objects.requireNonNullElse(writes.get(key), KnownWrites.none(reading.at()));
+        if (!reading.at().isBefore(known.at())) {
+            var read = new Gaps.Gap(reading.at(), reading.at().plus(reading.comparison().age()));
+            writes.put(key, known.after(activity, read, outages.since(activity.cluster(), ClusterState.FAILED)));
+        }
+    }
+
+    private void add(String key, Side side, Reading reading, @Nullable Instant checkedAt) {
+        var whole = bySide.get(key);
+        var before = partial.get(key);
+        if (whole != null && reading.at().isBefore(whole.at())) {
+            return;
+        }
+        if (before != null && reading.at().isBefore(before.last().at())) {
+            // The shards are still missing. But the rules expect a whole reading for each complete comparison.
+            if (whole == null && !side.partial()) {
+                bySide.put(key, reading);
+            }
+            return;
+        }
+        if (side.partial()) {
+            partial.put(key, before == null
+                    ? new PartialReadings(reading.at(), reading, side)
+                    : new PartialReadings(before.first(), reading, side.keeping(before.seen(), IndexData::endsBefore)));
+        } else {
+            partial.remove(key);
+            bySide.put(key, reading);
+            hold(key, side, reading);
+            if (checkedAt != null) {
+                advanceBaseline(key, side.cluster(), reading, checkedAt);
+            }
+        }
+    }
+
+    private void advanceBaseline(String key, ClusterId cluster, Reading reading, Instant checkedAt) {
+        var known = baseline.get(key);
+        var away = outages.changedAt(cluster);
+        if (known == null || (!known.at().isAfter(checkedAt) && (away == null || away.isBefore(checkedAt)))) {
+            baseline.put(key, reading);
+        }
+    }
+
+    /**
+     * Remembers how many documents each index of a cluster had, to detect a later data loss. If both clusters have had
+     * much less data for an hour, the documents are assumed to be deleted on purpose.
+     */
+    private void hold(String key, Side side, Reading reading) {
+        var other =
+                reading.comparison().sides().stream().filter(each -> !each.equals(side) && !each.partial()).findFirst();
+        var since = Objects.requireNonNullElse(lostAt.get(key), reading.at());
+        var kept = side.keeping(Objects.requireNonNullElse(held.get(key), side),
+                (now, before) -> now.isFractionOf(before)
+                        && (!now.exists() || since.plus(LOSS_COUNTS).isAfter(reading.at())
+                                || other.map(there -> now.isFractionOf(there.index(now.name()))).orElse(true)));
+        held.put(key, kept);
+        if (kept.indices().equals(side.indices())) {
+            lostAt.remove(key);
+        } else {
+            lostAt.put(key, since);
+        }
+    }
+
+    private void noteShrinking(String source, Reading reading) {
+        var before = complete.get(source);
+        if (before != null && reading.at().isAfter(before.at())) {
+            for (var side : reading.comparison().sides()) {
+                if (before.comparison().side(side.cluster()).filter(side::hasLessThan).isPresent()) {
+                    shrunkAt.put(source + "@" + side.cluster(), reading.at());
+                }
+            }
+        }
+    }
+
+    private static void keepNewer(Table<Reading> table, String key, Reading reading) {
+        var known = table.get(key);
+        if (known == null || !reading.at().isBefore(known.at())) {
+            table.put(key, reading);
+        }
+    }
+
+    /**
+     * Returns what the target cluster lacks in the direct indices. It uses the vantage point whose verdict is the
+     * median.
+     *
+     * @param excused the periods in which the source accepted no writes
+     * @param checkedAt when a writer last checked the replicated indices in the target; null if none has
+     */
+    List<DataFact> findFacts(Service service, ClusterId target, Strictness strictness, Gaps excused,
+            @Nullable Instant checkedAt, Instant now) {
+        return median(service, source -> {
+            var rules = rules(source, service, target);
+            var facts = new ArrayList<>(rules.findFacts(excused, now));
+            if (checkedAt != null) {
+                facts.addAll(rules.findReplicatedFacts(checkedAt, baseline.get(source + "@" + target)));
+            }
+            return List.copyOf(facts);
+        }, Comparator.comparing(strictness::judge, BEST_FIRST))
+                .orElseGet(() -> List.of(new DataFact.Unknown("the data of " + target + " was never compared")));
+    }
+
+    /**
+     * Returns the periods in which the cluster accepted no writes, by the evidence of the median vantage point.
+     *
+     * @param failed the periods in which the cluster counts as FAILED
+     */
+    Excuses findExcuses(Service service, ClusterId cluster, Gaps failed, Instant now) {
+        var quorumLost = outages.periods(cluster, ClusterState.QUORUM_LOST, now);
+        return median(service, source -> Excuses.of(failed, quorumLost, writes.get(source + "@" + cluster), now),
+                Comparator.comparing(excuses -> excuses.all().total(), Comparator.reverseOrder()))
+                .orElseGet(() -> Excuses.of(failed, quorumLost, null, now));
+    }
+
+    /**
+     * Makes the newest readings of the cluster its baseline. Call this when the traffic leaves the cluster, so that a
+     * loss is detected even if no writer checks it.
+     */
+    void resetBaseline(Service service, ClusterId cluster) {
+        for (String source : sources(service).keySet()) {
+            Optional.ofNullable(bySide.get(source + "@" + cluster))
+                    .ifPresent(reading -> baseline.put(source + "@" + cluster, reading));
+        }
+    }
+
+    /** Returns when the newest comparison of both clusters began, or empty if there is none. */
+    Optional<Instant> comparedAt(Service service) {
+        if (service.direct() == null) {
+            return Optional.empty();
+        }
+        return median(service, source -> Optional.ofNullable(complete.get(source)).map(Reading::at),
+                Comparator.comparing((Optional<Instant> at) -> at.orElse(null),
+                        Comparator.nullsLast(Comparator.<Instant>reverseOrder())))
+                .flatMap(at -> at);
+    }
+
+    /** Describes a direct index that is missing or was emptied, even if the other cluster has long been dead. */
+    Optional<String> describeLoss(Service service, ClusterId cluster) {
+        var direct = service.direct();
+        if (direct == null) {
+            return Optional.empty();
+        }
+        return median(service, source -> describeLoss(source, service, direct, cluster),
+                Comparator.comparing(Optional::isPresent)).flatMap(loss -> loss);
+    }
+
+    private Optional<String> describeLoss(String source, Service service, DirectIndices direct, ClusterId cluster) {
+        var original = side(source, service.other(cluster));
+        return side(source, cluster).stream()
+                .flatMap(copy -> copy.indices().stream())
+                .filter(index -> direct.names().contains(index.name()))
+                .flatMap(index -> original.map(side -> index.describeLossOfDue(side.index(index.name())))
+                        .orElseGet(() -> index.describeLoss(index))
+                        .stream())
+                .findFirst()
+                .map(loss -> cluster + " lacks data: " + loss);
+    }
+
+    /** Describes data in the direct indices that the cluster once had and has lost. */
+    public Optional<String> describeOwnLoss(Service service, ClusterId cluster) {
+        return median(service, source -> describeOwnLoss(source, service, cluster),
+                Comparator.comparing(Optional::isPresent)).flatMap(loss -> loss);
+    }
+
+    private Optional<String> describeOwnLoss(String source, Service service, ClusterId cluster) {
+        if (partial.contains(source + "@" + cluster)) {
+            return Optional.of("shards of its indices cannot be read");
+        }
+        return Optional.ofNullable(held.get(source + "@" + cluster))
+                .flatMap(before -> side(source, cluster).flatMap(
+                        now -> now.describeLossSince(before, side(source, service.other(cluster)).orElse(before),
+                                service.replicated().stream().map(DirectIndex::name).toList())));
+    }
+
+    /** Returns whether the cluster had less data in the newest comparison than in the previous one. */
+    public boolean hasShrunk(Service service, ClusterId cluster) {
+        return median(service,
+                source -> Optional.ofNullable(complete.get(source))
+                        .filter(reading -> reading.at().equals(shrunkAt.get(source + "@" + cluster)))
+                        .isPresent(),
+                Comparator.<Boolean>naturalOrder()).orElse(false);
+    }
+
+    /** Returns whether the newest reading of the cluster, taken after this time, has found all shards. */
+    boolean hasAllShards(Service service, ClusterId cluster, Instant since, Instant now) {
+        return median(service, source -> rules(source, service, cluster).hasAllShards(since, now),
+                Comparator.<Boolean>reverseOrder()).orElse(false);
+    }
+
+    /** Describes what the cluster lacked in the last comparison of both clusters, however little it was. */
+    Optional<String> describeLastDifference(Service service, ClusterId cluster) {
+        return median(service, source -> rules(source, service, cluster).describeLastDifference(),
+                Comparator.comparing(Optional::isPresent)).flatMap(difference -> difference);
+    }
+
+    /**
+     * Returns the median result of the vantage points, or the worse of the two middle results. Empty if no vantage
+     * point has compared the service.
+     *
+     * @param answer computes the result of one source
+     */
+    private <T> Optional<T> median(Service service, Function<String, T> answer, Comparator<T> bestFirst) {
+        var sources = sources(service);
+        var direct = service.direct();
+        var silence = direct == null ? SILENT_AFTER : SILENT_AFTER.plus(direct.maxAge());
+        var answers = sources.entrySet()
+                .stream()
+                .filter(source -> sources.values()
+                        .stream()
+                        .noneMatch(other -> source.getValue().at().plus(silence).isBefore(other.at())))
+                .map(source -> answer.apply(source.getKey()))
+                .sorted(bestFirst)
+                .toList();
+        return answers.stream().skip(answers.size() / 2).findFirst();
+    }
+
+    private SortedMap<String, Reading> sources(Service service) {
+        // '0' is the character after '/', so this range selects all keys with the prefix.
+        return newest.rows().subMap(service.id() + "/", service.id() + "0");
+    }
+
+    private DirectRules rules(String source, Service service, ClusterId target) {
+        var other = service.other(target);
+        return new DirectRules(requireNonNull(service.direct()), requireNonNull(newest.get(source)),
+                complete.get(source), readings(source, other), readings(source, target));
+    }
+
+    private DirectRules.ClusterReadings readings(String source, ClusterId cluster) {
+        return new DirectRules.ClusterReadings(cluster, bySide.get(source + "@" + cluster),
+                partial.get(source + "@" + cluster), outages.changedAt(cluster));
+    }
+
+    private Optional<Side> side(String source, ClusterId cluster) {
+        return Optional.ofNullable(bySide.get(source + "@" + cluster))
+                .flatMap(reading -> reading.comparison().side(cluster));
+    }
+
+    /**
+     * Returns the lag of the indices that an external program replicates: how much older their newest documents are in
+     * this cluster than in the service's other cluster. Empty if that is unknown.
+     */
+    public Optional<Duration> externalLag(Service service, ClusterId cluster, Instant now) {
+        return Optional.ofNullable(service.direct())
+                .flatMap(direct -> median(service,
+                        source -> Optional.ofNullable(complete.get(source))
+                                .filter(reading -> reading.at().plus(direct.maxAge()).isAfter(now))
+                                .flatMap(reading -> reading.comparison().lag(cluster, service.other(cluster))),
+                        Comparator.comparing((Optional<Duration> lag) -> lag.orElse(null),
+                                Comparator.nullsLast(Comparator.<Duration>naturalOrder()))))
+                .flatMap(lag -> lag);
+    }
+
+    /** If indices of the cluster are CCR followers, names them and explains how to promote them. */
+    public Optional<String> describeFollowers(Service service, ClusterId cluster) {
+        if (service.direct() == null) {
+            return Optional.empty();
+        }
+        return median(service, source -> side(source, cluster).map(Side::followers).orElse(List.of()),
+                Comparator.comparingInt(List::size))
+                .filter(followers -> !followers.isEmpty())
+                .map(followers -> cluster + " rejects writes to its CCR followers: " + followers.getFirst()
+                        + (followers.size() > 1 ? " and " + (followers.size() - 1) + " more" : "")
+                        + ". Promote each with POST /INDEX/_ccr/pause_follow, /INDEX/_close, /INDEX/_ccr/unfollow"
+                        + " and /INDEX/_open. On OpenSearch: POST /_plugins/_replication/INDEX/_stop");
+    }
+
+    /**
+     * Returns the indices in which this cluster has received writes after the given time that the service's other
+     * cluster still lacks after {@code maxLag}.
+     */
+    public List<String> findUncopiedWrites(Service service, ClusterId cluster, Instant after) {
+        return median(service, source -> findUncopiedWrites(source, cluster, after),
+                Comparator.comparingInt(List::size)).orElse(List.of());
+    }
+
+    private List<String> findUncopiedWrites(String source, ClusterId cluster, Instant after) {
+        var reading = complete.get(source);
+        if (reading == null) {
+            return List.of();
+        }
+        return reading.comparison()
+                .side(cluster)
+                .stream()
+                .flatMap(side -> side.indices().stream())
+                .filter(index -> index.newestUncopied() != null
+                        && index.newestUncopied().isAfter(reading.toAgentTime(after)))
+                .map(IndexData::name)
+                .toList();
+    }
+}

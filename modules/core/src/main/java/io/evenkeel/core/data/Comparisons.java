@@ -1,0 +1,204 @@
+package io.evenkeel.core.data;
+
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.TrafficMove;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.DefinitionReading;
+import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.state.Table;
+import io.evenkeel.core.state.Tables;
+import io.evenkeel.core.time.Gaps;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores what the agents and {@code run} have read about the data of each service. The DECISION and ALERT applications
+ * each keep their own instance, so both reach the same verdict. Not thread-safe.
+ */
+public final class Comparisons {
+
+    private final IndexChecks checks;
+
+    /** The newest lag reading of each queued index, by {@code cluster/index}. */
+    private final Table<KnownQueue> queues;
+    /** The last comparison of index definitions, such as mappings and aliases, by service id. */
+    private final Table<KnownDefinitions> definitions;
+
+    /** The newest reading of the replication into each cluster, by {@code service/cluster}. */
+    private final Table<KnownReplication> replications;
+
+    private final Outages outages;
+    private final AgentComparisons agents;
+
+    public Comparisons(Tables tables) {
+        checks = new IndexChecks(tables);
+        queues = tables.table("queue", KnownQueue.class);
+        definitions = tables.table("definitions", KnownDefinitions.class);
+        replications = tables.table("replication", KnownReplication.class);
+        outages = new Outages(tables);
+        agents = new AgentComparisons(tables, outages);
+    }
+
+    /**
+     * Stores a comparison.
+     *
+     * @param vantage the vantage point that signed the comparison; null if it is not signed
+     */
+    public void add(DataComparison comparison, @Nullable String vantage, Instant receivedAt) {
+        String signer = Objects.requireNonNullElse(vantage, "");
+        var reading = new AgentComparisons.Reading(comparison, receivedAt.minus(comparison.age()));
+        comparison.checks().forEach(check -> checks.add(comparison.service(), signer, check, reading.at()));
+        agents.add(signer, reading,
+                cluster -> Optional.ofNullable(replications.get(comparison.service() + "/" + cluster))
+                        .filter(known -> known.leftAt() == null)
+                        .flatMap(KnownReplication::checkedAt));
+    }
+
+    public void add(QueueReading reading, Instant receivedAt) {
+        var at = receivedAt.minus(reading.age());
+        if (queue(reading.cluster(), reading.index()).filter(known -> known.at().isAfter(at)).isEmpty()) {
+            queues.put(reading.cluster() + "/" + reading.index(), new KnownQueue(reading, at));
+        }
+    }
+
+    public void add(DefinitionReading reading, Instant receivedAt) {
+        String key = reading.service().value();
+        definitions.put(key,
+                Objects.requireNonNullElse(definitions.get(key), new KnownDefinitions(List.of(), receivedAt, null))
+                        .after(reading, receivedAt));
+    }
+
+    public void add(ReplicationReading reading, Instant receivedAt) {
+        String key = reading.service() + "/" + reading.cluster();
+        var known = replications.get(key);
+        replications.put(key,
+                known == null ? KnownReplication.first(reading, receivedAt) : known.after(reading, receivedAt));
+    }
+
+    /** Takes only the number of unreplicated writes from a reading. */
+    public void noteUnreplicated(ReplicationReading reading) {
+        String key = reading.service() + "/" + reading.cluster();
+        var known = replications.get(key);
+        if (known != null) {
+            replications.put(key, known.withUnreplicated(reading.unreplicated()));
+        }
+    }
+
+    /**
+     * Records a move of the traffic, which invalidates earlier replication reports about the old cluster.
+     *
+     * @param left the cluster that had the traffic until this move
+     */
+    public void noteMove(Service service, ClusterId left, TrafficMove move) {
+        if (!service.replicated().isEmpty()) {
+            long saved = replication(service, left).map(known -> known.reading().unreplicated()).orElse(0L);
+            replications.put(service.id() + "/" + left, KnownReplication.leftBy(move, service, left, saved));
+            agents.resetBaseline(service, left);
+        }
+    }
+
+    /**
+     * Returns the state of the replication into this cluster. Empty if it was never read, or if the service has no
+     * replicated index.
+     */
+    public Optional<KnownReplication> replication(Service service, ClusterId cluster) {
+        return Optional.ofNullable(replications.get(service.id() + "/" + cluster))
+                .filter(_ -> !service.replicated().isEmpty());
+    }
+
+    /** Returns the number of unreplicated writes that rewinds have saved, in both clusters. */
+    public long countUnreplicated(Service service) {
+        return Stream.of(service.primary(), service.standby())
+                .flatMap(cluster -> replication(service, cluster).stream())
+                .mapToLong(known -> known.reading().unreplicated())
+                .sum();
+    }
+
+    /** Returns the last comparison of the index definitions, or empty if there was none. */
+    public Optional<KnownDefinitions> definitions(Service service) {
+        return Optional.ofNullable(definitions.get(service.id().value()));
+    }
+
+    /** Returns the judge of whether this cluster has the data of the service's other cluster. */
+    public DataJudge about(Service service, ClusterId cluster, Instant now) {
+        return new DataJudge(this, service, cluster, now);
+    }
+
+    /** Returns the newest reading of a queued index, or empty if it was never read in this cluster. */
+    public Optional<KnownQueue> queue(ClusterId cluster, String index) {
+        return Optional.ofNullable(queues.get(cluster + "/" + index));
+    }
+
+    public void noteOutage(ClusterTransition transition) {
+        outages.note(transition);
+    }
+
+    public Outages outages() {
+        return outages;
+    }
+
+    public AgentComparisons agents() {
+        return agents;
+    }
+
+    /** Returns when the oldest comparison or queue reading behind a verdict began, or empty if there is none. */
+    public Optional<Instant> checkedAt(Service service, ClusterId cluster) {
+        return Stream.concat(agents.comparedAt(service).stream(), queues(service, cluster).map(KnownQueue::at))
+                .min(Comparator.naturalOrder());
+    }
+
+    /**
+     * Describes an index of the cluster that is missing, was emptied or needs a restore. This works even if the
+     * service's other cluster has long been dead.
+     */
+    public Optional<String> describeLoss(Service service, ClusterId cluster) {
+        return queues(service, cluster).flatMap(known -> known.describeLoss().stream())
+                .findFirst()
+                .or(() -> agents.describeLoss(service, cluster));
+    }
+
+    public Stream<KnownQueue> queues(Service service, ClusterId cluster) {
+        return service.queues().stream().flatMap(queue -> queue(cluster, queue.index()).stream());
+    }
+
+    /**
+     * Returns whether the newest readings of the cluster, taken after this time, have found all shards of the service.
+     */
+    public boolean hasAllShards(Service service, ClusterId cluster, Instant since, Instant now) {
+        return service.checksData()
+                && service.queues()
+                        .stream()
+                        .allMatch(queue -> queue(cluster, queue.index())
+                                .filter(known -> known.reading().problem() == null && !known.at().isBefore(since))
+                                .isPresent())
+                && (service.direct() == null || agents.hasAllShards(service, cluster, since, now));
+    }
+
+    public IndexChecks checks() {
+        return checks;
+    }
+
+    /** Describes why the cluster rejects the writes of the service. */
+    public Optional<String> describeReadOnly(Service service, ClusterId cluster) {
+        return agents.describeFollowers(service, cluster).or(() -> checks.describeWriteBlock(service, cluster));
+    }
+
+}

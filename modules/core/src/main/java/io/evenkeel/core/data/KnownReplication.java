@@ -1,0 +1,133 @@
+package io.evenkeel.core.data;
+
+import java.util.Objects;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.TrafficMove;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.facts.ReplicationReading.State;
+import io.evenkeel.core.facts.SyncProgress;
+import io.evenkeel.core.text.Counts;
+import io.evenkeel.core.time.Gaps;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The newest reading of the replication into one cluster.
+ *
+ * @param at when the reading was received
+ * @param failure why a later reading has failed; null if none has
+ * @param leftAt when the traffic left the cluster, which invalidates earlier reports; null once a writer has reported
+ *     since then
+ * @param writtenSince the last reading before applications wrote to the cluster; null unless they have
+ */
+public record KnownReplication(ReplicationReading reading, Instant at, @Nullable String failure,
+        @Nullable Instant leftAt, @Nullable Instant writtenSince) {
+    /**
+     * An initial sync or a rewind counts as making progress if it has advanced within this time. The time is long, so
+     * that a large batch or a slow cluster does not make it look stuck.
+     */
+    private static final Duration PROGRESS_WITHIN = Duration.ofMinutes(5);
+
+    /**
+     * How long the reported copy rate of an initial sync or a rewind is displayed. This spans a few readings, and an
+     * older rate says nothing about the present.
+     */
+    private static final Duration RATE_HOLDS_FOR = Duration.ofSeconds(30);
+
+    static KnownReplication first(ReplicationReading reading, Instant now) {
+        return new KnownReplication(reading, now, null, null, reading.describe(State.WRITTEN).isEmpty() ? null : now);
+    }
+
+    /**
+     * Returns the replication state of the cluster that the traffic has just left. It applies until a writer reports on
+     * that cluster.
+     */
+    static KnownReplication leftBy(TrafficMove move, Service service, ClusterId cluster, long unreplicated) {
+        var problem =
+                new ReplicationReading.Problem(State.REWINDING, null, "no writer has reported since the traffic moved");
+        return new KnownReplication(new ReplicationReading(service.id(), cluster, List.of(problem), unreplicated,
+                ReplicatedData.leftBy(move, service), move.at()), move.at(), null, move.at(), null);
+    }
+
+    /**
+     * Applies a new reading of the replication. A failed reading proves nothing, so the previous reading is kept and
+     * its lag keeps growing.
+     */
+    KnownReplication after(ReplicationReading next, Instant now) {
+        if (next.state() == State.UNKNOWN && reading.state() != State.UNKNOWN) {
+            return new KnownReplication(reading, at, next.problem(), leftAt, writtenSince);
+        }
+        var known = new KnownReplication(next, now, null, null,
+                next.describe(State.WRITTEN).isEmpty() ? null : Objects.requireNonNullElse(writtenSince, at));
+        boolean isFromBeforeMove = leftAt != null && known.checkedAt().filter(leftAt::isBefore).isEmpty();
+        return isFromBeforeMove ? withUnreplicated(next.unreplicated()) : known;
+    }
+
+    KnownReplication withUnreplicated(long saved) {
+        return new KnownReplication(reading.withUnreplicated(saved), at, null, leftAt, writtenSince);
+    }
+
+    /** Returns the writer's report, converted to the clock of the rules. Empty if no writer has reported. */
+    Optional<ReplicatedData> data() {
+        return Optional.ofNullable(reading.data()).map(data -> data.plus(Duration.between(reading.readAt(), at)));
+    }
+
+    /** Returns when a writer last checked the copies. */
+    Optional<Instant> checkedAt() {
+        return data().map(ReplicatedData::checkedAt);
+    }
+
+    /** Returns whether any documents are known to be missing, however few. */
+    public boolean lacksDocuments() {
+        return data().stream().flatMap(data -> data.flaws().stream()).anyMatch(flaw -> flaw.missing() > 0);
+    }
+
+    /**
+     * Describes a copy of an index that the writer closes briefly to change a setting. The result is also present while
+     * the writer first waits for the fallback alias to be removed.
+     */
+    public Optional<String> describeClosing() {
+        return data().stream()
+                .flatMap(data -> data.flaws().stream())
+                .filter(flaw -> flaw.cause() == ReplicatedData.Cause.CLOSING)
+                .findFirst()
+                .map(flaw -> reading.cluster() + "/" + flaw.index()
+                        + " is about to be closed for a moment, to change a setting");
+    }
+
+    /** Whether an initial sync or a rewind is making progress. */
+    public boolean isSyncing(Instant now) {
+        return data().map(ReplicatedData::progressAt).filter(now.minus(PROGRESS_WITHIN)::isBefore).isPresent();
+    }
+
+    /** The rate and the remaining time of an initial sync or a rewind. Empty if the writer has stopped reporting. */
+    public Optional<SyncProgress> findSync(Instant now) {
+        return data().filter(data -> data.checkedAt().plus(RATE_HOLDS_FOR).isAfter(now)).map(ReplicatedData::sync);
+    }
+
+    /**
+     * Returns whether writes of applications are the only reason why replication is stopped, and began after this time.
+     */
+    public boolean wasWrittenOnlyAfter(Instant time) {
+        return writtenSince != null && !writtenSince.isBefore(time)
+                && reading.problems()
+                        .stream()
+                        .allMatch(problem -> problem.state() == State.COPYING || problem.state() == State.WRITTEN);
+    }
+
+    /** Returns why the replication is stopped, is waiting, or cannot be read. */
+    public Optional<String> problem() {
+        return Optional.ofNullable(failure).or(() -> Optional.ofNullable(reading.problem()));
+    }
+
+}

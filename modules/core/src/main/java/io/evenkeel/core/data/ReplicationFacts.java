@@ -1,0 +1,251 @@
+package io.evenkeel.core.data;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import io.evenkeel.core.text.Counts;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import java.time.Duration;
+import java.util.function.Function;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import java.util.stream.Stream;
+import io.evenkeel.core.text.Times;
+import static java.util.Objects.requireNonNull;
+import io.evenkeel.core.facts.ReplicatedData.Flaw;
+import io.evenkeel.core.facts.ReplicatedData.Lag;
+import io.evenkeel.core.facts.ReplicationReading.Problem;
+import io.evenkeel.core.facts.ReplicationReading.State;
+
+/**
+ * Derives the facts about the replicated indices of a service from the writer's report.
+ *
+ * <p>
+ * An index is <em>unused</em> if it has no alias, and its entry has {@code aliasesOnly}. Clients cannot see what such
+ * an index lacks, so its lag and its flaws make it only {@link DataFact.OutOfSync}.
+ */
+record ReplicationFacts(Service service, KnownReplication known) {
+
+    List<DataFact> list(Excuses excuses, Instant now) {
+        var data = known.data().orElse(null);
+        if (data == null) {
+            return List.of(new DataFact.Unknown(name() + " cannot be checked" + why(null)));
+        }
+        var facts = new ArrayList<DataFact>();
+        data.flaws().forEach(flaw -> facts.add(isUnused(flaw) ? asUnused(toFact(flaw)) : toFact(flaw)));
+        var writes = new ArrayList<DataFact.Lag>();
+        for (var lag : data.lags()) {
+            var excused = excuses.forShards(lag.activity());
+            var behind = toFact(lag, roundUp(excused.between(lag.writesAsOf(), now)));
+            var deletes = roundUp(excused.between(lag.deletesAsOf(), now));
+            if (!isUnused(lag)) {
+                writes.add(behind);
+            } else if (Strictness.SWITCH.blocks(behind)) {
+                facts.add(asUnused(behind));
+            }
+            if (!isUnused(lag) && !Strictness.SWITCH.blocks(behind)) {
+                facts.add(new DataFact.PendingDeletes(deletes, behind.maxLag(),
+                        "the deletes of " + copy(lag.entry()) + " are " + describe(deletes, behind.maxLag())));
+            }
+        }
+        // Name each lag that blocks. If none does, name only the one that is closest to its limit.
+        writes.sort(Comparator.comparing(lag -> lag.maxLag().minus(lag.lag())));
+        facts.addAll(
+                writes.stream().limit(Math.max(1, writes.stream().filter(Strictness.SWITCH::blocks).count())).toList());
+        known.reading().problems().forEach(problem -> toFact(problem).ifPresent(facts::add));
+        return facts;
+    }
+
+    private DataFact.Lag toFact(Lag lag, Duration behind) {
+        var maxLag = maxLag(lag.entry());
+        String detail = copy(Objects.requireNonNullElse(lag.name(), lag.entry())) + " is " + describe(behind, maxLag);
+        if (behind.compareTo(maxLag) > 0) {
+            detail += (lag.uncopied() == 0
+                    ? ""
+                    : ", and lacked " + Counts.exact(lag.uncopied(), "write") + " at the last poll") + why(lag.name());
+            if (!lag.hasAlias() && !isUnused(lag) && hasAliases(lag.entry())) {
+                detail += ". It has no alias. If clients use only aliases, set aliasesOnly: true for " + lag.entry();
+            }
+        }
+        return new DataFact.Lag(behind, maxLag, detail,
+                "would lack the writes after " + Times.second(oldest(Lag::writesAsOf).orElse(lag.writesAsOf())));
+    }
+
+    private static String describe(Duration lag, Duration maxLag) {
+        return lag.toSeconds() + " s behind, " + maxLag.toSeconds() + " s allowed";
+    }
+
+    private DataFact toFact(Flaw flaw) {
+        String copy = flaw.index() == null ? known.reading().cluster().value() : copy(flaw.index());
+        String amount = Counts.exact(flaw.missing()) + " of " + Counts.exact(flaw.documents(), "document");
+        Function<String, DataFact> lacksSome = detail -> new DataFact.Missing(flaw.missing(), flaw.documents(), detail);
+        Function<String, DataFact> lacksAll = detail -> new DataFact.Missing(1, 1, detail);
+        return switch (flaw.cause()) {
+            case INITIAL_SYNC -> new DataFact.OtherHistory(copy + " is in its initial sync" + why(flaw.index()));
+            case NEEDS_REWIND -> new DataFact.OtherHistory(copy + " is not rewound yet" + why(flaw.index()));
+            case HISTORY_CHANGED -> new DataFact.OtherHistory(copy + " was restored, or has lost writes");
+            case NOT_COPIED ->
+                lacksAll.apply(known.reading().cluster() + " has no copy of " + flaw.index() + ", which has documents");
+            case DELETED -> lacksAll.apply(copy + " was deleted");
+            case CLOSED ->
+                lacksAll.apply(copy + " is closed, but its source is open. Open the copy, or close the source");
+            case CLOSING -> lacksSome.apply(known.describeClosing().orElseThrow());
+            case FOREIGN_WRITES -> lacksSome.apply(
+                    "another program has written to " + copy + (flaw.missing() == 0 ? "" : ", which lacks " + amount));
+            case REJECTED -> lacksSome.apply(copy + " has rejected " + amount);
+            case DIFFERS -> lacksSome.apply(copy + " lacks about " + amount + ", or has outdated versions of them");
+            case REPLACEMENT -> lacksSome.apply(copy + " has replaced another index, and still lacks " + amount);
+            case UNKNOWN -> new DataFact.Unknown(copy + " cannot be checked" + why(flaw.index()));
+        };
+    }
+
+    private Optional<DataFact> toFact(Problem problem) {
+        return switch (problem.state()) {
+            case REWINDING -> Optional.of(
+                    new DataFact.OutOfSync(known.reading().cluster() + " is not rewound yet: " + problem.describe()));
+            case REFUSED, STOPPED, WRITTEN ->
+                Optional.of(new DataFact.OutOfSync(name() + " is stopped: " + problem.describe()));
+            // If the source has lost data, this cluster may have the only good copy. So a switch to it must be
+            // possible.
+            case COPYING, SOURCE_LOST, UNKNOWN -> Optional.empty();
+        };
+    }
+
+    private static DataFact asUnused(DataFact fact) {
+        return new DataFact.OutOfSync(fact.detail() + ", but no alias points to it");
+    }
+
+    /** Lists what is wrong with the copies apart from the lag of those that clients use. No line changes with time. */
+    List<String> describeFlaws() {
+        var data = known.reading().data();
+        if (data == null) {
+            return List.of();
+        }
+        var flaws = data.flaws()
+                .stream()
+                .map(flaw -> isUnused(flaw) ? asUnused(toFact(flaw)) : toFact(flaw))
+                .map(DataFact::detail);
+        var unused = data.lags()
+                .stream()
+                .filter(this::isUnused)
+                .filter(lag -> oldest(Lag::writesAsOf).filter(lag.writesAsOf()::isBefore).isPresent())
+                .map(lag -> copy(requireNonNull(lag.name())) + " has no alias, and has only the writes up to "
+                        + Times.second(lag.writesAsOf()));
+        return Stream.concat(flaws, unused).toList();
+    }
+
+    /** See {@link DataJudge#describeCompleteness}. */
+    Optional<String> describeCompleteness() {
+        var writes = oldest(Lag::writesAsOf).orElse(null);
+        if (writes == null) {
+            return Optional.empty();
+        }
+        var deletes = oldest(Lag::deletesAsOf).orElseThrow();
+        return Optional.of((known.lacksDocuments() ? "Apart from the documents that it is known to lack, " : "")
+                + known.reading().cluster() + " has every replicated write up to " + Times.second(writes)
+                + (deletes.getEpochSecond() < writes.getEpochSecond()
+                        ? ", and every delete up to " + Times.second(deletes)
+                        : ""));
+    }
+
+    /** See {@link DataJudge#replicationLag}. */
+    Optional<Duration> lag(Instant now) {
+        var offset = Duration.between(known.reading().readAt(), known.at());
+        return oldest(lag -> Collections.min(List.of(lag.writesAsOf(), lag.deletesAsOf())))
+                .map(time -> roundUp(Duration.between(time.plus(offset), now)));
+    }
+
+    /**
+     * Returns the oldest time of the indices that clients use, or empty if one of them was never complete or is lost.
+     * The time is on the writer's clock, so that it is the same in each reading of one report.
+     */
+    private Optional<Instant> oldest(Function<Lag, Instant> asOf) {
+        var data = known.reading().data();
+        if (data == null || data.flaws().stream().anyMatch(flaw -> !isUnused(flaw) && voidsLag(flaw))) {
+            return Optional.empty();
+        }
+        return data.lags().stream().filter(lag -> !isUnused(lag)).map(asOf).min(Comparator.naturalOrder());
+    }
+
+    private static boolean voidsLag(Flaw flaw) {
+        return switch (flaw.cause()) {
+            case INITIAL_SYNC, NEEDS_REWIND, NOT_COPIED, HISTORY_CHANGED, DELETED, UNKNOWN -> true;
+            case CLOSED, CLOSING, FOREIGN_WRITES, REJECTED, DIFFERS, REPLACEMENT -> false;
+        };
+    }
+
+    private boolean isUnused(Lag lag) {
+        return !lag.hasAlias() && findEntry(lag.entry()).filter(this::usesOnlyAliases).isPresent();
+    }
+
+    private boolean isUnused(Flaw flaw) {
+        String index = flaw.index();
+        return !flaw.hasAlias() && index != null
+                && service.replicated()
+                        .stream()
+                        .filter(entry -> entry.covers(index))
+                        .findFirst()
+                        .filter(this::usesOnlyAliases)
+                        .isPresent();
+    }
+
+    /** An entry whose indices have no alias at all is probably a mistake. It must not turn all checks off. */
+    private boolean usesOnlyAliases(DirectIndex entry) {
+        return entry.aliasesOnly() && hasAliases(entry.pattern().inclusion());
+    }
+
+    private boolean hasAliases(String entry) {
+        var data = known.reading().data();
+        return data != null && data.lags()
+                .stream()
+                .anyMatch(lag -> lag.entry().equals(entry) && lag.name() != null && lag.hasAlias());
+    }
+
+    /**
+     * Returns the limit of an entry. If the report is from before the entries were edited, the shortest one applies.
+     */
+    private Duration maxLag(String entry) {
+        return findEntry(entry).map(DirectIndex::maxLag)
+                .orElseGet(() -> Collections.min(service.replicated().stream().map(DirectIndex::maxLag).toList()));
+    }
+
+    private Optional<DirectIndex> findEntry(String inclusion) {
+        return service.replicated()
+                .stream()
+                .filter(entry -> entry.pattern().inclusion().equals(inclusion))
+                .min(Comparator.comparing(DirectIndex::maxLag));
+    }
+
+    private static Duration roundUp(Duration lag) {
+        return Duration.ofSeconds(Math.max(0, Math.ceilDiv(lag.toMillis(), 1_000)));
+    }
+
+    private String copy(String name) {
+        return known.reading().cluster() + "/" + name;
+    }
+
+    private String name() {
+        return "the replication into " + known.reading().cluster();
+    }
+
+    /**
+     * Returns the reason for the state of one index, with a leading colon. It never quotes the problem of another
+     * index.
+     */
+    private String why(@Nullable String index) {
+        if (known.failure() != null) {
+            return ": " + known.failure();
+        }
+        return known.reading()
+                .problems()
+                .stream()
+                .filter(problem -> problem.index() == null || problem.index().equals(index))
+                .map(problem -> ": " + problem.reason())
+                .findFirst()
+                .orElse("");
+    }
+}

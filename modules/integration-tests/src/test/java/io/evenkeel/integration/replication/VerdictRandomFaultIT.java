@@ -1,0 +1,276 @@
+package io.evenkeel.integration.replication;
+
+import org.junit.jupiter.api.AfterEach;
+import java.util.ArrayList;
+import org.junit.jupiter.api.AutoClose;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.health.event.ClusterState;
+import java.util.Collections;
+import java.time.Duration;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.replication.testing.FaultyProxy;
+import java.nio.file.Files;
+import io.evenkeel.testkit.process.FreePorts;
+import java.io.IOException;
+import io.evenkeel.testkit.process.LabException;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import io.evenkeel.replication.testing.Shop;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import java.util.TreeMap;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static io.evenkeel.integration.replication.WritingApplication.ITEMS;
+import static io.evenkeel.integration.replication.WritingApplication.LIVE;
+import static io.evenkeel.integration.replication.WritingApplication.LOG;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Breaks real servers in a random order while an application writes, and checks each verdict against the application's
+ * own ledger. "Ready" must mean that the standby has the data, and a standby that clearly has the data must become
+ * ready. Each run has another seed, and {@code -Dseed=N} repeats the order.
+ */
+@Tag("long")
+@Tag("verdict")
+final class VerdictRandomFaultIT extends ShopServiceFixture {
+
+    private static final int DOCUMENTS = 500;
+    /** Long enough for a lag to exceed {@code maxLag}, and for a wrong refusal to last too long. */
+    private static final Duration LONG = Duration.ofSeconds(45);
+    private static final String REBUILT = "{name: '@-v*', filledBy: replication, maxLag: 20s, aliasesOnly: true}";
+    private static final List<String> ENTRIES = List.of(
+            REBUILT + ", {name: '@-*,-@-tmp-*', filledBy: replication, maxLag: 20s}",
+            "{name: '@-log', filledBy: replication, maxLag: 20s}, {name: '@-i*', filledBy: replication, maxLag: 19s}, "
+                    + REBUILT);
+
+    private interface Step {
+        void run() throws Exception;
+    }
+
+    private final long seed = Long.getLong("seed", System.currentTimeMillis());
+    private final List<ElasticsearchNode> primary = startPrimary();
+    private final ElasticsearchNode master = primary.getFirst();
+    private final ElasticsearchNode dataNode = primary.getLast();
+    private final ElasticsearchNode standby = clusters.node(STANDBY);
+    @AutoClose
+    private final FaultyProxy toStandby = new FaultyProxy(standby.url());
+    private final Shop own = new Shop(dataNode.url(), standby.url(), clusters.processes());
+    @AutoClose
+    private final WritingApplication application = new WritingApplication(own);
+    @AutoClose
+    private VerdictWatch verdicts;
+    private ChildProcess writer;
+    private int edits;
+    private int version;
+
+    VerdictRandomFaultIT() throws IOException {}
+
+    /** The primary needs a master of its own, so that its data node can outlive it. */
+    private List<ElasticsearchNode> startPrimary() {
+        clusters.node(PRIMARY).kill9();
+        int port = FreePorts.find();
+        return clusters.startAnother(Stream.of("master", "data")
+                .map(role -> new ElasticsearchNodeSpec(role, "own-primary", "127.0.0.1", FreePorts.find(),
+                        role.equals("master") ? port : FreePorts.find(), List.of(role), "a", Map.of(),
+                        List.of("127.0.0.1:" + port), role.equals("master") ? List.of(role) : List.of(),
+                        ElasticsearchNodeSpec.DEFAULT_HEAP_MB, Map.of()).patient())
+                .toList());
+    }
+
+    @AfterEach
+    void restoreSharedClusters() {
+        application.close();
+        own.close();
+        primary.forEach(ElasticsearchNode::kill9);
+        clusters.node(PRIMARY).start();
+        clusters.awaitGreen();
+    }
+
+    @Test
+    void eachVerdictAgreesWithTheLedger() throws Exception {
+        Stream.of(ITEMS, LOG, "@-v0").forEach(index -> own.create(index, 2, ""));
+        application.fill("@-v0", DOCUMENTS);
+        application.replace(LIVE, DOCUMENTS, () -> own.call(PRIMARY, "PUT", "/@-v0/_alias/" + LIVE, ""));
+        application.replace(ITEMS, DOCUMENTS, () -> application.fill(ITEMS, DOCUMENTS));
+        own.target = toStandby.url();
+        service = new ShopService(own, clusters, broker.bootstrapServers(), registry.url());
+        service.editIndices(ENTRIES.getFirst());
+        writer = service.startWriter();
+        service.awaitCaughtUp(STANDBY);
+        application.start();
+        verdicts = new VerdictWatch(own, service, application);
+        verdicts.watchUntilReady();
+
+        var steps = new TreeMap<String, Step>(
+                Map.of("lost master under writes", () -> loseMaster(true), "lost master without writes",
+                        () -> loseMaster(false), "tripped circuit breaker", this::tripCircuitBreaker,
+                        "restored data directory", this::restoreDataDirectory, "rebuild under the same name",
+                        this::rebuildUnderTheSameName, "rebuild behind an alias", this::rebuildBehindTheAlias,
+                        "alias to an excluded index", this::swapToAnExcludedIndex, "lagging index without an alias",
+                        this::delayTheLog, "edited patterns", this::editPatterns, "killed writer", this::killWriter));
+        var order = new ArrayList<>(steps.keySet());
+        Collections.shuffle(order, new Random(seed));
+        for (String name : order) {
+            verdicts.begin(name);
+            requireNonNull(steps.get(name)).run();
+            verdicts.watchUntilReady();
+        }
+
+        assertThat(verdicts.violations()).as("seed %d, %s", seed, order).isEmpty();
+    }
+
+    /** Cases 209 and 229. Only OpenSearch accepts the writes. */
+    private void loseMaster(boolean keepsWriting) {
+        application.pause(!keepsWriting);
+        master.kill9();
+        verdicts.note(PRIMARY, ClusterState.QUORUM_LOST);
+        verdicts.watch(LONG.minusSeconds(10));
+        restart(PRIMARY, master);
+        application.pause(false);
+    }
+
+    private void restart(ClusterId cluster, ElasticsearchNode node) {
+        node.start();
+        verdicts.watchUntil(() -> isServing(cluster));
+        verdicts.note(cluster, ClusterState.HEALTHY);
+    }
+
+    private boolean isServing(ClusterId cluster) {
+        try {
+            return !own.call(cluster, "GET", "/_cluster/health?local=true", "").path("status").asText().equals("red");
+        } catch (LabException _) {
+            return false;
+        }
+    }
+
+    /** Case 235. The writer is restarted too, so that its successor must keep the evidence. */
+    private void tripCircuitBreaker() {
+        limitMemory("'1mb'");
+        verdicts.note(PRIMARY, ClusterState.OVERLOADED);
+        verdicts.watch(LONG.dividedBy(2));
+        restartWriter();
+        verdicts.watch(LONG.dividedBy(2));
+        limitMemory("null");
+        verdicts.note(PRIMARY, ClusterState.HEALTHY);
+    }
+
+    private void limitMemory(String limit) {
+        own.call(PRIMARY, "PUT", "/_cluster/settings",
+                "{'persistent': {'indices.breaker.total.limit': " + limit + "}}");
+    }
+
+    /** Case 230. The primary dies while the standby is away. */
+    private void restoreDataDirectory() throws Exception {
+        var data = standby.dataDirectory();
+        var snapshot = data.resolveSibling("volume-snapshot");
+        standby.pause();
+        run("cp", "-a", data.toString(), snapshot.toString());
+        standby.resume();
+        verdicts.watch(LONG.minusSeconds(10));
+
+        standby.kill9();
+        verdicts.note(STANDBY, ClusterState.FAILED);
+        dataNode.kill9();
+        verdicts.note(PRIMARY, ClusterState.FAILED);
+        Files.move(data, data.resolveSibling("replaced"));
+        Files.move(snapshot, data);
+        restart(STANDBY, standby);
+        verdicts.watch(Duration.ofSeconds(15));
+        restart(PRIMARY, dataNode);
+    }
+
+    private static void run(String... command) throws IOException, InterruptedException {
+        assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
+    }
+
+    /** Makes replication slower than the application for one index. */
+    private void delay(String index) {
+        toStandby.fault = (path, _) -> path.startsWith(own.expand("/" + index + "/_bulk")) ? 429 : 0;
+    }
+
+    private void endDelay() {
+        toStandby.fault = FaultyProxy.NONE;
+    }
+
+    /** Case 232. */
+    private void rebuildUnderTheSameName() {
+        delay(ITEMS);
+        application.replace(ITEMS, DOCUMENTS, () -> {
+            own.call(PRIMARY, "DELETE", "/" + ITEMS, "");
+            own.create(ITEMS, 2, "");
+            application.fill(ITEMS, DOCUMENTS);
+        });
+        verdicts.watch(Duration.ofSeconds(15));
+        endDelay();
+    }
+
+    /** Case 236. */
+    private void rebuildBehindTheAlias() {
+        String next = "@-v" + ++version;
+        delay(next);
+        build(next);
+        verdicts.watch(LONG);
+        endDelay();
+        swapTo(next);
+        verdicts.watch(Duration.ofSeconds(10));
+    }
+
+    /** Case 233. */
+    private void swapToAnExcludedIndex() {
+        build("@-tmp-1");
+        swapTo("@-tmp-1");
+        verdicts.watch(LONG.minusSeconds(10));
+        String next = "@-v" + ++version;
+        build(next);
+        swapTo(next);
+    }
+
+    private void build(String index) {
+        own.create(index, 2, "");
+        application.fill(index, DOCUMENTS);
+    }
+
+    private void swapTo(String index) {
+        application.replace(LIVE, DOCUMENTS, () -> own.call(PRIMARY, "POST", "/_aliases",
+                "{'actions': [{'remove': {'index': '@-*', 'alias': '%1$s'}}, {'add': {'index': '%2$s', 'alias': '%1$s'}}]}"
+                        .formatted(LIVE, index)));
+    }
+
+    private void delayTheLog() {
+        delay(LOG);
+        verdicts.watch(LONG.minusSeconds(10));
+        endDelay();
+    }
+
+    /** Case 237. Splits, narrows and reorders the entries, and then widens them again. */
+    private void editPatterns() throws IOException {
+        String path =
+                "/" + ITEMS + "/_stats/indexing?filter_path=indices.*.uuid,indices.*.primaries.indexing.index_total";
+        var copied = own.get(STANDBY, path);
+        for (int round = 0; round < ENTRIES.size(); round++) {
+            service.editIndices(ENTRIES.get(++edits % ENTRIES.size()));
+            restartWriter();
+            verdicts.watch(Duration.ofSeconds(10));
+            verdicts.watchUntilReady();
+        }
+        assertThat(own.get(STANDBY, path)).as("no document is copied again").isEqualTo(copied);
+    }
+
+    private void restartWriter() {
+        writer.stop(Duration.ofSeconds(10));
+        writer = service.startWriter();
+    }
+
+    private void killWriter() {
+        writer.kill9();
+        verdicts.watch(LONG.minusSeconds(15));
+        writer = service.startWriter();
+    }
+}

@@ -1,0 +1,87 @@
+package io.evenkeel.replication.service;
+
+import java.util.ArrayList;
+import io.evenkeel.replication.rules.Catalog;
+import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import io.evenkeel.elasticsearch.definition.ReservedNames;
+import java.util.Set;
+import java.util.stream.Stream;
+/** Compares the aliases of both clusters at one poll, to find out what clients would reach in the target. No I/O. */
+final class Aliases {
+
+    /**
+     * An alias that points to other indices in the target than in the source.
+     *
+     * @param entry the pattern that selects one of those indices
+     */
+    record Stale(String alias, String entry, Set<String> inSource, Set<String> inTarget) {
+
+        String describe() {
+            return "the alias points to " + list(inSource) + " in the source, but to " + list(inTarget)
+                    + " in the target";
+        }
+
+        private static String list(Set<String> indices) {
+            return indices.size() > 3 ? indices.size() + " indices" : String.join(", ", indices);
+        }
+    }
+
+    private final SourceView view;
+    private final Catalog source;
+    private final Catalog target;
+    private final Map<String, Set<String>> inTarget;
+
+    Aliases(SourceView view) {
+        this.view = view;
+        source = view.rules().source();
+        target = view.rules().target();
+        inTarget = target.aliases();
+    }
+
+    /**
+     * Returns whether clients that use only aliases depend on the copy of this index. They do not while its alias still
+     * points to another index in the target, because {@link #findStale} covers that.
+     *
+     * @param copy a later check of the copy; null if there is none
+     */
+    boolean leadTo(String name, TargetCheck.@Nullable Copy copy) {
+        var original = source.indices().get(name);
+        var own = copy == null || copy.index() == null ? target.indices().get(name) : copy.index();
+        return (own != null && !own.aliases().isEmpty()) || (original != null
+                && original.aliases().stream().anyMatch(alias -> resolveInTarget(alias).isEmpty()));
+    }
+
+    /** Returns the stale aliases. An alias that the target lacks is not stale, because searches of it fail visibly. */
+    List<Stale> findStale() {
+        var stale = new ArrayList<Stale>();
+        var selected = view.rules().names();
+        source.aliases().forEach((alias, wanted) -> {
+            var present = resolveInTarget(alias);
+            var own = Stream.concat(wanted.stream(), present.stream()).filter(selected::contains).findFirst();
+            if (own.isPresent() && !present.isEmpty() && !ReservedNames.contains(alias)
+                    && !withDocuments(wanted).equals(withDocuments(present))) {
+                String entry = view.rules().findPattern(own.get()).orElse(own.get());
+                stale.add(new Stale(alias, entry, wanted, present));
+            }
+        });
+        return stale;
+    }
+
+    /** In the target, the name may still belong to the index that the alias has replaced. */
+    private Set<String> resolveInTarget(String alias) {
+        return target.indices().containsKey(alias) ? Set.of(alias) : inTarget.getOrDefault(alias, Set.of());
+    }
+
+    /** Leaves out the indices in which a search of the source finds nothing: closed ones, and empty refused ones. */
+    private Set<String> withDocuments(Set<String> indices) {
+        return indices.stream().filter(name -> {
+            var original = source.indices().get(name);
+            var polled = view.indices().get(name);
+            return (original == null || original.isOpen())
+                    && (polled == null || polled.content() != SourceView.Content.EMPTY);
+        }).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,68 @@
+package io.evenkeel.replication.service;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import io.evenkeel.core.text.Counts;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.IndexStatus;
+import java.util.List;
+import java.util.Optional;
+import io.evenkeel.replication.ReplicationStatus;
+import java.util.Set;
+import java.util.stream.Stream;
+import static java.util.Objects.requireNonNull;
+import io.evenkeel.core.facts.ReplicationReading.Problem;
+import io.evenkeel.core.facts.ReplicationReading.State;
+
+/** Lists why the indices of a running replication are stopped or waiting. */
+final class StatusProblems {
+
+    private StatusProblems() {}
+
+    /**
+     * Returns the problems, with failures first.
+     *
+     * @param closedAndComplete the indices that are closed in the source and fully copied, and so wait for nothing
+     */
+    static List<Problem> list(ReplicationStatus status, Set<String> closedAndComplete) {
+        var problems = new ArrayList<Problem>();
+        status.indices()
+                .stream()
+                .filter(index -> !closedAndComplete.contains(index.index()))
+                .sorted(Comparator.comparing(index -> index.failure() == null))
+                .forEach(index -> describe(index)
+                        .ifPresent(reason -> problems.add(new Problem(state(index), index.index(), reason))));
+        Stream.concat(Stream.ofNullable(status.failure()).map(Failure::message), status.problems().stream())
+                .forEach(reason -> problems.add(new Problem(State.COPYING, null, reason)));
+        return problems;
+    }
+
+    private static State state(IndexStatus index) {
+        return switch (index.state()) {
+            case STOPPED -> state(requireNonNull(index.failure()).code());
+            case REFUSED -> State.REFUSED;
+            case FILLING, FOLLOWING, INCOMPLETE, CLOSED, DELETED, WAITING ->
+                index.hasFewRejected() ? State.COPYING : State.REFUSED;
+        };
+    }
+
+    private static State state(FailureCode stop) {
+        if (stop.isLossOfSource()) {
+            return State.SOURCE_LOST;
+        }
+        return stop == FailureCode.FOREIGN_WRITE ? State.WRITTEN : State.STOPPED;
+    }
+
+    private static Optional<String> describe(IndexStatus index) {
+        if (index.failure() != null) {
+            return Optional.of(index.failure().message());
+        }
+        var rejected = Stream.of(index.progress().rejected())
+                .filter(count -> count > 0)
+                .map(count -> "the target has rejected " + Counts.exact(count, "document"));
+        return Stream.of(index.progress().examples().stream(), rejected, index.differences().stream())
+                .flatMap(each -> each)
+                .findFirst();
+    }
+}
