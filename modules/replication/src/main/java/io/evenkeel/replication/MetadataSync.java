@@ -78,7 +78,14 @@ final class MetadataSync {
     boolean run(IndexRules rules, AliasRules aliases, Map<String, IndexStatus> statuses, boolean isSourceWhole,
             boolean isUrgent) {
         var decisions = aliases.decide();
-        blockedAliases = decisions.stream().flatMap(each -> describeBlocked(each, aliases, statuses).stream()).toList();
+        var partlySelected = aliases.findPartlySelected()
+                .entrySet()
+                .stream()
+                .map(alias -> "alias " + alias.getKey() + " also points to " + alias.getValue()
+                        + ", which is not selected, so it finds fewer documents in the target. Select that index");
+        blockedAliases =
+                Stream.concat(decisions.stream().flatMap(each -> describeBlocked(each, aliases, statuses).stream()),
+                        partlySelected).toList();
         boolean isDone = moveAliases(rules, decisions);
         // Do not expire retired copies if the source has lost data or has unavailable shards, because an operator may
         // need them.
@@ -97,11 +104,6 @@ final class MetadataSync {
      */
     private static Optional<String> describeBlocked(AliasRules.Decision decision, AliasRules aliases,
             Map<String, IndexStatus> statuses) {
-        if (decision instanceof AliasRules.Point point) {
-            return aliases.findUnselected(point.alias())
-                    .map(index -> "alias " + point.alias() + " also points to " + index
-                            + ", which is not selected, so it finds fewer documents in the target. Select that index");
-        }
         if (!(decision instanceof AliasRules.Wait(String alias, var indices))) {
             return Optional.empty();
         }

@@ -91,8 +91,8 @@ final class DataAlerts {
         var status = state.services().get(reading.service().value());
         boolean hasTraffic = status != null && (status.active().equals(reading.cluster())
                 || status.phase().equals(new ServicePhase.Switching(reading.cluster())));
-        if (hasTraffic && !reading.describe(ReplicationReading.State.WRITTEN).isEmpty()) {
-            state.comparisons().noteUnreplicated(reading);
+        if (hasTraffic) {
+            state.comparisons().addIfFirst(reading, step.now());
         } else {
             state.comparisons().add(reading, step.now());
         }

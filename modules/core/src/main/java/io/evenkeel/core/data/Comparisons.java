@@ -93,11 +93,13 @@ public final class Comparisons {
                 known == null ? KnownReplication.first(reading, receivedAt) : known.after(reading, receivedAt));
     }
 
-    /** Takes only the number of unreplicated writes from a reading. */
-    public void noteUnreplicated(ReplicationReading reading) {
+    /** Keeps the last reading of the cluster, apart from its number of unreplicated writes. */
+    public void addIfFirst(ReplicationReading reading, Instant receivedAt) {
         String key = reading.service() + "/" + reading.cluster();
         var known = replications.get(key);
-        if (known != null) {
+        if (known == null) {
+            add(reading, receivedAt);
+        } else if (reading.state() != ReplicationReading.State.UNKNOWN) {
             replications.put(key, known.withUnreplicated(reading.unreplicated()));
         }
     }

@@ -15,7 +15,12 @@ sealed interface DataFact {
      *
      * @param cost what clients would notice if traffic moved although the lag exceeds {@code maxLag}
      */
-    record Lag(Duration lag, Duration maxLag, String detail, String cost) implements DataFact {}
+    record Lag(Duration lag, Duration maxLag, String detail, String cost) implements DataFact {
+
+        boolean isExceeded() {
+            return lag.compareTo(maxLag) > 0;
+        }
+    }
 
     /** Searches may still find documents that the source deleted up to {@code lag} ago. */
     record PendingDeletes(Duration lag, Duration maxLag, String detail) implements DataFact {}

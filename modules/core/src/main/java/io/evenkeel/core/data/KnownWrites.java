@@ -12,9 +12,9 @@ import io.evenkeel.core.time.Gaps.Gap;
  * The evidence of one vantage point on when a cluster accepted no writes to the direct indices of a service.
  *
  * @param at when the newest reading began
- * @param seqNos null until a reading has had the sequence numbers
+ * @param polled null until a reading has had the sequence numbers
  */
-public record KnownWrites(Instant at, Blocks blocks, @Nullable SeqNos seqNos) {
+public record KnownWrites(Instant at, Blocks blocks, @Nullable Polled polled) {
 
     private static final int BLOCKS_KEPT = 30;
 
@@ -47,11 +47,10 @@ public record KnownWrites(Instant at, Blocks blocks, @Nullable SeqNos seqNos) {
     /**
      * The newest sequence numbers.
      *
-     * @param digest see {@link WriteActivity#seqNos}
-     * @param unchanged the period between the first and the last reading with this digest
-     * @param wroteWhileFailedAt the last time that the digest changed between two readings of a FAILED cluster
+     * @param unchanged the period between the first and the last reading with these numbers
+     * @param wroteWhileFailedAt the last time that they grew between two readings of a FAILED cluster
      */
-    public record SeqNos(String digest, Gap unchanged, @Nullable Instant wroteWhileFailedAt) {}
+    public record Polled(WriteActivity.SeqNos seqNos, Gap unchanged, @Nullable Instant wroteWhileFailedAt) {}
 
     static KnownWrites none(Instant at) {
         return new KnownWrites(at, new Blocks(List.of(), null), null);
@@ -64,27 +63,29 @@ public record KnownWrites(Instant at, Blocks blocks, @Nullable SeqNos seqNos) {
      * @param failedSince since when the cluster has been FAILED; null if it is not
      */
     KnownWrites after(WriteActivity activity, Gap read, @Nullable Instant failedSince) {
-        String digest = activity.seqNos();
+        var seqNos = activity.seqNos();
         return new KnownWrites(read.from(), blocks.after(activity.isBlocked(), new Gap(at, read.from())),
-                digest == null ? seqNos : seqNosAfter(digest, read, failedSince));
+                seqNos == null ? polled : polledAfter(seqNos, read, failedSince));
     }
 
-    private SeqNos seqNosAfter(String digest, Gap read, @Nullable Instant failedSince) {
-        if (seqNos != null && seqNos.digest().equals(digest)) {
-            return new SeqNos(digest, new Gap(seqNos.unchanged().from(), read.from()), wroteWhileFailedAt());
+    private Polled polledAfter(WriteActivity.SeqNos seqNos, Gap read, @Nullable Instant failedSince) {
+        if (polled != null && polled.seqNos().equals(seqNos)) {
+            return new Polled(seqNos, new Gap(polled.unchanged().from(), read.from()), wroteWhileFailedAt());
         }
-        // A write ends the earlier quiet period. Otherwise one write per minute would hide hours of missing writes.
-        boolean wasFailed = seqNos != null && failedSince != null && seqNos.unchanged().to().isAfter(failedSince);
-        return new SeqNos(digest, new Gap(read.to(), read.from()), wasFailed ? read.to() : wroteWhileFailedAt());
+        // A shard that returns after a restart changes the numbers too, but that is no write.
+        boolean wroteWhileFailed = polled != null && polled.seqNos().shards().equals(seqNos.shards())
+                && failedSince != null && polled.unchanged().to().isAfter(failedSince);
+        // A change ends the earlier quiet period. Otherwise one write per minute would hide hours of missing writes.
+        return new Polled(seqNos, new Gap(read.to(), read.from()), wroteWhileFailed ? read.to() : wroteWhileFailedAt());
     }
 
     @Nullable
     Instant wroteWhileFailedAt() {
-        return seqNos == null ? null : seqNos.wroteWhileFailedAt();
+        return polled == null ? null : polled.wroteWhileFailedAt();
     }
 
     /** Returns the periods in which the cluster accepted no writes, provided that it had no master. */
     Gaps quiet(Instant now) {
-        return new Gaps(blocks.upTo(now)).plus(Stream.ofNullable(seqNos).map(SeqNos::unchanged).toList());
+        return new Gaps(blocks.upTo(now)).plus(Stream.ofNullable(polled).map(Polled::unchanged).toList());
     }
 }

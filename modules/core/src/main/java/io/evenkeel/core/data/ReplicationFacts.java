@@ -36,18 +36,20 @@ record ReplicationFacts(Service service, KnownReplication known) {
             return List.of(new DataFact.Unknown(name() + " cannot be checked" + why(null)));
         }
         var facts = new ArrayList<DataFact>();
-        data.flaws().forEach(flaw -> facts.add(isUnused(flaw) ? asUnused(toFact(flaw)) : toFact(flaw)));
+        data.flaws().forEach(flaw -> facts.add(toFact(flaw)));
         var writes = new ArrayList<DataFact.Lag>();
         for (var lag : data.lags()) {
             var excused = excuses.forShards(lag.activity());
             var behind = toFact(lag, roundUp(excused.between(lag.writesAsOf(), now)));
             var deletes = roundUp(excused.between(lag.deletesAsOf(), now));
-            if (!isUnused(lag)) {
-                writes.add(behind);
-            } else if (Strictness.SWITCH.blocks(behind)) {
-                facts.add(asUnused(behind));
+            if (isUnused(lag)) {
+                if (behind.isExceeded()) {
+                    facts.add(asUnused(behind));
+                }
+                continue;
             }
-            if (!isUnused(lag) && !Strictness.SWITCH.blocks(behind)) {
+            writes.add(behind);
+            if (!behind.isExceeded()) {
                 facts.add(new DataFact.PendingDeletes(deletes, behind.maxLag(),
                         "the deletes of " + copy(lag.entry()) + " are " + describe(deletes, behind.maxLag())));
             }
@@ -55,7 +57,7 @@ record ReplicationFacts(Service service, KnownReplication known) {
         // Name each lag that blocks. If none does, name only the one that is closest to its limit.
         writes.sort(Comparator.comparing(lag -> lag.maxLag().minus(lag.lag())));
         facts.addAll(
-                writes.stream().limit(Math.max(1, writes.stream().filter(Strictness.SWITCH::blocks).count())).toList());
+                writes.stream().limit(Math.max(1, writes.stream().filter(DataFact.Lag::isExceeded).count())).toList());
         known.reading().problems().forEach(problem -> toFact(problem).ifPresent(facts::add));
         return facts;
     }
@@ -80,6 +82,10 @@ record ReplicationFacts(Service service, KnownReplication known) {
     }
 
     private DataFact toFact(Flaw flaw) {
+        return isUnused(flaw) ? asUnused(asUsed(flaw)) : asUsed(flaw);
+    }
+
+    private DataFact asUsed(Flaw flaw) {
         String copy = flaw.index() == null ? known.reading().cluster().value() : copy(flaw.index());
         String amount = Counts.exact(flaw.missing()) + " of " + Counts.exact(flaw.documents(), "document");
         Function<String, DataFact> lacksSome = detail -> new DataFact.Missing(flaw.missing(), flaw.documents(), detail);
@@ -125,10 +131,7 @@ record ReplicationFacts(Service service, KnownReplication known) {
         if (data == null) {
             return List.of();
         }
-        var flaws = data.flaws()
-                .stream()
-                .map(flaw -> isUnused(flaw) ? asUnused(toFact(flaw)) : toFact(flaw))
-                .map(DataFact::detail);
+        var flaws = data.flaws().stream().map(this::toFact).map(DataFact::detail);
         var unused = data.lags()
                 .stream()
                 .filter(this::isUnused)

@@ -52,7 +52,7 @@ public enum Strictness {
 
     boolean blocks(DataFact fact) {
         return switch (fact) {
-            case DataFact.Lag(var lag, var maxLag, _, _) -> lag.compareTo(maxLag) > 0;
+            case DataFact.Lag lag -> lag.isExceeded();
             case DataFact.PendingDeletes(var lag, var maxLag, _) -> this != LEAVE_FAILED && lag.compareTo(maxLag) > 0;
             case DataFact.Missing(long missing, long documents, _) ->
                 this == SWITCH ? missing > 0 : !Tolerance.accepts(missing, documents);

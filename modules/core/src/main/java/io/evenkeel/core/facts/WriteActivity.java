@@ -7,7 +7,15 @@ import org.jspecify.annotations.Nullable;
  * cluster without a master, because OpenSearch accepts writes in that state and Elasticsearch does not.
  *
  * @param isBlocked whether each node that responded has no master, and has a global block that rejects all writes
- * @param seqNos a digest of the highest sequence numbers of all primary shards. Each write changes it. Null if a shard
- *     could not be read
+ * @param seqNos null if a shard could not be read
  */
-public record WriteActivity(ClusterId cluster, boolean isBlocked, @Nullable String seqNos) {}
+public record WriteActivity(ClusterId cluster, boolean isBlocked, @Nullable SeqNos seqNos) {
+
+    /**
+     * The sequence numbers of the active primary shards.
+     *
+     * @param shards a digest of which shards these are
+     * @param used how many sequence numbers they have used together. Each write increases it
+     */
+    public record SeqNos(String shards, long used) {}
+}

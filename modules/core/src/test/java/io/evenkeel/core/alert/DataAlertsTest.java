@@ -246,9 +246,8 @@ class DataAlertsTest {
         int published = named(AlertName.CLUSTER_FAILED).size();
         for (int round = 1; round < 20; round++) {
             tickFor(5);
-            apply(new DecisionInput.ReplicationRead(SampleReadings.of(STANDBY, ReplicationReading.State.WRITTEN,
-                    "written", data.with(new Flaw(Cause.FOREIGN_WRITES, "orders", 0, 900)),
-                    now.minusMillis(70L * round))));
+            apply(new DecisionInput.ReplicationRead(SampleReadings.of(STANDBY, ReplicationReading.State.COPYING, null,
+                    data.with(new Flaw(Cause.FOREIGN_WRITES, "orders", 3, 900)), now.minusMillis(70L * round))));
         }
 
         String complete = "standby has every replicated write up to " + Times.second(T0.minusMillis(2_400));

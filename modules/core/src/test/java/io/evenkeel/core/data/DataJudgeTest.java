@@ -51,6 +51,7 @@ final class DataJudgeTest {
     private final Comparisons comparisons = new Comparisons(new Tables());
     private Service service = service(new DirectIndex(ENTRY, null, DecisionPolicy.MAX_LAG));
     private ClusterState state = HEALTHY;
+    private String shards = "all";
 
     private static Service service(DirectIndex entry) {
         return new Service(SERVICE, PRIMARY, STANDBY, DirectIndices.of(entry));
@@ -78,8 +79,10 @@ final class DataJudgeTest {
         var sides = Stream.of(PRIMARY, STANDBY)
                 .filter(cluster -> cluster.equals(STANDBY) || state == HEALTHY)
                 .map(cluster -> side(cluster, 800, "same"));
-        comparisons.add(new DataComparison(SERVICE, Duration.ZERO, sides.toList(), null, List.of(), at(second),
-                List.of(new WriteActivity(PRIMARY, isBlocked, String.valueOf(seqNo)))), vantage, at(second));
+        comparisons.add(
+                new DataComparison(SERVICE, Duration.ZERO, sides.toList(), null, List.of(), at(second),
+                        List.of(new WriteActivity(PRIMARY, isBlocked, new WriteActivity.SeqNos(shards, seqNo)))),
+                vantage, at(second));
     }
 
     private void poll(int second, boolean isBlocked, int seqNo) {
@@ -203,6 +206,17 @@ final class DataJudgeTest {
 
         poll(300, false, 300);
         assertThat(takesOver(300)).isFalse();
+    }
+
+    @Test
+    void shardsThatReturnToAFailedSourceAreNoWrite() {
+        primaryIs(FAILED, 10, 30);
+        shards = "one";
+        poll(570, false, 10);
+        shards = "two";
+        poll(600, false, 20);
+
+        assertThat(takesOver(600)).isTrue();
     }
 
     /** Cases 238 and 240. */

@@ -58,7 +58,7 @@ final class DataReadings {
             var sides = clusters().filter(Cluster::works).map(this::readSide).toList();
             var writes = clusters().filter(cluster -> !cluster.unusable().isNow())
                     .map(cluster -> new WriteActivity(cluster.id(), cluster.blocksWrites(),
-                            data.copy(cluster).documents().toString()))
+                            new WriteActivity.SeqNos("all", data.copy(cluster).documents().count())))
                     .toList();
             simulation.decision()
                     .copy("comparisons", new DecisionInput.DataCompared(new DataComparison(service.id(), Duration.ZERO,

@@ -41,11 +41,13 @@ final class ComparisonCodec {
                                 check.unsearchable(), check.writeBlock()))
                         .toList(),
                 AvroValues.microsOrNull(comparison.readAt()),
-                comparison.writes()
-                        .stream()
-                        .map(writes -> new io.evenkeel.events.avro.WriteActivity(writes.cluster().value(),
-                                writes.isBlocked(), writes.seqNos()))
-                        .toList());
+                comparison.writes().stream().map(ComparisonCodec::encode).toList());
+    }
+
+    private static io.evenkeel.events.avro.WriteActivity encode(WriteActivity writes) {
+        var seqNos = writes.seqNos();
+        return new io.evenkeel.events.avro.WriteActivity(writes.cluster().value(), writes.isBlocked(),
+                seqNos == null ? null : seqNos.shards(), seqNos == null ? 0 : seqNos.used());
     }
 
     private static ComparedSide encode(Side side) {
@@ -69,11 +71,14 @@ final class ComparisonCodec {
                                 AvroValues.cutOrNull(check.getWriteBlock())))
                         .toList(),
                 AvroValues.instantOrNull(avro.getReadAtMicros()),
-                avro.getWrites()
-                        .stream()
-                        .map(writes -> new WriteActivity(new ClusterId(writes.getCluster()), writes.getBlocked(),
-                                AvroValues.cutOrNull(writes.getSeqNos())))
-                        .toList());
+                avro.getWrites().stream().map(ComparisonCodec::decode).toList());
+    }
+
+    private static WriteActivity decode(io.evenkeel.events.avro.WriteActivity avro) {
+        return new WriteActivity(new ClusterId(avro.getCluster()), avro.getBlocked(),
+                avro.getShards() == null
+                        ? null
+                        : new WriteActivity.SeqNos(AvroValues.cut(avro.getShards()), avro.getUsedSeqNos()));
     }
 
     private static Side decode(ComparedSide avro) {

@@ -255,7 +255,7 @@ final class ReplicateSurvivorFaultIT extends ShopServiceFixture {
     }
 
     @Test
-    void rolloversRebuildsAndDeletionsCauseNoFlaw() throws Exception {
+    void rolloversAndDeletionsCauseNoFlawAndARebuildOnlyUntilItIsCopied() throws Exception {
         shop.create("@-000001", 1, "'aliases': {'@.live': {'is_write_index': true}}");
         start(100);
         var checks = new ArrayList<ReplicatedData>();
@@ -269,8 +269,10 @@ final class ReplicateSurvivorFaultIT extends ShopServiceFixture {
             checks.addAll(awaitChecks(STANDBY, 2));
         }
 
-        assertThat(checks).flatExtracting(ReplicatedData::flaws).isEmpty();
+        assertThat(checks).flatExtracting(ReplicatedData::flaws)
+                .allMatch(flaw -> flaw.cause() == Cause.REPLACEMENT && shop.name.equals(flaw.index()));
         shop.awaitEqual("@");
+        assertThat(awaitChecks(STANDBY, 2).getLast().flaws()).isEmpty();
     }
 
     private void blockWritesOfPrimary(String value) {

@@ -41,7 +41,7 @@ import static org.awaitility.Awaitility.await;
 @Tag("verdict")
 final class VerdictRandomFaultIT extends ShopServiceFixture {
 
-    private static final int DOCUMENTS = 500;
+    private static final int DOCUMENTS = 1_500;
     /** Long enough for a lag to exceed {@code maxLag}, and for a wrong refusal to last too long. */
     private static final Duration LONG = Duration.ofSeconds(45);
     private static final String REBUILT = "{name: '@-v*', filledBy: replication, maxLag: 20s, aliasesOnly: true}";
@@ -154,9 +154,9 @@ final class VerdictRandomFaultIT extends ShopServiceFixture {
     private void tripCircuitBreaker() {
         limitMemory("'1mb'");
         verdicts.note(PRIMARY, ClusterState.OVERLOADED);
-        verdicts.watch(LONG.dividedBy(2));
+        verdicts.watch(LONG.minusSeconds(20));
         restartWriter();
-        verdicts.watch(LONG.dividedBy(2));
+        verdicts.watch(LONG.minusSeconds(15));
         limitMemory("null");
         verdicts.note(PRIMARY, ClusterState.HEALTHY);
     }

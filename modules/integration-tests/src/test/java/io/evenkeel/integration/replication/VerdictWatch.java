@@ -149,10 +149,11 @@ final class VerdictWatch implements AutoCloseable {
         return lack.seconds() <= MAX_LAG.plus(NOTICED_WITHIN).toSeconds();
     }
 
+    /** An index that has just replaced another one needs nearly all documents, however new they are. */
     private static boolean clearlyQualifies(Lack lack) {
-        return lack.name().equals(WritingApplication.ITEMS)
-                ? lack.missing().isEmpty()
-                : lack.seconds() <= MAX_LAG.toSeconds() / 4;
+        boolean isReplacement = lack.countBefore(lack.replacedAt().plus(MAX_LAG.multipliedBy(2))) > 0;
+        return lack.seconds() <= MAX_LAG.toSeconds() / 4
+                && (!isReplacement || lack.missing().size() <= lack.documents() / 200);
     }
 
     private void require(boolean holds, String kind, String detail) {

@@ -34,8 +34,9 @@ final class WritingApplication implements AutoCloseable {
      *
      * @param missing when each of those documents was acknowledged
      * @param documents how many the search should find
+     * @param replacedAt when the name began to lead to its present index
      */
-    record Lack(String name, List<Instant> missing, int documents) {
+    record Lack(String name, List<Instant> missing, int documents, Instant replacedAt) {
 
         /** For how many seconds the application made the missing writes. */
         long seconds() {
@@ -51,6 +52,7 @@ final class WritingApplication implements AutoCloseable {
     private final Map<String, Map<String, Instant>> ledger =
             Map.of(LIVE, new ConcurrentHashMap<>(), LOG, new ConcurrentHashMap<>(), ITEMS, new ConcurrentHashMap<>());
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+    private final Map<String, Instant> replacedAt = new ConcurrentHashMap<>();
     private volatile boolean isPaused;
     private int next;
 
@@ -87,6 +89,7 @@ final class WritingApplication implements AutoCloseable {
     synchronized void replace(String name, int documents, Runnable change) {
         change.run();
         of(name).clear();
+        replacedAt.put(name, Instant.now());
         IntStream.range(0, documents).forEach(id -> of(name).put(String.valueOf(id), Instant.now()));
     }
 
@@ -106,7 +109,7 @@ final class WritingApplication implements AutoCloseable {
         } catch (LabException _) {
             // A search that fails finds nothing.
         }
-        return new Lack(name, List.copyOf(expected.values()), documents);
+        return new Lack(name, List.copyOf(expected.values()), documents, replacedAt.getOrDefault(name, Instant.EPOCH));
     }
 
     @Override

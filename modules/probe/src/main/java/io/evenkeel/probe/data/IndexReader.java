@@ -1,5 +1,6 @@
 package io.evenkeel.probe.data;
 
+import io.evenkeel.core.facts.WriteActivity;
 import java.util.TreeMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
@@ -40,7 +41,7 @@ public record IndexReader(ProbeHttp http, String url) {
     private static final String HISTORIES =
             "_stats/docs?level=shards&filter_path=error,indices.*.shards.*.commit.user_data.history_uuid";
     private static final String SEQ_NOS = "_stats/docs?level=shards&filter_path=error,_shards.failed,indices.*.uuid,"
-            + "indices.*.shards.*.routing.primary,indices.*.shards.*.seq_no.max_seq_no";
+            + "indices.*.shards.*.routing,indices.*.shards.*.seq_no.max_seq_no";
     /**
      * The index settings that mark a follower index of cross-cluster replication, in Elasticsearch and in OpenSearch.
      */
@@ -85,10 +86,10 @@ public record IndexReader(ProbeHttp http, String url) {
     }
 
     /**
-     * Returns a digest of the highest sequence numbers of the primary shards of these indices. Both engines serve this
-     * without a master. Empty if a shard does not respond, because it may still receive writes.
+     * Returns the sequence numbers of the active primary shards of these indices. Both engines serve this without a
+     * master. Empty if a shard does not respond, because it may still receive writes.
      */
-    Optional<String> readSeqNos(List<String> indices) {
+    Optional<WriteActivity.SeqNos> readSeqNos(List<String> indices) {
         var seqNos = new TreeMap<String, Long>();
         try {
             for (String entry : indices) {
@@ -99,14 +100,18 @@ public record IndexReader(ProbeHttp http, String url) {
                 stats.path("indices")
                         .forEach(index -> index.path("shards")
                                 .forEachEntry((shard, copies) -> copies.valueStream()
-                                        .filter(copy -> copy.at("/routing/primary").asBoolean())
+                                        .filter(copy -> copy.at("/routing/primary").asBoolean()
+                                                && !copy.at("/routing/state").asText().equals("INITIALIZING"))
                                         .forEach(copy -> seqNos.put(index.path("uuid").asText() + "/" + shard,
                                                 copy.at("/seq_no/max_seq_no").asLong()))));
             }
         } catch (IOException _) {
             return Optional.empty();
         }
-        return seqNos.isEmpty() ? Optional.empty() : Optional.of(digest(seqNos));
+        return seqNos.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new WriteActivity.SeqNos(digest(seqNos.keySet()),
+                        seqNos.values().stream().mapToLong(highest -> highest + 1).sum()));
     }
 
     private static String digest(Object value) {

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.rules;
 
+import java.util.TreeMap;
 import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
@@ -60,14 +61,22 @@ public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps
         return decisions;
     }
 
-    /** Returns an open index that is not selected, and that the alias points to in the source but not in the target. */
-    public Optional<String> findUnselected(String alias) {
-        var inTarget = target.aliases().getOrDefault(alias, Set.of());
-        return source.aliases()
-                .getOrDefault(alias, Set.of())
-                .stream()
-                .filter(index -> !steps.containsKey(index) && isOpen(index) && !inTarget.contains(index))
-                .findFirst();
+    /**
+     * Returns the aliases that point to selected indices, and also to an open index that is not selected and that the
+     * alias lacks in the target. Each is mapped to that index.
+     */
+    public Map<String, String> findPartlySelected() {
+        var inTarget = target.aliases();
+        var found = new TreeMap<String, String>();
+        source.aliases().forEach((alias, indices) -> {
+            var present = inTarget.getOrDefault(alias, Set.of());
+            var lacking =
+                    select(indices, index -> !steps.containsKey(index) && isOpen(index) && !present.contains(index));
+            if (!lacking.isEmpty() && !ReservedNames.contains(alias) && indices.stream().anyMatch(steps::containsKey)) {
+                found.put(alias, lacking.getFirst());
+            }
+        });
+        return found;
     }
 
     /**

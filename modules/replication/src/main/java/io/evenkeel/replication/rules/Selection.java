@@ -66,8 +66,8 @@ public record Selection(List<String> expressions, Set<String> queued) {
      * its name or one of its aliases. That alone proves nothing, because stored state can be forged.
      */
     public boolean claims(String name, FollowedIndex link) {
-        return parsed().anyMatch(pattern -> pattern.selects(name, link.aliases())
-                || (pattern.inclusion().equals(link.selectedBy()) && !pattern.excludes(name)));
+        return parsed().anyMatch(pattern -> (pattern.inclusion().equals(link.selectedBy()) && !pattern.excludes(name))
+                || pattern.selects(name, link.aliases()));
     }
 
     /** Returns the patterns that may select an index which the other selection does not. */

@@ -1,5 +1,10 @@
 package io.evenkeel.replication.service;
 
+import java.util.function.BiPredicate;
+import java.util.Comparator;
+import java.util.List;
+import io.evenkeel.replication.rules.Report;
+import java.util.stream.Stream;
 import java.util.function.BiConsumer;
 import io.evenkeel.replication.rules.Catalog;
 import java.util.Collections;
@@ -33,14 +38,30 @@ final class Replacements {
 
     /** An index that is not settled yet. */
     private static final class Filling {
+        private boolean isCounted;
         private long counted;
         private long writesAtCount;
         private long writes;
+        /** The number of documents that the previous writer has reported. It applies until this writer has a count. */
+        private long reported;
         private @Nullable Instant completeSince;
+
+        /** Applies a poll. Without any count, the copy shows how many documents the source had at its position. */
+        void note(SourceView.Index index, TargetCheck.@Nullable Copy copy) {
+            writes = Math.max(writes, index.writes());
+            if (index.documents() != null) {
+                isCounted = true;
+                counted = index.documents();
+                writesAtCount = writes;
+            } else if (!isCounted && copy != null) {
+                counted = copy.documents();
+                writesAtCount = Math.min(writes, copy.copiedWrites());
+            }
+        }
 
         /** If the source cannot count its documents, each write since the last count may have added one. */
         long documents() {
-            return counted + writes - writesAtCount;
+            return Math.max(isCounted ? 0 : reported, counted + writes - writesAtCount);
         }
     }
 
@@ -48,19 +69,29 @@ final class Replacements {
     private final Set<String> settled;
     private final Map<String, Filling> filling = new HashMap<>();
 
-    Replacements(Set<String> settled) {
-        this.settled = new HashSet<>(settled);
+    private final List<Flaw> reported;
+
+    /** @param earlier the last report of the previous writer */
+    Replacements(Report earlier) {
+        settled = new HashSet<>(earlier.memory().settled());
+        reported = earlier.data() == null ? List.of() : earlier.data().flaws();
     }
 
     Set<String> settled() {
         return settled;
     }
 
-    /** @param writes how many sequence numbers the index has used */
-    boolean needsCount(IndexRules rules, IndexMetadata index, long writes) {
-        var known = filling.get(index.uuid());
-        return !settled.contains(index.uuid()) && (known == null || known.writesAtCount != writes)
-                && !findTakenNames(rules, index).isEmpty();
+    /**
+     * Returns the test for whether the documents of an index must be counted at this poll. Its second argument is how
+     * many sequence numbers the index has used.
+     */
+    BiPredicate<IndexMetadata, Long> needsCount(IndexRules rules) {
+        var taken = findTakenNames(rules);
+        return (index, writes) -> {
+            var known = filling.get(index.uuid());
+            return taken.containsKey(index.name()) && !settled.contains(index.uuid())
+                    && (known == null || !known.isCounted || known.writesAtCount != writes);
+        };
     }
 
     /**
@@ -72,12 +103,14 @@ final class Replacements {
             Function<String, Duration> maxLag) {
         var flaws = new HashMap<String, Flaw>();
         var current = new HashSet<String>();
+        var takenNames = findTakenNames(source.rules());
         source.indices().forEach((name, index) -> {
             var metadata = index.metadata();
-            var taken = metadata == null ? Set.<String>of() : findTakenNames(source.rules(), metadata);
-            if (metadata != null && !taken.isEmpty()) {
+            var taken = takenNames.get(name);
+            if (metadata != null && taken != null) {
                 current.add(metadata.uuid());
-                if (taken.stream().allMatch(alias -> isRolledOver(source.rules().source(), alias, metadata))) {
+                if (!settled.contains(metadata.uuid())
+                        && taken.stream().allMatch(alias -> isRolledOver(source.rules(), alias, metadata))) {
                     settled.add(metadata.uuid());
                 }
                 if (!settled.contains(metadata.uuid())) {
@@ -94,12 +127,8 @@ final class Replacements {
     private Optional<Flaw> check(SourceView.Index index, Instant at, TargetCheck.@Nullable Copy copy, Set<String> taken,
             Duration maxLag) {
         var metadata = requireNonNull(index.metadata());
-        var known = filling.computeIfAbsent(metadata.uuid(), _ -> new Filling());
-        known.writes = Math.max(known.writes, index.writes());
-        if (index.documents() != null) {
-            known.counted = index.documents();
-            known.writesAtCount = known.writes;
-        }
+        var known = filling.computeIfAbsent(metadata.uuid(), _ -> start(metadata.name()));
+        known.note(index, copy != null && copy.link().sourceUuid().equals(metadata.uuid()) ? copy : null);
         long missing = index.content() == SourceView.Content.EMPTY
                 ? 0
                 : known.documents() - (copy == null ? 0 : copy.documents());
@@ -129,34 +158,53 @@ final class Replacements {
     }
 
     /**
-     * Returns the name and the aliases that belonged to another copied index alone, and now belong to this one alone.
+     * Returns the names and aliases that belonged to another copied index alone, by the index to which they now belong
+     * alone.
      */
-    private static Set<String> findTakenNames(IndexRules rules, IndexMetadata index) {
-        var taken = new HashSet<String>();
-        BiConsumer<String, FollowedIndex> earlier = (name, link) -> {
-            if (!link.sourceUuid().equals(index.uuid())) {
-                index.names().filter(own -> own.equals(name) || link.soleAliases().contains(own)).forEach(taken::add);
+    private static Map<String, Set<String>> findTakenNames(IndexRules rules) {
+        var aliases = rules.source().aliases();
+        var taken = new HashMap<String, Set<String>>();
+        BiConsumer<String, FollowedIndex> check = (oldName, old) -> {
+            for (String name : Stream.concat(Stream.of(oldName), old.soleAliases().stream()).toList()) {
+                var owners = aliases.getOrDefault(name, Set.of(name));
+                var owner = owners.size() == 1 ? rules.source().indices().get(owners.iterator().next()) : null;
+                if (owner != null && !owner.uuid().equals(old.sourceUuid())) {
+                    taken.computeIfAbsent(owner.name(), _ -> new HashSet<>()).add(name);
+                }
             }
         };
-        rules.registry().links().forEach(earlier);
-        rules.registry()
-                .retired()
-                .stream()
-                .filter(copy -> copy.deleted() != null)
-                .forEach(copy -> earlier.accept(copy.name(), requireNonNull(copy.deleted())));
-        taken.removeIf(name -> rules.source()
-                .indices()
-                .values()
-                .stream()
-                .anyMatch(other -> !other.equals(index) && other.aliases().contains(name)));
+        rules.registry().links().forEach(check);
+        for (var copy : rules.registry().retired()) {
+            if (copy.deleted() != null) {
+                check.accept(copy.name(), copy.deleted());
+            }
+        }
         return taken;
     }
 
-    /** A rollover also moves an alias to a new index, but that index is meant to be almost empty. */
-    private static boolean isRolledOver(Catalog source, String alias, IndexMetadata next) {
-        return source.indices()
+    /**
+     * Returns whether a rollover has moved the alias away from its previous index. The new index is then meant to be
+     * almost empty.
+     */
+    private static boolean isRolledOver(IndexRules rules, String alias, IndexMetadata next) {
+        var deleted = rules.registry().retired().stream().flatMap(copy -> Stream.ofNullable(copy.deleted()));
+        String previous = Stream.concat(rules.registry().links().values().stream(), deleted)
+                .filter(link -> link.soleAliases().contains(alias) && !link.sourceUuid().equals(next.uuid()))
+                .max(Comparator.comparing(FollowedIndex::sourceCreatedAt))
+                .map(FollowedIndex::sourceUuid)
+                .orElse(null);
+        return rules.source()
+                .indices()
                 .values()
                 .stream()
-                .anyMatch(old -> old.rolledOver().contains(alias) && !old.equals(next));
+                .anyMatch(old -> old.uuid().equals(previous) && old.rolledOver().contains(alias));
+    }
+
+    private Filling start(String index) {
+        var started = new Filling();
+        reported.stream()
+                .filter(flaw -> flaw.cause() == Cause.REPLACEMENT && index.equals(flaw.index()))
+                .forEach(flaw -> started.reported = flaw.documents());
+        return started;
     }
 }

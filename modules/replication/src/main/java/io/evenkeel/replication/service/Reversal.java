@@ -1,5 +1,6 @@
 package io.evenkeel.replication.service;
 
+import java.util.Set;
 import io.evenkeel.replication.rules.Fingerprint;
 import java.time.Instant;
 import java.util.stream.Stream;
@@ -96,7 +97,7 @@ final class Reversal {
     Report advance(Rewind rewind, TargetCheck target) throws ClusterException, InterruptedException {
         noteWrites(rewind.readWrites());
         if (verified != null && (flaws == null || !rewind.clusterStates().equals(flawsFoundIn))) {
-            var before = target.readFingerprints();
+            var before = target.readFingerprints(Set.of());
             flaws = ReportLimits.findWorst(rewind.findFlaws().stream());
             fingerprints = before;
             flawsFoundIn = rewind.clusterStates();
@@ -222,7 +223,7 @@ final class Reversal {
         if (data == null || stored.memory().verified().isEmpty()) {
             return data;
         }
-        var current = target.readFingerprints();
+        var current = target.readFingerprints(stored.memory().verified().keySet());
         var found = stored.memory()
                 .verified()
                 .entrySet()

@@ -86,6 +86,7 @@ record SourceView(Instant at, Map<String, Index> indices, IndexRules rules) {
                         || index.state() == IndexStatus.State.STOPPED)
                 .map(IndexStatus::index)
                 .collect(Collectors.toSet());
+        var needsCount = replacements.needsCount(rules);
         var indices = new TreeMap<String, Index>();
         for (String name : names) {
             var index = findComparable(rules, name).orElse(null);
@@ -97,7 +98,7 @@ record SourceView(Instant at, Map<String, Index> indices, IndexRules rules) {
                 var paused = index.isOpen()
                         ? unassigned.getOrDefault(name, Set.of())
                         : IntStream.range(0, index.shards()).boxed().collect(Collectors.toSet());
-                var documents = replacements.needsCount(rules, index, countWrites(shards))
+                var documents = needsCount.test(index, countWrites(shards))
                         ? attempt(() -> Optional.of(source.count(name)), Optional.<Long>empty())
                         : Optional.<Long>empty();
                 indices.put(name,

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.service;
 
+import java.util.Set;
 import java.util.stream.Collectors;
 import io.evenkeel.replication.rules.Fingerprint;
 import static java.util.Objects.requireNonNull;
@@ -54,6 +55,15 @@ final class TargetCheck {
             return link.isTurned() || positions.values()
                     .stream()
                     .anyMatch(position -> position.rewoundAt() != null || position.needsRewind());
+        }
+
+        /** Returns how many sequence numbers of the source have been copied. */
+        long copiedWrites() {
+            return positions.values().stream().mapToLong(position -> position.source().copiedUpTo() + 1).sum();
+        }
+
+        boolean hasAlias() {
+            return index != null && !index.aliases().isEmpty();
         }
 
         long documents() {
@@ -113,13 +123,18 @@ final class TargetCheck {
         return copies;
     }
 
-    /** Returns the fingerprints of the selected indices by name, whether or not they are copies. */
-    Map<String, Fingerprint> readFingerprints() throws ClusterException {
-        var catalog = clusters.target().readCatalog(selection.covering(Stream.empty()));
+    /**
+     * Returns the fingerprints of the selected indices by name, whether or not they are copies.
+     *
+     * @param also the names of further indices, which an earlier selection has included
+     */
+    Map<String, Fingerprint> readFingerprints(Set<String> also) throws ClusterException {
+        var catalog = clusters.target().readCatalog(selection.covering(also.stream().filter(Selection::isIndexName)));
         var indices = catalog.indices()
                 .values()
                 .stream()
-                .filter(index -> selection.findPattern(index).isPresent() && selection.findRefusal(index).isEmpty())
+                .filter(index -> also.contains(index.name())
+                        || (selection.findPattern(index).isPresent() && selection.findRefusal(index).isEmpty()))
                 .toList();
         var stats = clusters.target().readStatsWithClosed(indices);
         return indices.stream()

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.service;
 
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.stream.Collectors;
@@ -57,7 +58,7 @@ final class TargetInventory {
     TargetInventory(List<DirectIndex> entries, Report earlier) {
         this.entries = entries;
         this.earlier = earlier;
-        replacements = new Replacements(earlier.memory().settled());
+        replacements = new Replacements(earlier);
         differing = new HashMap<>(earlier.memory().differing());
         closedInBoth = new HashSet<>(earlier.memory().closedInBoth());
         progressAt = earlier.data() == null ? null : earlier.data().progressAt();
@@ -133,7 +134,7 @@ final class TargetInventory {
         source.indices().forEach((name, index) -> {
             var copy = findCopy(index, copies.get(name));
             boolean hasAlias = aliases.leadTo(name, copy);
-            var tracked = indices.computeIfAbsent(name, _ -> new TrackedIndex(name, findKnown(index, copy, hasAlias)));
+            var tracked = indices.computeIfAbsent(name, _ -> new TrackedIndex(name, findKnown(index, copy)));
             tracked.update(index, source.at(), copy, now, isKnown);
             lags.addAll(tracked.lags(index.entry(), hasAlias));
             Stream.of(tracked.findFlaw(index, copy), findDiffering(copy), Optional.ofNullable(replacing.get(name)))
@@ -169,10 +170,11 @@ final class TargetInventory {
                 .maxLag();
     }
 
+    /** Returns the pattern that selects the index of a flaw by its name, or an empty string if none does. */
     private String findEntry(Flaw flaw) {
         return entries.stream()
                 .filter(entry -> entry.covers(String.valueOf(flaw.index())))
-                .map(DirectIndex::name)
+                .map(entry -> entry.pattern().inclusion())
                 .findFirst()
                 .orElse("");
     }
@@ -234,7 +236,7 @@ final class TargetInventory {
                 .filter(flaw -> flaw.cause().precedesLag() || flaw.cause() == Cause.REPLACEMENT)
                 .toList());
         copies.forEach((name, copy) -> {
-            boolean hasAlias = copy.index() == null || !copy.index().aliases().isEmpty();
+            boolean hasAlias = copy.index() == null || copy.hasAlias();
             var found = copy.isClosed() && !closedInBoth.contains(name)
                     ? Optional.of(new Flaw(Cause.CLOSED, name))
                     : copy.flaw();
@@ -250,8 +252,8 @@ final class TargetInventory {
      * copy, it may lack documents as old as the index itself. For example, an alias or a wider pattern may have just
      * selected it.
      */
-    private List<Lag> findKnown(SourceView.Index index, TargetCheck.@Nullable Copy copy, boolean hasAlias) {
-        var known = findKnown(index.entry(), hasAlias);
+    private List<Lag> findKnown(SourceView.Index index, TargetCheck.@Nullable Copy copy) {
+        var known = findKnown(index.entry(), copy != null && copy.hasAlias());
         var metadata = index.metadata();
         if (known.isEmpty() || metadata == null) {
             return known;
@@ -266,19 +268,22 @@ final class TargetInventory {
 
     /**
      * Returns what was last known about the indices of an entry: from the last poll, or else from the earlier report.
+     *
+     * @param hasAlias whether the copy has an alias. It has then caught up, so the indices without one say nothing
+     *     about it
      */
     private List<Lag> findKnown(String entry, boolean hasAlias) {
         if (lastPoll != null) {
             return List.of(Lag.completeAsOf(entry, lastPoll.at()));
         }
         var data = earlier.data();
-        if (data == null || data.flaws()
-                .stream()
-                .anyMatch(flaw -> flaw.cause().precedesLag() && (flaw.hasAlias() || !hasAlias))) {
-            return List.of();
-        }
         // If the entries have been edited, the index may have belonged to any of them.
         boolean isEdited = !earlier.selection().equals(expressions());
+        Predicate<Flaw> mayBeOwn =
+                flaw -> flaw.hasAlias() || (!hasAlias && (isEdited || findEntry(flaw).equals(entry)));
+        if (data == null || data.flaws().stream().anyMatch(flaw -> flaw.cause().precedesLag() && mayBeOwn.test(flaw))) {
+            return List.of();
+        }
         return data.lags()
                 .stream()
                 .filter(lag -> (isEdited || lag.entry().equals(entry)) && (lag.hasAlias() || !hasAlias))

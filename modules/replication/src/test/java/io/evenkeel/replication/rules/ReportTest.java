@@ -31,9 +31,9 @@ final class ReportTest {
             u-*          | u-2026-*          | true
             u-*          | u-1* u-2*         | true
             a* b*        | b* a*             | true
-            u-*,-u-tmp*  | u-2026-*          | true
+            u-*,-u-tmp*  | u-2*,-u-tmp*      | true
             u-*,-u-tmp*  | u-*,-u-t*         | true
-            u-*,-u-tmp*  | u-1               | true
+            u-*,-u-tmp*  | u-alias           | false
             u-2026-*     | u-*               | false
             u-*,-u-tmp*  | u-*               | false
             u-*,-*-tmp   | u-2026-*          | false

@@ -351,6 +351,10 @@ final class TargetInventoryTest {
         restart();
         assertThat(inventory.update(null, Map.of("shop", copy(9)), at(60)).flaws()).containsExactly(lacking);
 
+        poll(70, withoutShard(true),
+                copy(index("copy", true), position(2_674).with(new Position.Target("copy", 0, 2_675, Claims.NONE))));
+        assertThat(data.flaws()).as("the source cannot be counted").containsExactly(lacking);
+
         pollReplacement(100, 20_000, 19_900);
         pollReplacement(220, 20_000, 20_000);
         restart();
@@ -380,5 +384,38 @@ final class TargetInventoryTest {
 
         assertThat(inventory.problems()).extracting(ReplicationReading.Problem::state)
                 .containsExactly(ReplicationReading.State.SOURCE_LOST);
+    }
+
+    private static IndexMetadata other(String name, int createdAt, Set<String> rolledOver) {
+        return new IndexMetadata(name, name, at(createdAt), 1, 1, true, false, false, List.of(1L), 1, Set.of(),
+                rolledOver);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anIndexThatTakesOverAnAliasReplacesNothingOnlyIfTheLastMoveWasARollover(boolean isRollover) {
+        var first = other("first", -20, Set.of("live"));
+        var previous = other("previous", -10, isRollover ? Set.of("live") : Set.of());
+        for (var old : List.of(first, previous)) {
+            registry = registry.replaceLink(old.name(), null,
+                    FollowedIndex.to("other", catalog(Stream.of()), old).withSoleAlias("live"));
+        }
+
+        poll(1, source(OPEN, 999), copy(9), first, previous);
+
+        assertThat(data.flaws().stream().anyMatch(flaw -> flaw.cause() == Cause.REPLACEMENT)).isEqualTo(!isRollover);
+    }
+
+    @Test
+    void anIndexThatGetsAnAliasDuringATakeoverDoesNotInheritTheLagOfOthers() {
+        data = new ReplicatedData(at(500), List.of(Lag.completeAsOf(entry, at(500))),
+                List.of(new Flaw(Cause.INITIAL_SYNC, "shop").withAlias(false)), null);
+        restart();
+        var copy = new IndexMetadata("shop", "copy", Instant.EPOCH, 1, 1, true, false, false, List.of(1L), 1, Set.of(),
+                Set.of());
+
+        poll(510, source(OPEN, 999), copy(copy, position(-1)));
+
+        assertThat(data.flaws()).containsExactly(new Flaw(Cause.INITIAL_SYNC, "shop"));
     }
 }

@@ -143,6 +143,11 @@ final class IndicesReader {
                 directName(entry, earlier, true), null, entry.duration("maxLag", DecisionPolicy.MAX_LAG,
                         ReplicationReading.INTERVAL.multipliedBy(3), Duration.ofDays(1)),
                 entry.flag("aliasesOnly", false));
+        earlier.stream()
+                .filter(each -> each.aliasesOnly() && !index.aliasesOnly() && each.covers(index.pattern().inclusion()))
+                .findFirst()
+                .ifPresent(each -> entry.reportError("name", "must come before the entry " + each.name()
+                        + ", whose aliasesOnly would otherwise apply to it; was '" + index.name() + "'"));
         if (entry.has("keepDeleted")) {
             keepDeleted.computeIfAbsent(service, _ -> new HashMap<>())
                     .put(index.pattern().inclusion(), entry.duration("keepDeleted", Expiry.LONGEST_RETENTION,

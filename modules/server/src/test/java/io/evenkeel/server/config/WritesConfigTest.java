@@ -209,6 +209,9 @@ final class WritesConfigTest {
                 .containsExactly(false, true);
         assertThatThrownBy(() -> parse("{name: p, filledBy: external, timeField: at, aliasesOnly: true}"))
                 .hasMessageContaining("aliasesOnly");
+        assertThatThrownBy(() -> parse(
+                "{name: 'p*', filledBy: replication, aliasesOnly: true}, {name: p-audit, filledBy: replication}"))
+                .hasMessageContaining("must come before the entry p*");
     }
 
     private static PerClusterSettings parseIndexSettings(String settings) {

@@ -1,5 +1,6 @@
 package io.evenkeel.topology.decision;
 
+import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.data.KnownWrites;
 import io.evenkeel.core.data.Outages;
 import io.evenkeel.core.data.AgentComparisons;
@@ -163,7 +164,8 @@ class StoredDecisionStateTest {
                 Map.entry("compared-side", reading), Map.entry("baseline", reading),
                 Map.entry("write-activity",
                         new KnownWrites(T0, new KnownWrites.Blocks(List.of(new Gaps.Gap(T0, T0)), T0),
-                                new KnownWrites.SeqNos("a digest", new Gaps.Gap(T0, T0.plusSeconds(9)), T0))),
+                                new KnownWrites.Polled(new WriteActivity.SeqNos("a digest", 9),
+                                        new Gaps.Gap(T0, T0.plusSeconds(9)), T0))),
                 Map.entry("held-data", side),
                 Map.entry("partial-comparison", new AgentComparisons.PartialReadings(T0, reading, side)),
                 Map.entry("outages",

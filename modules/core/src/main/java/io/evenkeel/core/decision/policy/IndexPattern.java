@@ -77,18 +77,12 @@ public record IndexPattern(String inclusion, List<String> exclusions) {
         return !excludes(index) && (includes(index) || aliases.stream().anyMatch(this::includes));
     }
 
-    /** Returns whether this pattern selects every index that the other one selects. In doubt, it returns false. */
+    /**
+     * Returns whether this pattern is sure to select every index that the other one selects. The other one must repeat
+     * the exclusions, because it could otherwise select an excluded index through an alias.
+     */
     public boolean contains(IndexPattern other) {
-        return includes(other.inclusion) && exclusions.stream()
-                .allMatch(exclusion -> other.excludes(exclusion) || areDisjoint(exclusion, other.inclusion));
+        return includes(other.inclusion) && exclusions.stream().allMatch(other::excludes);
     }
 
-    private static boolean areDisjoint(String exclusion, String inclusion) {
-        if (!inclusion.contains("*")) {
-            return !matches(exclusion, inclusion);
-        }
-        String one = exclusion.split("\\*", -1)[0];
-        String other = inclusion.split("\\*", -1)[0];
-        return !one.startsWith(other) && !other.startsWith(one);
-    }
 }
