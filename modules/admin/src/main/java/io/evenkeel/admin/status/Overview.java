@@ -8,8 +8,6 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.AutomaticStops;
 import io.evenkeel.core.decision.event.Verdict;
-import io.evenkeel.core.decision.gate.GateContext;
-import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.decision.state.WriteBlock;
 import io.evenkeel.core.facts.ClusterFacts.Allocation;
@@ -80,7 +78,7 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
             var data = decision.state()
                     .comparisons()
                     .about(service.with(List.of()), service.other(active), decision.asOf())
-                    .judge(Strictness.LEAVE_FAILED);
+                    .judge(Strictness.IN_SYNC);
             var direct = service.direct();
             String progress = decision.state()
                     .comparisons()
@@ -119,7 +117,7 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
     }
 
     /**
-     * The state of the direct indices in the passive cluster, as the {@code catch-up} gate evaluates it.
+     * The state of the direct indices in the passive cluster, judged as {@link Strictness#IN_SYNC}.
      *
      * @param progress the rate and the remaining time of an initial sync or a rewind; null if none is measured
      */

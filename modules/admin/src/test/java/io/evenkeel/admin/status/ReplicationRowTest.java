@@ -15,7 +15,6 @@ import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.whatif.DecisionSnapshot;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;

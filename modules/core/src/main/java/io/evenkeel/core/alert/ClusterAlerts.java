@@ -389,11 +389,11 @@ final class ClusterAlerts {
     private Optional<KnownDecision> decision(Service service, ClusterId from) {
         var cluster = state.clusters().get(from.value());
         boolean hasFailed = cluster != null && cluster.state() == ClusterState.FAILED;
-        boolean isOverloaded = cluster != null && cluster.state() == ClusterState.OVERLOADED;
+        var overloadedSince = cluster != null && cluster.state() == ClusterState.OVERLOADED ? cluster.since() : null;
         return Optional.ofNullable(state.decisions().get(key(service.id(), from)))
                 .filter(decision -> !hasFailed || decision.hasEvidence())
-                .filter(decision -> !isOverloaded || decision.verdict() == Verdict.ACT
-                        || !decision.at().isBefore(cluster.since()))
+                .filter(decision -> overloadedSince == null || decision.verdict() == Verdict.ACT
+                        || !decision.at().isBefore(overloadedSince))
                 .map(state::withHoldFile);
     }
 

@@ -12,7 +12,6 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.data.DataVerdict;
 import io.evenkeel.core.data.KnownDefinitions;
-import io.evenkeel.core.data.KnownReplication;
 import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.health.IncidentId;
@@ -23,7 +22,6 @@ import io.evenkeel.core.text.Counts;
 import io.evenkeel.core.text.Plural;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
@@ -111,7 +109,7 @@ final class DataAlerts {
         var data = state.comparisons().about(service, service.standby(), step.now());
         var failover = data.judge(Strictness.LEAVE_FAILED);
         // A switch tolerates even less, but other alerts report a few wrong documents and different definitions.
-        var verdict = failover.allowsMove() ? data.judge(Strictness.REWIND) : failover;
+        var verdict = failover.allowsMove() ? data.judge(Strictness.IN_SYNC) : failover;
         if (!active.equals(service.primary())) {
             resolve(name, service.id(), service.id() + " runs on " + active + " now, so this alert no longer applies");
         } else if (verdict.allowsMove()) {

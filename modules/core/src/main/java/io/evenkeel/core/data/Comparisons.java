@@ -1,31 +1,20 @@
 package io.evenkeel.core.data;
 
-import static java.util.Objects.requireNonNull;
-
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.policy.DirectIndex;
-import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.facts.DataComparison;
-import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.DefinitionReading;
-import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.QueueReading;
-import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
-import io.evenkeel.core.time.Gaps;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

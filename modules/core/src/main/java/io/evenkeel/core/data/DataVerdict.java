@@ -1,8 +1,5 @@
 package io.evenkeel.core.data;
 
-import java.util.List;
-import java.util.stream.Collectors;
-
 /** Whether a cluster has the data to take over a service. */
 public sealed interface DataVerdict {
 

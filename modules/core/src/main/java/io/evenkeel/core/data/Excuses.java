@@ -1,10 +1,10 @@
 package io.evenkeel.core.data;
 
+import java.util.Optional;
 import java.time.Instant;
 import io.evenkeel.core.time.Gaps;
 import org.jspecify.annotations.Nullable;
 import io.evenkeel.core.facts.ReplicatedData;
-import java.util.stream.Stream;
 /**
  * The periods that do not count as lag, because the source was at fault and accepted no writes. The state of a cluster
  * alone does not show that, so each period needs evidence:
@@ -44,7 +44,7 @@ record Excuses(Gaps failed, Gaps masterless) {
 
     /** Returns the periods that are excused for the replicated shards with this activity. */
     Gaps forShards(ReplicatedData.Activity activity) {
-        return failed.plus(Stream.ofNullable(activity.failedReads()).toList())
+        return failed.plus(Optional.ofNullable(activity.failedReads()).stream().toList())
                 .since(activity.lastWriteAt())
                 .plus(masterless.periods())
                 .plus(activity.pauses());

@@ -4,21 +4,14 @@ import java.util.Objects;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ReplicationReading.State;
 import io.evenkeel.core.facts.SyncProgress;
-import io.evenkeel.core.text.Counts;
-import io.evenkeel.core.time.Gaps;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

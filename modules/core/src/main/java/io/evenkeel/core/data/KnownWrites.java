@@ -86,6 +86,6 @@ public record KnownWrites(Instant at, Blocks blocks, @Nullable Polled polled) {
 
     /** Returns the periods in which the cluster accepted no writes, provided that it had no master. */
     Gaps quiet(Instant now) {
-        return new Gaps(blocks.upTo(now)).plus(Stream.ofNullable(polled).map(Polled::unchanged).toList());
+        return new Gaps(blocks.upTo(now)).plus(polled == null ? List.of() : List.of(polled.unchanged()));
     }
 }

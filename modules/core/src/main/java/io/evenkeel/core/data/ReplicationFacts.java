@@ -19,7 +19,6 @@ import static java.util.Objects.requireNonNull;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicatedData.Lag;
 import io.evenkeel.core.facts.ReplicationReading.Problem;
-import io.evenkeel.core.facts.ReplicationReading.State;
 
 /**
  * Derives the facts about the replicated indices of a service from the writer's report.

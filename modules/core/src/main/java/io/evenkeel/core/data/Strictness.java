@@ -8,7 +8,7 @@ import io.evenkeel.core.facts.Tolerance;
  * How much a cluster may lack for each kind of move. The less urgent a move is, the less it tolerates.
  *
  * <pre>
- *                  LEAVE_FAILED  FALLBACK  REWIND   LEAVE_WORKING  SWITCH
+ *                  LEAVE_FAILED  FALLBACK  IN_SYNC  LEAVE_WORKING  SWITCH
  * Lag              maxLag        maxLag    maxLag   maxLag         maxLag
  * PendingDeletes   passes        maxLag    maxLag   maxLag         maxLag
  * Missing          1 %           1 %       1 %      1 %            blocks
@@ -30,8 +30,11 @@ public enum Strictness {
     LEAVE_FAILED,
     /** Searches fall back to the cluster. They also do that while the active cluster is healthy. */
     FALLBACK,
-    /** The cluster has just received the traffic, and an automatic rewind would make the other cluster match it. */
-    REWIND,
+    /**
+     * The cluster follows its source. The status shows this verdict, and an automatic rewind needs it for the moment
+     * when the cluster received the traffic.
+     */
+    IN_SYNC,
     /** An automatic failover from a cluster that still serves some searches. */
     LEAVE_WORKING,
     /** A planned switch or a failback. An operator has time to repair the data first. */
@@ -58,7 +61,7 @@ public enum Strictness {
                 this == SWITCH ? missing > 0 : !Tolerance.accepts(missing, documents);
             case DataFact.Differing(long differing, long documents, _) ->
                 this == SWITCH ? differing > 0 : this == LEAVE_WORKING && !Tolerance.accepts(differing, documents);
-            case DataFact.BrokenSearches _ -> this != LEAVE_FAILED && this != REWIND;
+            case DataFact.BrokenSearches _ -> this != LEAVE_FAILED && this != IN_SYNC;
             case DataFact.OutOfSync _,
                     DataFact.NotCompared _ -> !assumesFailure();
             case DataFact.OtherHistory _,

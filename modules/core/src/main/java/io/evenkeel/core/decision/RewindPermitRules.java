@@ -99,7 +99,8 @@ final class RewindPermitRules {
             last = new LastMove(move.to(), "Evenkeel has not seen the traffic move to " + move.to());
             step.state().lastMoves().put(key, last);
         } else if (!last.active().equals(move.to())) {
-            var data = step.state().comparisons().about(move.service(), move.to(), step.now()).judge(Strictness.REWIND);
+            var data =
+                    step.state().comparisons().about(move.service(), move.to(), step.now()).judge(Strictness.IN_SYNC);
             last = new LastMove(move.to(),
                     data.allowsMove() || hasOnlyGotTrafficEarly(move)
                             ? null

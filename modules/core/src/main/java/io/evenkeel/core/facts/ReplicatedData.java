@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.time.Gaps;
+import io.evenkeel.core.time.Gaps.Gap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -74,7 +74,7 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
      * @param failedReads the period, up to the last poll, in which the source has failed replication's reads; null if
      *     it serves them
      */
-    public record Activity(@Nullable Instant lastWriteAt, List<Gaps.Gap> pauses, Gaps.@Nullable Gap failedReads) {
+    public record Activity(@Nullable Instant lastWriteAt, List<Gap> pauses, @Nullable Gap failedReads) {
 
         public static final Activity NONE = new Activity(null, List.of(), null);
 
@@ -83,7 +83,7 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
         }
 
         private Activity plus(Duration offset) {
-            UnaryOperator<Gaps.Gap> shift = gap -> new Gaps.Gap(gap.from().plus(offset), gap.to().plus(offset));
+            UnaryOperator<Gap> shift = gap -> new Gap(gap.from().plus(offset), gap.to().plus(offset));
             return new Activity(lastWriteAt == null ? null : lastWriteAt.plus(offset),
                     pauses.stream().map(shift).toList(), failedReads == null ? null : shift.apply(failedReads));
         }

@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.facts.IndexData.Documents;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -219,7 +219,7 @@ class QueueGatesTest {
     void aReadingFromBeforeAnOutageDoesNotCount() {
         read(STANDBY, NOTHING).later(1).cluster(STANDBY, ClusterState.FAILED).cluster(STANDBY, ClusterState.HEALTHY);
 
-        assertThat(world.state.comparisons().about(SEARCH, STANDBY, world.now).judge(Strictness.REWIND).detail())
+        assertThat(world.state.comparisons().about(SEARCH, STANDBY, world.now).judge(Strictness.IN_SYNC).detail())
                 .contains("since the outage");
     }
 

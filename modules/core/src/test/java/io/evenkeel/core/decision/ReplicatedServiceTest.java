@@ -26,7 +26,6 @@ import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
-import io.evenkeel.core.facts.ReplicatedData.Lag;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ReplicationReading.State;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -108,7 +107,7 @@ class ReplicatedServiceTest {
     }
 
     private DataVerdict verdict() {
-        return world.state.comparisons().about(SEARCH, STANDBY, world.now).judge(Strictness.REWIND);
+        return world.state.comparisons().about(SEARCH, STANDBY, world.now).judge(Strictness.IN_SYNC);
     }
 
     private ServiceStatus status() {

@@ -12,7 +12,6 @@ import io.evenkeel.core.simulator.world.Cluster;
 import io.evenkeel.core.simulator.world.ServiceData;
 import io.evenkeel.core.simulator.world.World;
 import io.evenkeel.core.time.Gaps;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -7,7 +7,6 @@ import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

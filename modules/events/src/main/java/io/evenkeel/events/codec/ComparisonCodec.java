@@ -12,19 +12,11 @@ import io.evenkeel.core.facts.IndexCheck;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.facts.QueueReading;
-import io.evenkeel.core.facts.ReplicatedData;
-import io.evenkeel.core.facts.ReplicationReading;
-import io.evenkeel.core.facts.SyncProgress;
-import io.evenkeel.core.time.Gaps;
 import io.evenkeel.events.avro.ComparedIndex;
 import io.evenkeel.events.avro.ComparedSide;
-import io.evenkeel.events.avro.CopyFlaw;
 import io.evenkeel.events.avro.DifferentDefinition;
 import io.evenkeel.events.avro.QueueBacklog;
 import io.evenkeel.events.avro.QueueComparison;
-import io.evenkeel.events.avro.ReplicationLag;
-import io.evenkeel.events.avro.WritePause;
-import java.util.Arrays;
 
 /** Converts data comparisons, and readings of queues and index definitions, to and from Avro. */
 final class ComparisonCodec {

@@ -1,6 +1,5 @@
 package io.evenkeel.integration.replication;
 
-import io.evenkeel.core.data.Strictness;
 import static io.evenkeel.core.decision.event.RewindPermit.Mode.AUTOMATIC;
 import static io.evenkeel.core.decision.event.RewindPermit.Mode.STOPPED;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
@@ -12,18 +11,11 @@ import static org.awaitility.Awaitility.await;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.TrafficMove;
-import io.evenkeel.core.data.Comparisons;
 import io.evenkeel.core.data.DataVerdict;
-import io.evenkeel.core.facts.DataComparison;
-import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicationReading.State;
-import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.health.event.ClusterTransition;
-import io.evenkeel.core.health.event.Voters;
-import io.evenkeel.core.state.Tables;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.testkit.process.ChildProcess;
@@ -34,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,23 +75,8 @@ final class ReplicateSurvivorFaultIT extends ShopServiceFixture {
         writer.stop(Duration.ofSeconds(10));
     }
 
-    /** The verdict of the gate catch-up. The agents find documents in both clusters, so the writer's report decides. */
     private DataVerdict judge(ClusterId survivor) {
-        var policy = service.policy();
-        var comparisons = new Comparisons(new Tables());
-        var reading = service.read(survivor);
-        var now = reading.readAt();
-        var some = new IndexData.Documents(1, null);
-        var indices = List.of(new IndexData(shop.name + "*", true, some, some, null));
-        var sides = Stream.of(PRIMARY, STANDBY).map(cluster -> new DataComparison.Side(cluster, indices, List.of()));
-        comparisons.add(new DataComparison(policy.id(), Duration.ZERO, sides.toList(), null), null, now);
-        comparisons.add(reading, now);
-        var since = diedAt;
-        if (since != null) {
-            comparisons.noteOutage(new ClusterTransition(PRIMARY, ClusterState.HEALTHY, ClusterState.FAILED, since, 2,
-                    1, since, "dead", Voters.of(3, 1), List.of(), List.of(), "r1"));
-        }
-        return comparisons.about(policy, survivor, now).judge(Strictness.LEAVE_FAILED);
+        return service.judge(survivor, diedAt);
     }
 
     private void assertTakesOver(ClusterId survivor) {

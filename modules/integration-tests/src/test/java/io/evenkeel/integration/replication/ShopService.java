@@ -1,5 +1,16 @@
 package io.evenkeel.integration.replication;
 
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.data.Comparisons;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.data.DataVerdict;
+import io.evenkeel.core.facts.IndexData;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import io.evenkeel.core.data.Strictness;
+import io.evenkeel.core.state.Tables;
+import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.facts.ReplicatedData;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
@@ -204,6 +215,28 @@ final class ShopService implements AutoCloseable {
         return TopicReader.fromBeginning(kafka, "test", serdes.deserializer())
                 .follow(topics.problems(), entry -> Optional.ofNullable(entry.value()).ifPresent(listener))
                 .start();
+    }
+
+    /**
+     * Returns whether the cluster could take over. The agents find documents in both clusters, so the writer's report
+     * decides.
+     *
+     * @param diedAt since when the primary has been FAILED; null if it is not
+     */
+    DataVerdict judge(ClusterId survivor, @Nullable Instant diedAt) {
+        var comparisons = new Comparisons(new Tables());
+        var reading = read(survivor);
+        var now = reading.readAt();
+        var some = new IndexData.Documents(1, null);
+        var indices = List.of(new IndexData(policy().replicated().getFirst().name(), true, some, some, null));
+        var sides = Stream.of(PRIMARY, STANDBY).map(cluster -> new DataComparison.Side(cluster, indices, List.of()));
+        comparisons.add(new DataComparison(policy().id(), Duration.ZERO, sides.toList(), null), null, now);
+        comparisons.add(reading, now);
+        if (diedAt != null) {
+            comparisons.noteOutage(new ClusterTransition(PRIMARY, ClusterState.HEALTHY, ClusterState.FAILED, diedAt, 2,
+                    1, diedAt, "dead", Voters.of(3, 1), List.of(), List.of(), "r1"));
+        }
+        return comparisons.about(policy(), survivor, now).judge(Strictness.LEAVE_FAILED);
     }
 
     ReplicationReading read(ClusterId cluster) {

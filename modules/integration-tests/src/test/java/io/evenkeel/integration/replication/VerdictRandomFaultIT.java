@@ -30,7 +30,6 @@ import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static io.evenkeel.integration.replication.WritingApplication.ITEMS;
 import static io.evenkeel.integration.replication.WritingApplication.LIVE;
 import static io.evenkeel.integration.replication.WritingApplication.LOG;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Breaks real servers in a random order while an application writes, and checks each verdict against the application's

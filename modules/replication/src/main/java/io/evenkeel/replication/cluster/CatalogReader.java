@@ -70,7 +70,7 @@ public final class CatalogReader {
 
     /**
      * Returns the index names that must be read although the selected patterns may not match them: indices that only an
-     * alias or the registry refers to, the other indices of their aliases, and retired copies.
+     * alias or the registry refers to, the other indices of their aliases, and retired copies with their aliases.
      */
     private Stream<String> findNeeded(IndexRules rules) {
         var registry = rules.registry();
@@ -84,7 +84,9 @@ public final class CatalogReader {
                 .stream()
                 .filter(link -> selection.claims(link.getKey(), link.getValue()))
                 .map(Map.Entry::getKey);
-        var stored = Stream.of(extra.stream(), linked, registry.retired().stream().map(RetiredCopy::name))
+        var stored = Stream
+                .of(extra.stream(), linked, registry.retired().stream().map(RetiredCopy::name),
+                        registry.retired().stream().flatMap(RetiredCopy::aliases))
                 .flatMap(each -> each)
                 .filter(Selection::isIndexName);
         var retired = Stream.of(RetiredCopy.PREFIX + "*").filter(_ -> !registry.retired().isEmpty());

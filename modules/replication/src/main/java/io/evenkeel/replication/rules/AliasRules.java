@@ -1,7 +1,6 @@
 package io.evenkeel.replication.rules;
 
 import java.util.TreeMap;
-import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.definition.ReservedNames;

@@ -44,11 +44,12 @@ public record Report(Instant at, List<String> selection, List<Problem> problems,
      * @param sourceSeqNos a digest of the sequence numbers of the source at the last poll; null if there was none
      * @param differing what the last comparison has found missing in each copy, by the UUID of the copy
      * @param settled the UUIDs of the source indices that have replaced another one, and whose copy has kept up since
+     * @param sharedAliases an alias of several indices that each unsettled source index has taken over, by its UUID
      * @param verified the indices of a cluster that a planned switch has left, by name. Empty once replication has
      *     reversed
      */
     public record Memory(Set<String> closedInBoth, @Nullable String sourceSeqNos, Map<String, Flaw> differing,
-            Set<String> settled, Map<String, Fingerprint> verified) {
+            Set<String> settled, Map<String, Set<String>> sharedAliases, Map<String, Fingerprint> verified) {
 
         public static final Memory NONE = ofVerified(Map.of());
 
@@ -56,11 +57,12 @@ public record Report(Instant at, List<String> selection, List<Problem> problems,
             closedInBoth = Set.copyOf(closedInBoth);
             differing = Map.copyOf(differing);
             settled = Set.copyOf(settled);
+            sharedAliases = Map.copyOf(sharedAliases);
             verified = Map.copyOf(verified);
         }
 
         public static Memory ofVerified(Map<String, Fingerprint> verified) {
-            return new Memory(Set.of(), null, Map.of(), Set.of(), verified);
+            return new Memory(Set.of(), null, Map.of(), Set.of(), Map.of(), verified);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.rules;
 
+import java.util.stream.Stream;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.definition.ReservedNames;
@@ -56,5 +57,12 @@ public record RetiredCopy(String name, String uuid, Instant at, @Nullable Follow
         String selection = deleted == null ? "" : HexFormat.of().toHexDigits(deleted.selectedBy().hashCode());
         return PREFIX + new String(start, 0, start.length) + "-" + selection
                 + HexFormat.of().toHexDigits(uuid.hashCode());
+    }
+
+    /** Returns the aliases that the deleted index is known to have had. */
+    public Stream<String> aliases() {
+        return deleted == null
+                ? Stream.empty()
+                : Stream.concat(deleted.soleAliases().stream(), deleted.aliases().stream());
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.service;
 
+import java.util.HashMap;
 import java.util.ArrayList;
 import io.evenkeel.replication.rules.Catalog;
 import java.util.stream.Collectors;
@@ -25,6 +26,9 @@ final class Aliases {
         }
 
         private static String list(Set<String> indices) {
+            if (indices.isEmpty()) {
+                return "nothing";
+            }
             return indices.size() > 3 ? indices.size() + " indices" : String.join(", ", indices);
         }
     }
@@ -54,20 +58,42 @@ final class Aliases {
                 && original.aliases().stream().anyMatch(alias -> resolveInTarget(alias).isEmpty()));
     }
 
-    /** Returns the stale aliases. An alias that the target lacks is not stale, because searches of it fail visibly. */
+    /**
+     * Returns the stale aliases. An alias that the target merely lacks is not stale, because its indices are copied.
+     * The exception is one that has moved from a copied index, since deleted, to indices that are not selected.
+     */
     List<Stale> findStale() {
+        var rules = view.rules();
+        Set<String> selected = rules.names();
+        var retired = findRetiredAliases();
         var stale = new ArrayList<Stale>();
-        var selected = view.rules().names();
         source.aliases().forEach((alias, wanted) -> {
             var present = resolveInTarget(alias);
             var own = Stream.concat(wanted.stream(), present.stream()).filter(selected::contains).findFirst();
-            if (own.isPresent() && !present.isEmpty() && !ReservedNames.contains(alias)
+            String entry = null;
+            if (own.isPresent() && !present.isEmpty()) {
+                entry = rules.findPattern(own.get()).orElse(own.get());
+            } else if (own.isEmpty() && present.isEmpty()) {
+                entry = retired.get(alias);
+            }
+            if (entry != null && !ReservedNames.contains(alias)
                     && !withDocuments(wanted).equals(withDocuments(present))) {
-                String entry = view.rules().findPattern(own.get()).orElse(own.get());
                 stale.add(new Stale(alias, entry, wanted, present));
             }
         });
         return stale;
+    }
+
+    /** Returns the aliases that the retired copies of this selection had, each with the pattern of its copy. */
+    private Map<String, String> findRetiredAliases() {
+        var entries = new HashMap<String, String>();
+        for (var copy : view.rules().registry().retired()) {
+            view.rules()
+                    .selection()
+                    .findPattern(copy)
+                    .ifPresent(entry -> copy.aliases().forEach(alias -> entries.put(alias, entry)));
+        }
+        return entries;
     }
 
     /** In the target, the name may still belong to the index that the alias has replaced. */

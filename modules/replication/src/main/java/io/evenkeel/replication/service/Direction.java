@@ -19,7 +19,6 @@ import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
-import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.replication.Replicator;

@@ -6,7 +6,6 @@ import java.util.List;
 import io.evenkeel.replication.rules.Report;
 import java.util.stream.Stream;
 import java.util.function.BiConsumer;
-import io.evenkeel.replication.rules.Catalog;
 import java.util.Collections;
 import java.time.Duration;
 import io.evenkeel.replication.rules.FollowedIndex;
@@ -68,17 +67,27 @@ final class Replacements {
     /** Both are keyed by the UUID of the source index. */
     private final Set<String> settled;
     private final Map<String, Filling> filling = new HashMap<>();
+    /** See {@link Report.Memory#sharedAliases}. */
+    private final Map<String, Set<String>> sharedAliases;
+    /** The indices to which each alias of the source pointed at the previous poll. */
+    private Map<String, Set<String>> lastAliases = Map.of();
 
+    /** The flaws in the last report of the previous writer. */
     private final List<Flaw> reported;
 
     /** @param earlier the last report of the previous writer */
     Replacements(Report earlier) {
         settled = new HashSet<>(earlier.memory().settled());
+        sharedAliases = new HashMap<>(earlier.memory().sharedAliases());
         reported = earlier.data() == null ? List.of() : earlier.data().flaws();
     }
 
     Set<String> settled() {
         return settled;
+    }
+
+    Map<String, Set<String>> sharedAliases() {
+        return sharedAliases;
     }
 
     /**
@@ -120,6 +129,7 @@ final class Replacements {
             }
         });
         settled.retainAll(current);
+        sharedAliases.keySet().removeIf(uuid -> !current.contains(uuid) || settled.contains(uuid));
         filling.keySet().removeIf(uuid -> !current.contains(uuid) || settled.contains(uuid));
         return flaws;
     }
@@ -158,12 +168,16 @@ final class Replacements {
     }
 
     /**
-     * Returns the names and aliases that belonged to another copied index alone, by the index to which they now belong
-     * alone.
+     * Returns the names and aliases that each index has taken over from another one, by index name.
      */
-    private static Map<String, Set<String>> findTakenNames(IndexRules rules) {
+    private Map<String, Set<String>> findTakenNames(IndexRules rules) {
         var aliases = rules.source().aliases();
+        noteSharedAliases(rules, aliases);
         var taken = new HashMap<String, Set<String>>();
+        rules.source()
+                .indices()
+                .forEach((name, index) -> Optional.ofNullable(sharedAliases.get(index.uuid()))
+                        .ifPresent(shared -> taken.put(name, new HashSet<>(shared))));
         BiConsumer<String, FollowedIndex> check = (oldName, old) -> {
             for (String name : Stream.concat(Stream.of(oldName), old.soleAliases().stream()).toList()) {
                 var owners = aliases.getOrDefault(name, Set.of(name));
@@ -198,6 +212,23 @@ final class Replacements {
                 .values()
                 .stream()
                 .anyMatch(old -> old.uuid().equals(previous) && old.rolledOver().contains(alias));
+    }
+
+    /**
+     * Notes each alias that has left all of its indices, if it had or has several. The registry remembers only the
+     * aliases that pointed to a single index.
+     */
+    private void noteSharedAliases(IndexRules rules, Map<String, Set<String>> aliases) {
+        for (var earlier : List.of(lastAliases, rules.target().aliases())) {
+            aliases.forEach((alias, now) -> {
+                var before = earlier.get(alias);
+                if (before != null && Math.max(before.size(), now.size()) > 1 && Collections.disjoint(before, now)) {
+                    now.forEach(name -> sharedAliases.computeIfAbsent(
+                            requireNonNull(rules.source().indices().get(name)).uuid(), _ -> Set.of(alias)));
+                }
+            });
+        }
+        lastAliases = aliases;
     }
 
     private Filling start(String index) {

@@ -82,7 +82,7 @@ final class TargetInventory {
     Report complete(Report report) {
         var memory =
                 new Report.Memory(closedInBoth, lastPoll == null ? earlier.memory().sourceSeqNos() : lastPoll.seqNos(),
-                        differing, replacements.settled(), Map.of());
+                        differing, replacements.settled(), replacements.sharedAliases(), Map.of());
         return report.about(lastPoll == null && earlier.data() != null ? earlier.selection() : expressions())
                 .with(memory);
     }

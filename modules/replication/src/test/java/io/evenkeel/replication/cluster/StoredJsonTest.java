@@ -46,7 +46,7 @@ final class StoredJsonTest {
             """
                     {"at": "2027-01-01T00:00:00Z", "selection": ["shop*"], "hasCaughtUp": true,
                      "problems": [{"state": "STOPPED", "index": "shop", "reason": "any text" MORE}],
-                     "memory": {"closedInBoth": ["shop-1"], "sourceSeqNos": "d", "differing": {}, "settled": ["s"],
+                     "memory": {"closedInBoth": ["shop-1"], "sourceSeqNos": "d", "differing": {}, "settled": ["s"], "sharedAliases": {},
                      "verified": {"shop": {"histories": "d", "isOpen": true, "writes": 9, "documents": 8 MORE}} MORE},
                      "data": {"checkedAt": "2027-01-01T00:00:00Z", "progressAt": null,
                      "sync": {"percent": 42, "documentsPerSecond": 900, "remainingSeconds": 60 MORE},

@@ -1,16 +1,10 @@
 package io.evenkeel.core.decision.gate;
 
-import java.util.Optional;
 import io.evenkeel.core.data.Strictness;
-import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.data.DataVerdict;
-import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.Remedy;
-import java.time.Instant;
-import java.util.Comparator;
 
 /** Gates that check whether the cluster that would get the traffic has the data and accepts writes. */
 final class DataGates {

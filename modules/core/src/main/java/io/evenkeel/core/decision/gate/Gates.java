@@ -8,7 +8,6 @@ import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.policy.FactUse;
-import io.evenkeel.core.data.DataVerdict;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.facts.NodePreflight;
 import io.evenkeel.core.facts.SearchPreflight;
