@@ -1,10 +1,11 @@
 package io.evenkeel.channels.aws;
 
-import io.evenkeel.channels.Channel.Receipt;
+import io.evenkeel.channels.http.HttpPoster;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.content.TextLimits;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
+import java.util.regex.Pattern;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.AbortedException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -13,13 +14,10 @@ import software.amazon.awssdk.core.exception.SdkException;
 public final class AwsFailures {
 
     /**
-     * The AWS error codes that reject the content of a message, so that a retry cannot help. All other errors, such as
-     * a missing permission, are problems of the channel, and are retried.
+     * The error codes of temporary failures that come without the status 429 or 5xx: throttling, which most AWS APIs
+     * report with 400, and the failed entries of PutEvents, which come with 200.
      */
-    static final Set<String> BAD_MESSAGE = Set.of("InvalidParameter", "InvalidParameterException",
-            "InvalidParameterValue", "InvalidParameterCombination", "MissingParameter", "ParameterValueInvalid",
-            "ParameterValueInvalidException", "ValidationError", "ValidationException", "MalformedDetail",
-            "EventSizeExceededException");
+    private static final Pattern TEMPORARY = Pattern.compile(".*Throttl.*|Internal.*|RequestTimeout.*");
 
     private static final int MAX_DETAIL = 300;
 
@@ -28,16 +26,19 @@ public final class AwsFailures {
     static Receipt of(SdkException failure) {
         if (failure instanceof AwsServiceException response) {
             String detail = detail(code(response) + ": " + message(response));
-            // "Invalid parameter: TopicArn" is an error in the channel's configuration, not in the message.
-            return response.statusCode() < 500 && BAD_MESSAGE.contains(code(response)) && !detail.contains("TopicArn")
-                    ? new Receipt.Rejected(detail)
-                    : new Receipt.RetryLater(detail, retryAfter(response));
+            return HttpPoster.isTemporary(response.statusCode()) || isTemporary(code(response))
+                    ? new Receipt.RetryLater(detail, retryAfter(response))
+                    : new Receipt.Rejected(detail);
         }
         if (failure instanceof AbortedException) {
             // The SDK clears the interrupt flag, but the thread must still stop.
             Thread.currentThread().interrupt();
         }
         return new Receipt.RetryLater(detail(String.valueOf(failure.getMessage())), Optional.empty());
+    }
+
+    static boolean isTemporary(String code) {
+        return TEMPORARY.matcher(code).matches();
     }
 
     static String detail(String text) {

@@ -1,5 +1,6 @@
 package io.evenkeel.channels.aws;
 
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.channels.content.NotificationJson;
 import io.evenkeel.channels.content.TextLimits;
@@ -52,7 +53,7 @@ final class EventBridgeChannel implements Channel {
                     ? new Receipt.RetryLater("PutEvents returned no entries", Optional.empty())
                     : receipt(response.entries().getFirst());
         } catch (ResourceNotFoundException _) {
-            return new Receipt.RetryLater("there is no EventBridge bus '" + bus + "'", Optional.empty());
+            return new Receipt.Rejected("there is no EventBridge bus '" + bus + "'");
         } catch (SdkException e) {
             return AwsFailures.of(e);
         }
@@ -106,9 +107,9 @@ final class EventBridgeChannel implements Channel {
             return new Receipt.Accepted(String.valueOf(entry.eventId()));
         }
         String detail = AwsFailures.detail(code + ": " + entry.errorMessage());
-        return AwsFailures.BAD_MESSAGE.contains(code)
-                ? new Receipt.Rejected(detail)
-                : new Receipt.RetryLater(detail, Optional.empty());
+        return AwsFailures.isTemporary(code)
+                ? new Receipt.RetryLater(detail, Optional.empty())
+                : new Receipt.Rejected(detail);
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.evenkeel.channels.aws;
 
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.core.notification.Notification;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.sns.SnsClient;
 
@@ -31,8 +31,7 @@ final class SnsChannel implements Channel {
             var published = sns.publish(SnsMessage.of(topicArn, notification));
             return hasSubscribers()
                     ? new Receipt.Accepted(String.valueOf(published.messageId()))
-                    : new Receipt.RetryLater("the topic has no confirmed subscriber, so nobody gets this",
-                            Optional.empty());
+                    : new Receipt.Rejected("the topic has no confirmed subscriber, so nobody gets this");
         } catch (SdkException e) {
             return AwsFailures.of(e);
         }

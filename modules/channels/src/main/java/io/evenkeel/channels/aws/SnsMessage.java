@@ -1,5 +1,6 @@
 package io.evenkeel.channels.aws;
 
+import io.evenkeel.core.alert.Titles;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.evenkeel.channels.content.Content;
@@ -34,7 +35,7 @@ final class SnsMessage {
         var content = Content.of(notification);
         var request = PublishRequest.builder()
                 .topicArn(topicArn)
-                .subject(TextLimits.cut(TextLimits.ascii(content.headline()), MAX_SUBJECT))
+                .subject(subject(content.headline(), notification.title()))
                 .message(TextLimits.fitting(PlainText.of(content), MAX_MESSAGE_BYTES))
                 .messageAttributes(attributes(notification));
         if (topicArn.endsWith(".fifo")) {
@@ -73,5 +74,14 @@ final class SnsMessage {
         ArrayNode array = JSON.createArrayNode();
         values.forEach(value -> array.add(TextLimits.cut(value, MAX_ATTRIBUTE)));
         return MessageAttributeValue.builder().dataType("String.Array").stringValue(array.toString()).build();
+    }
+
+    /** Returns the headline. If it is too long, it loses first what follows the title, and then parts of long names. */
+    private static String subject(String headline, String title) {
+        int start = headline.indexOf(title);
+        String kept = headline.length() > MAX_SUBJECT && start >= 0
+                ? headline.substring(0, start + title.length())
+                : headline;
+        return Titles.fit(TextLimits.ascii(kept), MAX_SUBJECT);
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.channels.content;
 
+import java.util.stream.Stream;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.Link;
@@ -17,14 +18,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param headline what is broken, and for which service; at most {@value #MAX_HEADLINE} characters
  * @param summary what Evenkeel is doing about the most urgent alert, or why it does nothing; null if there is no alert
+ * @param runOn the sentence that names the host for the commands; null if the host is unknown or there is no command
  * @param commands the commands to run next; empty if there is nothing to do
  * @param facts when the incident began, its labels, and who has acknowledged it
  * @param items the alerts, firing before resolved
  * @param more a note on how many alerts are omitted, or null if none is
  * @param footer identifies the notification
  */
-public record Content(String headline, @Nullable String summary, List<String> commands, List<Fact> facts,
-        List<Item> items, @Nullable String more, List<Link> links, String footer) {
+public record Content(String headline, @Nullable String summary, @Nullable String runOn, List<String> commands,
+        List<Fact> facts, List<Item> items, @Nullable String more, List<Link> links, String footer) {
 
     /**
      * The maximum length of a headline. It leaves room for the severity and the service next to the title, which has at
@@ -56,8 +58,12 @@ public record Content(String headline, @Nullable String summary, List<String> co
     }
 
     public static Content of(Notification notification) {
-        return new Content(headline(notification), summary(notification), SuggestedCommands.next(notification),
-                facts(notification), items(notification), more(notification), notification.links(),
+        var commands = SuggestedCommands.next(notification);
+        var host = notification.host();
+        String runOn =
+                host == null || commands.isEmpty() ? null : "On the host " + TextLimits.oneLine(host.name()) + ":";
+        return new Content(headline(notification), summary(notification), runOn, commands, facts(notification),
+                items(notification), more(notification), notification.links(),
                 "notification " + TextLimits.oneLine(notification.id()) + ", " + TimeText.utc(notification.at()));
     }
 
@@ -74,9 +80,10 @@ public record Content(String headline, @Nullable String summary, List<String> co
             case HEARTBEAT -> "heartbeat, nothing is wrong";
         };
         String service = notification.kind().isIncident() ? LabelSummary.text(notification, Labels.SERVICE) : "";
+        // A title that names a service may be true only for that one, so no others are added to it.
+        boolean isNamed = Stream.of(service.split(",")).map(String::strip).anyMatch(notification.title()::contains);
         return TextLimits.cut("[" + why + "] " + TextLimits.oneLine(notification.title())
-                + (service.isEmpty() || notification.title().contains(service) ? "" : " (service " + service + ")"),
-                MAX_HEADLINE);
+                + (isNamed ? "" : " (service " + service + ")"), MAX_HEADLINE);
     }
 
     private static @Nullable String summary(Notification notification) {

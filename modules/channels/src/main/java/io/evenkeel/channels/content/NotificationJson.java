@@ -71,6 +71,8 @@ public final class NotificationJson {
         notification.alerts().forEach(alert -> alerts.add(alert(alert, lines, lineLength)));
         var links = json.putArray("links");
         notification.links().forEach(link -> links.addObject().put("text", link.text()).put("url", link.url()));
+        var host = notification.host();
+        json.put("host", host == null ? null : host.name());
         var next = json.putArray("next");
         SuggestedCommands.next(notification).forEach(next::add);
         return json;

@@ -1,5 +1,6 @@
 package io.evenkeel.channels.content;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,11 +21,13 @@ public final class PlainText {
         var text = new PlainText();
         text.paragraph(List.of(content.headline()));
         text.paragraph(content.summary() == null ? List.of() : List.of(content.summary()));
-        text.paragraph(content.commands().stream().map(command -> "  " + command).toList());
+        text.paragraph(content.links().stream().map(link -> link.text() + ": " + link.url()).toList());
+        text.paragraph(Stream
+                .concat(Stream.ofNullable(content.runOn()), content.commands().stream().map(command -> "  " + command))
+                .toList());
         text.paragraph(facts(content.facts()));
         content.items().forEach(item -> text.paragraph(item(item)));
         text.paragraph(content.more() == null ? List.of() : List.of(content.more()));
-        text.paragraph(content.links().stream().map(link -> link.text() + ": " + link.url()).toList());
         text.lines.add("-- evenkeel, " + content.footer());
         return String.join("\n", text.lines.stream().map(line -> TextLimits.cut(line, MAX_LINE)).toList()) + "\n";
     }

@@ -29,7 +29,8 @@ final class SuggestedCommands {
             }
             silenceable(notification).ifPresent(subject -> commands.add(CommandLine.of(new Remedy.Silence(subject))));
         }
-        return commands;
+        var host = notification.host();
+        return host == null ? commands : commands.stream().map(host::adapt).toList();
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.evenkeel.channels.delivery;
 
+import io.evenkeel.core.delivery.ChannelState;
+import io.evenkeel.core.delivery.ChannelQueue;
 import io.evenkeel.channels.Channel;
-import io.evenkeel.channels.Channel.Receipt;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaClients;
@@ -133,6 +135,11 @@ final class DeliveryLoop implements RestartingWorker.Task {
                     .addKeyValue("notification", id)
                     .addKeyValue("error", detail)
                     .log("notification rejected");
+            case Receipt.Unconfirmed(var detail) -> LOG.atError()
+                    .addKeyValue("channel", name)
+                    .addKeyValue("notification", id)
+                    .addKeyValue("error", detail)
+                    .log("notification not confirmed, and not sent again");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.evenkeel.channels.delivery;
 
+import java.util.stream.Collectors;
+import io.evenkeel.core.delivery.ChannelQueue;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.kafka.DeadLetters;
@@ -26,6 +28,8 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
+import org.apache.kafka.common.errors.TimeoutException;
+import io.evenkeel.core.alert.Delivery;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +51,9 @@ final class NotificationReader implements AutoCloseable {
     /** A newly added channel skips notifications that are older than this. */
     private static final Duration NEW_CHANNEL_AGE = Duration.ofHours(1);
 
+    /** After a restart, a backup is sent the resolution of an incident if it has delivered for it within this time. */
+    private static final Duration RECALLED = Duration.ofDays(7);
+
     private final DeliveryLoop.Parts parts;
     private final Receipts receipts;
     private final TopicPartition partition;
@@ -57,8 +64,9 @@ final class NotificationReader implements AutoCloseable {
     private long retryAtNanos = System.nanoTime();
     /** Null while another process owns the partition. */
     private @Nullable ChannelQueue queue;
-    /** The ids of notifications that an earlier process has finished; null until the first record arrives. */
-    private @Nullable Set<String> finished;
+    /** The receipts of earlier processes, by the id of their notification; null until the first record arrives. */
+    private @Nullable Map<String, List<Delivery>> earlier;
+    private boolean hasRecalled;
     private long committed = -1;
 
     /** The offset after the last record that was read since the assignment. */
@@ -120,7 +128,8 @@ final class NotificationReader implements AutoCloseable {
     /** Resets the queue. The receipts show which of the following notifications were already sent. */
     private void startOver() {
         next = 0;
-        finished = null;
+        earlier = null;
+        hasRecalled = false;
         queue = parts.emptyQueue();
     }
 
@@ -131,11 +140,33 @@ final class NotificationReader implements AutoCloseable {
         if (!(decoder.deserialize(record.topic(), record.value()) instanceof Notification notification)) {
             throw new UndecodableEventException(UndecodableEventException.Reason.UNKNOWN_TYPE, "not a notification");
         }
-        if (finished == null) {
-            finished = receipts.finishedSince(Instant.ofEpochMilli(record.timestamp()));
+        var appendedAt = Instant.ofEpochMilli(record.timestamp());
+        if (earlier == null) {
+            earlier = receipts.since(appendedAt)
+                    .stream()
+                    .collect(Collectors.groupingBy(each -> Notification.id(each.incident(), each.sequence())));
         }
-        if (notification.channels().contains(parts.name()) && !finished.contains(notification.id())) {
-            queue.add(record.offset(), notification);
+        if (notification.channels().contains(parts.name())) {
+            if (notification.kind() == Notification.Kind.RESOLVED && !hasRecalled) {
+                recall(queue, appendedAt);
+            }
+            queue.add(record.offset(), notification, earlier.getOrDefault(notification.id(), List.of()));
+        }
+    }
+
+    /**
+     * Loads into the queue where earlier processes have opened incidents. This waits for the first resolution and is
+     * tried once, so that it neither delays nor blocks the first page after a start.
+     */
+    private void recall(ChannelQueue into, Instant now) {
+        hasRecalled = true;
+        try {
+            into.recall(receipts.since(now.minus(RECALLED)));
+        } catch (TimeoutException e) {
+            LOG.atWarn()
+                    .addKeyValue("channel", parts.name())
+                    .addKeyValue("error", e.getMessage())
+                    .log("failed to read earlier receipts, so incidents may stay open in backups");
         }
     }
 

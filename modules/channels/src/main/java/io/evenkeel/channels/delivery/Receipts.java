@@ -1,9 +1,6 @@
 package io.evenkeel.channels.delivery;
 
-import static java.util.stream.Collectors.toSet;
-
 import io.evenkeel.core.alert.Delivery;
-import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.kafka.EventPublisher;
 import java.time.Duration;
@@ -13,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -76,10 +72,12 @@ final class Receipts implements AutoCloseable {
     }
 
     /**
-     * Returns the ids of the notifications that this channel has finished since the given time. The previous process
-     * may have sent them without committing their offsets, because an older notification was still waiting.
+     * Returns the receipts of this channel since the given time. The previous process may have sent notifications
+     * without committing their offsets, because an older notification was still waiting.
+     *
+     * @throws TimeoutException if they cannot be read within 30 s
      */
-    Set<String> finishedSince(Instant time) {
+    List<Delivery> since(Instant time) {
         var partition = new TopicPartition(topic.name(), 0);
         var found = new ArrayList<Delivery>();
         try (var consumer = new KafkaConsumer<>(parts.clients().settings().reader(clientId()),
@@ -99,19 +97,17 @@ final class Receipts implements AutoCloseable {
                 }
             }
         }
-        return found.stream()
-                .filter(each -> each.channel().equals(parts.name()) && each.outcome().isEnd())
-                .map(each -> Notification.id(each.incident(), each.sequence()))
-                .collect(toSet());
+        return found;
     }
 
     /**
-     * Decodes a receipt and adds it to the list. An unreadable receipt is skipped, so its notification may be sent
-     * twice.
+     * Decodes a receipt, and adds it to the list if it is about this channel. An unreadable receipt is skipped, so its
+     * notification may be sent twice.
      */
     private void add(byte[] value, List<Delivery> found) {
         try {
-            if (decoder.deserialize(topic.name(), value) instanceof Delivery delivery) {
+            if (decoder.deserialize(topic.name(), value) instanceof Delivery delivery
+                    && delivery.channel().equals(parts.name())) {
                 found.add(delivery);
             }
         } catch (SerializationException _) {

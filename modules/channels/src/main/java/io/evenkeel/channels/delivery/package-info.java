@@ -1,6 +1,6 @@
 /**
- * Delivers notifications from their topic to the channels, with ordering, rate limits, retries, backups and receipts.
- * Start reading at {@code Deliverer}.
+ * Delivers notifications from their topic to the channels, and publishes the receipts. The rule that it follows is in
+ * {@code core.delivery}. Start reading at {@code Deliverer}.
  */
 @NullMarked
 package io.evenkeel.channels.delivery;

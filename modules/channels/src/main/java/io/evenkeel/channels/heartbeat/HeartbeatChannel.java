@@ -1,5 +1,6 @@
 package io.evenkeel.channels.heartbeat;
 
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.channels.http.HttpCall;
@@ -36,11 +37,7 @@ public final class HeartbeatChannel implements Channel {
         return http.send(() -> {
             String address = url.value();
             return HttpCall.bare(method.name(), address, List.of(address));
-        }, HeartbeatChannel::receipt);
-    }
-
-    private static Receipt receipt(ReceiverResponse response) {
-        return response.isSuccess() ? new Receipt.Accepted(null) : response.retryLater();
+        }, ReceiverResponse::acceptedIfSuccess);
     }
 
     @Override

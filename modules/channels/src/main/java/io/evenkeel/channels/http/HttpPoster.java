@@ -1,6 +1,6 @@
 package io.evenkeel.channels.http;
 
-import io.evenkeel.channels.Channel.Receipt;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Redactor;
 import io.evenkeel.events.proxy.EnvironmentProxy;
 import io.evenkeel.events.url.HttpUrl;
@@ -49,21 +49,21 @@ public final class HttpPoster implements AutoCloseable {
         }
         this.callTimeout = callTimeout;
         this.clock = clock;
-        this.client = HttpClient.newBuilder()
+        var builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .connectTimeout(callTimeout.dividedBy(2))
-                .proxy(proxy)
-                .authenticator(proxy.login())
-                .build();
+                .proxy(proxy);
+        // With an authenticator, Java throws an exception for the status 401, which then looks like a temporary failure.
+        this.client = (proxy.hasCredentials() ? builder.authenticator(proxy.login()) : builder).build();
     }
 
     /**
      * Makes one attempt.
      *
      * @param request builds the request. An {@link IllegalStateException} means that a secret cannot be read now
-     * @param interpret turns a response into a receipt. It is never called for 3xx, 408, 429 or 5xx, which are always
-     *     retried
+     * @param interpret turns a response into a receipt. It is never called for 408, 429 or 5xx, which are temporary
+     *     failures
      */
     public Receipt send(Supplier<HttpCall> request, Function<ReceiverResponse, Receipt> interpret) {
         HttpCall call;
@@ -78,9 +78,7 @@ public final class HttpPoster implements AutoCloseable {
         }
         try {
             var answer = exchange(url.get(), call);
-            boolean temporary = answer.status() == 429 || answer.status() == 408 || answer.status() >= 500
-                    || answer.status() / 100 == 3;
-            return temporary ? answer.retryLater() : interpret.apply(answer);
+            return isTemporary(answer.status()) ? answer.retryLater() : interpret.apply(answer);
         } catch (IllegalArgumentException _) {
             return later("a header has a name or a value that HTTP does not allow");
         } catch (TimeoutException _) {
@@ -91,6 +89,11 @@ public final class HttpPoster implements AutoCloseable {
             Thread.currentThread().interrupt();
             return later("interrupted");
         }
+    }
+
+    /** Returns whether the HTTP status reports a timeout, a rate limit or a server error. */
+    public static boolean isTemporary(int status) {
+        return status == 408 || status == 429 || status >= 500;
     }
 
     private ReceiverResponse exchange(URI url, HttpCall call)

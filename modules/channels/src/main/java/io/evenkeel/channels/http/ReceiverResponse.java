@@ -1,7 +1,8 @@
 package io.evenkeel.channels.http;
 
-import io.evenkeel.channels.Channel.Receipt.Rejected;
-import io.evenkeel.channels.Channel.Receipt.RetryLater;
+import io.evenkeel.core.delivery.Receipt;
+import io.evenkeel.core.delivery.Receipt.Rejected;
+import io.evenkeel.core.delivery.Receipt.RetryLater;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -14,11 +15,16 @@ import java.util.Optional;
  */
 public record ReceiverResponse(int status, String body, String detail, Optional<Duration> retryAfter) {
 
+    /** Returns the receipt for a receiver that accepts with any 2xx status. */
+    public Receipt acceptedIfSuccess() {
+        return isSuccess() ? new Receipt.Accepted(null) : rejected();
+    }
+
     public boolean isSuccess() {
         return status / 100 == 2;
     }
 
-    public RetryLater retryLater() {
+    RetryLater retryLater() {
         return new RetryLater(detail, retryAfter);
     }
 

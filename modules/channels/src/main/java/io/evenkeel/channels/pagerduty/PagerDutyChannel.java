@@ -1,5 +1,6 @@
 package io.evenkeel.channels.pagerduty;
 
+import io.evenkeel.core.delivery.Receipt;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -71,13 +72,7 @@ public final class PagerDutyChannel implements Channel {
     }
 
     private static Receipt receipt(ReceiverResponse response) {
-        return switch (response.status()) {
-            case 202 -> new Receipt.Accepted(dedupKey(response.body()));
-            // A wrong routing key is a problem of the channel, not of this event.
-            case 400 -> response.body().contains("routing_key") ? response.retryLater() : response.rejected();
-            case 413 -> response.rejected();
-            default -> response.retryLater();
-        };
+        return response.status() == 202 ? new Receipt.Accepted(dedupKey(response.body())) : response.rejected();
     }
 
     private static @Nullable String dedupKey(String body) {

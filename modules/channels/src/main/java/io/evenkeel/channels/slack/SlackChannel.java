@@ -1,5 +1,10 @@
 package io.evenkeel.channels.slack;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.Optional;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.channels.content.NotificationJson;
@@ -11,12 +16,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Posts to an incoming webhook of Slack or a compatible service. Success requires status 200 and the body {@code ok},
- * so the sign-in page of a proxy does not count. Status 400 rejects the message. 403, 404 and 410 mean that the
- * webhook, the channel or the team does not exist (Slack changelog 2016-05-17, "Improving error conditions for Incoming
- * Webhooks").
+ * Posts to a webhook of Slack or a compatible service. An incoming webhook confirms a message with the body {@code ok},
+ * and the webhook of a workflow with {@code {"ok":true}}. A 2xx status alone is not enough, because the sign-in page of
+ * a proxy has it too.
  */
 public final class SlackChannel implements Channel {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Secret url;
     private final HttpPoster http;
@@ -37,12 +43,28 @@ public final class SlackChannel implements Channel {
     }
 
     private static Receipt receipt(ReceiverResponse response) {
-        return switch (response.status()) {
-            case 200 -> response.body().strip().equals("ok") ? new Receipt.Accepted(null) : response.retryLater();
-            case 400 -> response.body().contains("user_not_found") ? response.retryLater() : response.rejected();
-            case 413 -> response.rejected();
-            default -> response.retryLater();
-        };
+        String body = response.body().strip();
+        boolean isWebPage = body.startsWith("<");
+        if (!response.isSuccess() || isWebPage) {
+            return response.rejected();
+        }
+        var ok = isOk(body);
+        if (ok.isEmpty()) {
+            return new Receipt.Unconfirmed(response.detail() + " (expected: ok)");
+        }
+        return ok.get() ? new Receipt.Accepted(null) : response.rejected();
+    }
+
+    /** Returns whether the body confirms the message, or empty if it has neither of Slack's forms. */
+    private static Optional<Boolean> isOk(String body) {
+        if (body.equals("ok")) {
+            return Optional.of(true);
+        }
+        try {
+            return Optional.of(JSON.readTree(body).path("ok")).filter(JsonNode::isBoolean).map(JsonNode::asBoolean);
+        } catch (JsonProcessingException _) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.evenkeel.channels.slack;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -35,8 +36,16 @@ final class SlackMessage {
         if (content.summary() != null) {
             section(blocks, Mrkdwn.line(content.summary()));
         }
+        // The links come before the details, so that a phone shows them without scrolling.
+        if (!content.links().isEmpty()) {
+            section(blocks, Mrkdwn.joined(content.links().stream().map(Mrkdwn::link).toList(), MAX_TEXT));
+        }
         if (!content.commands().isEmpty()) {
-            section(blocks, Mrkdwn.joined(content.commands().stream().map(Mrkdwn::code).toList(), MAX_TEXT));
+            section(blocks, Mrkdwn
+                    .joined(Stream
+                            .concat(Stream.ofNullable(content.runOn()).map(Mrkdwn::line),
+                                    content.commands().stream().map(Mrkdwn::code))
+                            .toList(), MAX_TEXT));
         }
         fields(blocks, content);
         if (!content.items().isEmpty()) {
@@ -46,9 +55,7 @@ final class SlackMessage {
         if (content.more() != null) {
             section(blocks, "*" + Mrkdwn.line(content.more()) + "*");
         }
-        if (!content.links().isEmpty()) {
-            section(blocks, Mrkdwn.joined(content.links().stream().map(Mrkdwn::link).toList(), MAX_TEXT));
-        }
+
         var context = blocks.addObject().put("type", "context");
         mrkdwn(context.putArray("elements").addObject(), Mrkdwn.line(content.footer()));
         return message;

@@ -1,5 +1,6 @@
 package io.evenkeel.channels.webhook;
 
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.channels.content.Content;
@@ -16,7 +17,7 @@ import java.util.Map;
 
 /**
  * Posts signed JSON to a custom receiver. Each attempt is signed with its own timestamp. Any 2xx status accepts the
- * notification, and 400, 413, 415 or 422 rejects it. All other statuses are retried.
+ * notification, and any other status that is not temporary rejects it.
  */
 public final class WebhookChannel implements Channel {
 
@@ -47,7 +48,7 @@ public final class WebhookChannel implements Channel {
 
     @Override
     public Receipt send(Notification notification) {
-        return http.send(() -> call(notification), WebhookChannel::receipt);
+        return http.send(() -> call(notification), ReceiverResponse::acceptedIfSuccess);
     }
 
     private HttpCall call(Notification notification) {
@@ -65,16 +66,6 @@ public final class WebhookChannel implements Channel {
         var json = NotificationJson.fitting(notification, MAX_JSON_BYTES);
         json.put("text", TextLimits.fitting(PlainText.of(Content.of(notification)), MAX_JSON_BYTES));
         return NotificationJson.bytes(json);
-    }
-
-    private static Receipt receipt(ReceiverResponse response) {
-        if (response.isSuccess()) {
-            return new Receipt.Accepted(null);
-        }
-        return switch (response.status()) {
-            case 400, 413, 415, 422 -> response.rejected();
-            default -> response.retryLater();
-        };
     }
 
     @Override

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.channels.Channel;
-import io.evenkeel.channels.Channel.Receipt;
-import io.evenkeel.channels.Channel.Receipt.Accepted;
-import io.evenkeel.channels.Channel.Receipt.Rejected;
-import io.evenkeel.channels.Channel.Receipt.RetryLater;
+import io.evenkeel.core.delivery.Receipt;
+import io.evenkeel.core.delivery.Receipt.Accepted;
+import io.evenkeel.core.delivery.Receipt.Rejected;
+import io.evenkeel.core.delivery.Receipt.RetryLater;
 import io.evenkeel.channels.Golden;
 import io.evenkeel.channels.Notifications;
 import io.evenkeel.channels.http.Receiver;
@@ -139,7 +139,15 @@ class AwsChannelsTest {
     @Test
     void aSubjectIsShortAndPrintable() {
         var form = published(Notifications.with("i", 1, "K\u00f6ln \u26a0 " + "x".repeat(90), List.of()));
-        assertThat(form.get("Subject")).startsWith("[page] K?ln ? xxx").endsWith("...").hasSize(100);
+        assertThat(form.get("Subject")).startsWith("[page] K?ln ? xxx").contains("...").hasSize(100);
+    }
+
+    @Test
+    void aSubjectKeepsTheEndOfALongTitle() {
+        String title =
+                "production-eu-central-1-catalog is down. Traffic moves to production-eu-west-1-standby at 20:37 UTC";
+        assertThat(published(Notifications.with("i", 1, title, List.of())).get("Subject"))
+                .endsWith("standby at 20:37 UTC");
     }
 
     @Test
@@ -164,22 +172,16 @@ class AwsChannelsTest {
         }
     }
 
-    @Test
-    void aWrongTopicIsAProblemOfTheChannel() {
-        assertThat(published(AwsServer.error(400, "InvalidParameter", "Invalid parameter: TopicArn")))
-                .isInstanceOf(RetryLater.class);
-    }
-
     @ParameterizedTest
-    @CsvSource({"400, InvalidParameter", "400, InvalidParameterValue"})
-    void anInvalidMessageIsRejected(int status, String code) {
+    @CsvSource({"400, InvalidParameter", "403, AuthorizationError", "403, InvalidClientTokenId",
+            "400, EndpointDisabled"})
+    void aRejectionHasTheCodeAndTheMessage(int status, String code) {
         assertThat(published(AwsServer.error(status, code, "bad"))).isEqualTo(new Rejected(code + ": bad"));
     }
 
     @ParameterizedTest
-    @CsvSource({"403, AuthorizationError", "404, NotFound", "400, Throttling", "429, Throttled", "500, InternalError",
-            "503, ServiceUnavailable", "403, InvalidClientTokenId", "400, EndpointDisabled"})
-    void aMissingTopicIsRetried(int status, String code) {
+    @CsvSource({"400, Throttling", "429, Throttled", "500, InternalError", "503, ServiceUnavailable"})
+    void aTemporaryFailureIsRetried(int status, String code) {
         assertThat(published(AwsServer.error(status, code, "no")))
                 .isEqualTo(new RetryLater(code + ": no", Optional.empty()));
     }
@@ -193,8 +195,8 @@ class AwsChannelsTest {
     @Test
     void aTopicWithoutSubscribersDeliversNothing() {
         try (var server = new Receiver(AwsServer::withoutSubscribers); var channel = sns(server.url(""))) {
-            assertThat(channel.send(FIRING)).isEqualTo(
-                    new RetryLater("the topic has no confirmed subscriber, so nobody gets this", Optional.empty()));
+            assertThat(channel.send(FIRING))
+                    .isEqualTo(new Rejected("the topic has no confirmed subscriber, so nobody gets this"));
         }
     }
 
@@ -238,24 +240,17 @@ class AwsChannelsTest {
         assertThat(put(AwsServer.failed("ThrottlingException", "slow")))
                 .isEqualTo(new RetryLater("ThrottlingException: slow", Optional.empty()));
         assertThat(put(AwsServer.failed("InternalFailure", "oops"))).isInstanceOf(RetryLater.class);
-        assertThat(put(AwsServer.failed("NotAuthorizedForSourceException", "no"))).isInstanceOf(RetryLater.class);
+        assertThat(put(AwsServer.failed("NotAuthorizedForSourceException", "no"))).isInstanceOf(Rejected.class);
         assertThat(put(AwsServer.failed("MalformedDetail", "bad"))).isEqualTo(new Rejected("MalformedDetail: bad"));
         assertThat(put(Answer.of(200, "{\"FailedEntryCount\":0,\"Entries\":[]}"))).isInstanceOf(RetryLater.class);
-    }
-
-    @Test
-    void aFailingBusIsRetried() {
-        assertThat(put(AwsServer.jsonError(400, "AccessDeniedException", "no"))).isInstanceOf(RetryLater.class);
-        assertThat(put(AwsServer.jsonError(500, "InternalException", "oops"))).isInstanceOf(RetryLater.class);
-        assertThat(put(AwsServer.jsonError(400, "ValidationException", "bad"))).isInstanceOf(Rejected.class);
     }
 
     @Test
     void aMissingBusIsAProblemOfItsChannelOnly() {
         try (var server = new Receiver(_ -> AwsServer.jsonError(400, "ResourceNotFoundException", "no bus"));
                 var channel = bus(server.url(""))) {
-            assertThat(channel.send(FIRING)).isInstanceOfSatisfying(RetryLater.class,
-                    later -> assertThat(later.detail()).contains("there is no EventBridge bus"));
+            assertThat(channel.send(FIRING)).isInstanceOfSatisfying(Rejected.class,
+                    rejected -> assertThat(rejected.detail()).contains("there is no EventBridge bus"));
         }
     }
 
@@ -272,8 +267,8 @@ class AwsChannelsTest {
         try (var server = describing(describe::get); var channel = bus(server.url(""))) {
             assertThat(channel.send(FIRING)).isInstanceOf(Accepted.class);
             describe.set(AwsServer.jsonError(400, "ResourceNotFoundException", "no bus"));
-            assertThat(channel.send(FIRING)).isInstanceOfSatisfying(RetryLater.class,
-                    later -> assertThat(later.detail()).contains("there is no EventBridge bus"));
+            assertThat(channel.send(FIRING)).isInstanceOfSatisfying(Rejected.class,
+                    rejected -> assertThat(rejected.detail()).contains("there is no EventBridge bus"));
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import software.amazon.awssdk.core.SdkBytes;
 
 /** SNS in its Query protocol, CloudWatch in CBOR and EventBridge in JSON 1.1, as strict as their API references say. */
-final class AwsServer {
+public final class AwsServer {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final ObjectMapper CBOR = new CBORMapper();
@@ -35,7 +35,7 @@ final class AwsServer {
                         pair -> URLDecoder.decode(pair[1], UTF_8), (a, _) -> a, TreeMap::new));
     }
 
-    static Answer sns(Request request) {
+    public static Answer sns(Request request) {
         var form = form(request);
         String subject = form.getOrDefault("Subject", "");
         String message = form.getOrDefault("Message", "");
@@ -64,7 +64,7 @@ final class AwsServer {
     }
 
     /** A topic as AWS creates it: it accepts messages, and nobody gets them. */
-    static Answer withoutSubscribers(Request request) {
+    public static Answer withoutSubscribers(Request request) {
         return form(request).getOrDefault("Action", "").equals("GetTopicAttributes")
                 ? Answer.of(200,
                         "<GetTopicAttributesResponse xmlns=\"http://sns.amazonaws.com/doc/2010-03-31/\">"
@@ -114,12 +114,12 @@ final class AwsServer {
         }
     }
 
-    static Answer error(int status, String code, String message) {
+    public static Answer error(int status, String code, String message) {
         return Answer.of(status, "<ErrorResponse><Error><Type>Sender</Type><Code>" + code + "</Code><Message>" + message
                 + "</Message></Error><RequestId>r</RequestId></ErrorResponse>");
     }
 
-    static Answer eventBridge(Request request) {
+    public static Answer eventBridge(Request request) {
         return switch (request.header("x-amz-target")) {
             case "AWSEvents.DescribeEventBus" -> Answer.of(200, "{\"Name\":\"ops\"}");
             case "AWSEvents.PutEvents" -> put(request);
@@ -160,12 +160,12 @@ final class AwsServer {
     }
 
     /** With 200, as the real one does. */
-    static Answer failed(String code, String message) {
+    public static Answer failed(String code, String message) {
         return Answer.of(200, "{\"FailedEntryCount\":1,\"Entries\":[{\"ErrorCode\":\"" + code + "\",\"ErrorMessage\":\""
                 + message + "\"}]}");
     }
 
-    static Answer jsonError(int status, String code, String message) {
+    public static Answer jsonError(int status, String code, String message) {
         return Answer.of(status, "{\"__type\":\"" + code + "\",\"message\":\"" + message + "\"}");
     }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.channels.Channel;
-import io.evenkeel.channels.Channel.Receipt;
-import io.evenkeel.channels.Channel.Receipt.Accepted;
-import io.evenkeel.channels.Channel.Receipt.Rejected;
-import io.evenkeel.channels.Channel.Receipt.RetryLater;
+import io.evenkeel.core.delivery.Receipt;
+import io.evenkeel.core.delivery.Receipt.Accepted;
+import io.evenkeel.core.delivery.Receipt.Rejected;
+import io.evenkeel.core.delivery.Receipt.RetryLater;
 import io.evenkeel.channels.Notifications;
 import io.evenkeel.channels.http.Receiver;
 import io.evenkeel.channels.http.Receiver.Answer;
@@ -105,8 +105,7 @@ class CloudWatchChannelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"400, Throttling", "400, ThrottlingException", "403, AccessDenied", "403, InvalidClientTokenId",
-            "500, InternalServiceError", "503, ServiceUnavailable"})
+    @CsvSource({"400, Throttling", "400, ThrottlingException", "500, InternalServiceError", "503, ServiceUnavailable"})
     void aFailingServiceIsRetried(int status, String code) {
         assertThat(put(AwsServer.cborError(status, code, "no")))
                 .isEqualTo(new RetryLater(code + ": no", Optional.empty()));

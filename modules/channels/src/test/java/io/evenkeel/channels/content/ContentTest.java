@@ -1,5 +1,6 @@
 package io.evenkeel.channels.content;
 
+import io.evenkeel.core.notification.CommandHost;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -136,5 +137,16 @@ class ContentTest {
                 .isEqualTo(ShortIds.shortened("a".repeat(300), 255))
                 .isNotEqualTo(ShortIds.shortened("a".repeat(301), 255));
         assertThat(ShortIds.shortened("short", 255)).isEqualTo("short");
+    }
+
+    @Test
+    void theHostIsNamedAndEveryCommandWorksThere() {
+        var notification = Notifications.ofEveryName().on(new CommandHost("ops-1", "sudo evenkeel"));
+
+        assertThat(PlainText.of(Content.of(notification))).contains("On the host ops-1:\n  sudo evenkeel ")
+                .doesNotContain("  evenkeel ", ": evenkeel ", "&& evenkeel ", "sudo sudo");
+        assertThat(NotificationJson.text(NotificationJson.fitting(notification, 1_000_000)))
+                .contains("\"host\":\"ops-1\"")
+                .doesNotContain("\"evenkeel ", ": evenkeel ", "&& evenkeel ");
     }
 }

@@ -4,7 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.channels.Channel.Receipt;
+import io.evenkeel.core.delivery.RateLimit;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.delivery.Deliverer.ConfiguredChannel;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Delivery;
@@ -199,6 +200,28 @@ final class DelivererFaultIT {
                 assertThat(deliveries().getLast().outcome()).isEqualTo(Delivery.Outcome.DELIVERED);
             });
         }
+    }
+
+    @Test
+    void afterARestartTheBackupIsSentTheResolutionOfWhatItHasDelivered() throws Exception {
+        pager.answers(_ -> new Receipt.Rejected("Invalid routing key"));
+        var channels = Map.of("pager",
+                new ConfiguredChannel(new DeliveryPolicy(Optional.of("mail"), Duration.ofHours(1), RateLimit.DEFAULT),
+                        () -> pager),
+                "mail", new ConfiguredChannel(DeliveryPolicy.DEFAULT, () -> mail));
+        try (var _ = deliverer(channels)) {
+            write("a", 1, "pager");
+            awaitOutcomes("pager a#1 HANDED_OVER");
+        }
+        pager.answers(FakeChannel::taken);
+
+        try (var _ = deliverer(channels)) {
+            parts.send(topics.notifications(), new Notification("a", 2, Kind.RESOLVED, Severity.PAGE, List.of("pager"),
+                    new TreeMap<>(), "a", List.of(), 0, 1, null, List.of(), Instant.now(), Instant.now()));
+            awaitOutcomes("pager a#1 HANDED_OVER", "pager a#2 DELIVERED", "pager a#2 DELIVERED");
+        }
+
+        assertThat(mail.sent()).containsExactly("a#1", "a#2");
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.evenkeel.channels.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.channels.Channel;
-import io.evenkeel.channels.Channel.Receipt;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Notifications;
 import io.evenkeel.channels.http.HttpContract;
 import io.evenkeel.channels.http.HttpPoster;

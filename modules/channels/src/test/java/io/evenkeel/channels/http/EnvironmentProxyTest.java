@@ -3,7 +3,7 @@ package io.evenkeel.channels.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.evenkeel.channels.Channel.Receipt;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.events.proxy.EnvironmentProxy;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;

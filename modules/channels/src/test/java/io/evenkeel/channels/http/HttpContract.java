@@ -3,8 +3,8 @@ package io.evenkeel.channels.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.channels.Channel;
-import io.evenkeel.channels.Channel.Receipt;
-import io.evenkeel.channels.Channel.Receipt.RetryLater;
+import io.evenkeel.core.delivery.Receipt;
+import io.evenkeel.core.delivery.Receipt.RetryLater;
 import io.evenkeel.channels.http.Receiver.Answer;
 import io.evenkeel.core.notification.Notification;
 import java.time.Duration;
@@ -57,16 +57,16 @@ public interface HttpContract {
     }
 
     @Test
-    default void anUnknownHostIsRetried() {
-        assertThat(sent(Answer.of(404, "gone"))).isInstanceOf(RetryLater.class);
-        assertThat(sent(Answer.of(403, "no"))).isInstanceOf(RetryLater.class);
+    default void aClientErrorIsARejection() {
+        assertThat(sent(Answer.of(404, "gone"))).isEqualTo(new Receipt.Rejected("HTTP 404: gone"));
+        assertThat(sent(Answer.of(403, "no"))).isInstanceOf(Receipt.Rejected.class);
     }
 
     @Test
     default void aRedirectIsNotFollowed() {
         try (var thief = Receiver.answering(200, "ok")) {
-            assertThat(sent(Answer.of(307, "").with("Location", thief.url("/")))).isInstanceOf(RetryLater.class);
-            assertThat(sent(Answer.of(302, "").with("Location", thief.url("/")))).isInstanceOf(RetryLater.class);
+            assertThat(sent(Answer.of(307, "").with("Location", thief.url("/")))).isInstanceOf(Receipt.Rejected.class);
+            assertThat(sent(Answer.of(302, "").with("Location", thief.url("/")))).isInstanceOf(Receipt.Rejected.class);
             assertThat(thief.requests()).isEmpty();
         }
     }
@@ -97,8 +97,8 @@ public interface HttpContract {
 
     @Test
     default void anEndlessResponseIsCutOff() {
-        assertThat(sent(Answer.of(418, "x".repeat(1_000_000)))).isInstanceOfSatisfying(RetryLater.class,
-                later -> assertThat(later.detail()).hasSizeLessThanOrEqualTo(300));
+        assertThat(sent(Answer.of(418, "x".repeat(1_000_000)))).isInstanceOfSatisfying(Receipt.Rejected.class,
+                rejected -> assertThat(rejected.detail()).hasSizeLessThanOrEqualTo(300));
     }
 
     @Test

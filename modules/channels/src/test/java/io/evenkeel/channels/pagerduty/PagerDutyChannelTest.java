@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.channels.Channel;
-import io.evenkeel.channels.Channel.Receipt;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Golden;
 import io.evenkeel.channels.Notifications;
 import io.evenkeel.channels.Secret;
@@ -96,20 +96,6 @@ class PagerDutyChannelTest implements HttpContract {
         assertThat(taken(Notifications.with("i", 1, "", Collections.nCopies(20, alert))).path("payload")
                 .path("custom_details")
                 .path("alerts")).hasSize(20);
-    }
-
-    @Test
-    void aBadEventIsRejectedAndAWrongKeyIsRetried() {
-        try (var refusing = Receiver.answering(400, "{\"errors\":[\"'payload.source' is missing\"]}");
-                var server = new Receiver(PagerDutyServer::answer);
-                var first = channel(refusing.url(""), Receiver.poster());
-                var second =
-                        new PagerDutyChannel(URI.create(server.url("")), Receiver.secret("short"), Receiver.poster())) {
-            assertThat(first.send(notification())).isInstanceOf(Receipt.Rejected.class);
-            assertThat(second.send(notification())).isInstanceOf(Receipt.RetryLater.class)
-                    .asString()
-                    .contains("routing_key");
-        }
     }
 
     @ParameterizedTest

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.channels.Channel;
-import io.evenkeel.channels.Channel.Receipt;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Golden;
 import io.evenkeel.channels.Notifications;
 import io.evenkeel.channels.http.HttpContract;
@@ -22,7 +22,6 @@ import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class SlackChannelTest implements HttpContract {
@@ -83,7 +82,7 @@ class SlackChannelTest implements HttpContract {
         assertThat(message.path("text").asText()).isEqualTo("[page] &lt;!channel&gt; a &amp; b (service search)");
         assertThat(message.at("/blocks/0/text").toString()).contains("plain_text", "<!channel> a & b");
         assertThat(message.at("/blocks/1/text/text").asText()).isEqualTo("&lt;https://evil|click&gt;");
-        assertThat(message.at("/blocks/5/text/text").asText()).contains("*&lt;@U123&gt;*", "&amp;lt;");
+        assertThat(message.at("/blocks/6/text/text").asText()).contains("*&lt;@U123&gt;*", "&amp;lt;");
     }
 
     @Test
@@ -98,26 +97,5 @@ class SlackChannelTest implements HttpContract {
         var huge = new Notification(base.incident(), 1, Kind.REMINDER, base.severity(), base.channels(), labels,
                 base.title(), base.alerts(), 400, 7, "&".repeat(400), base.links(), base.since(), base.at());
         assertThat(taken(huge).toString()).contains("more lines_");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"400, invalid_payload", "400, invalid_blocks", "400, no_text", "413, too_long"})
-    void aBadMessageIsRejected(int status, String body) {
-        assertThat(answered(status, body)).isEqualTo(new Receipt.Rejected("HTTP " + status + ": " + body));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"400, user_not_found", "403, action_prohibited", "403, invalid_token", "404, channel_not_found",
-            "404, no_service", "410, channel_is_archived", "200, <html>sign in</html>", "500, rollup_error"})
-    void anErrorOfTheChannelIsRetried(int status, String body) {
-        assertThat(answered(status, body)).isInstanceOf(Receipt.RetryLater.class)
-                .asString()
-                .contains("HTTP " + status + ": " + body);
-    }
-
-    private Receipt answered(int status, String body) {
-        try (var server = Receiver.answering(status, body); var channel = channel(server.url(""), Receiver.poster())) {
-            return channel.send(notification());
-        }
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.channels.Channel;
-import io.evenkeel.channels.Channel.Receipt;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Golden;
 import io.evenkeel.channels.Notifications;
 import io.evenkeel.channels.http.HttpContract;
@@ -24,7 +24,6 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class WebhookChannelTest implements HttpContract {
 
@@ -132,21 +131,4 @@ class WebhookChannelTest implements HttpContract {
                 .hasSizeLessThanOrEqualTo(1024 * 1024);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {400, 413, 415, 422})
-    void aBadRequestIsRejected(int status) {
-        assertThat(answered(status)).isEqualTo(new Receipt.Rejected("HTTP " + status + ": no"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {401, 403, 404, 405, 408, 409, 410, 425})
-    void aFailingReceiverIsRetried(int status) {
-        assertThat(answered(status)).isInstanceOf(Receipt.RetryLater.class);
-    }
-
-    private Receipt answered(int status) {
-        try (var server = Receiver.answering(status, "no"); var channel = channel(server.url(""), Receiver.poster())) {
-            return channel.send(notification());
-        }
-    }
 }

@@ -1,7 +1,7 @@
 package io.evenkeel.cli.alerts;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.evenkeel.channels.Channel.Receipt;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.events.json.Json;
@@ -56,6 +56,11 @@ final class SendTestCommand implements Callable<Integer> {
             case Receipt.RetryLater(var detail, var wait) -> {
                 report.put("outcome", "deferred");
                 report.put("detail", detail + wait.map(time -> ", retry after " + time.toSeconds() + " s").orElse(""));
+                yield 1;
+            }
+            case Receipt.Unconfirmed(var detail) -> {
+                report.put("outcome", "unconfirmed");
+                report.put("detail", detail);
                 yield 1;
             }
             case Receipt.Rejected(var detail) -> {

@@ -31,11 +31,11 @@ public record Alert(String key, int sequence, Status status, Severity severity, 
         SortedMap<String, String> labels, String title, List<String> lines, @Nullable String command, Instant since,
         Instant at) {
 
-    /** Orders alerts by severity, pages first, and then by age, oldest first. */
-    public static final Comparator<Alert> MOST_URGENT_FIRST =
-            Comparator.comparing(Alert::severity).thenComparing(Alert::since).thenComparing(Alert::key);
-
-    private static final int MAX_TITLE = 100;
+    /** Orders alerts by severity, pages first, then by their impact on users, and then by age, oldest first. */
+    public static final Comparator<Alert> MOST_URGENT_FIRST = Comparator.comparing(Alert::severity)
+            .thenComparing(Impact::of)
+            .thenComparing(Alert::since)
+            .thenComparing(Alert::key);
 
     /** Whether the problem still exists. */
     public enum Status {
@@ -54,17 +54,11 @@ public record Alert(String key, int sequence, Status status, Severity severity, 
     }
 
     public Alert {
-        if (title.length() > MAX_TITLE || title.indexOf('\n') >= 0) {
+        if (title.length() > Titles.MAX || title.indexOf('\n') >= 0) {
             throw new IllegalArgumentException("alert title must be one line of at most 100 characters: " + title);
         }
         labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
         lines = List.copyOf(lines);
-    }
-
-    /** Turns a text into a valid title by joining its lines and truncating it if it is too long. */
-    public static String fittingTitle(String text) {
-        String line = text.replace('\n', ' ').replace('\r', ' ');
-        return line.length() <= MAX_TITLE ? line : line.substring(0, MAX_TITLE - 3) + "...";
     }
 
     /** Returns the command to run next. If the alert has none, returns the command that explains the incident. */

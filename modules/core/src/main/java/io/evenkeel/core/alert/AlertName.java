@@ -185,7 +185,7 @@ public enum AlertName {
                 && isOneOf(alert, FAILOVER_INCOMPLETE, WRITES_BLOCKED, SERVICE_UNPROTECTED);
     }
 
-    private static boolean isOneOf(Alert alert, AlertName... names) {
+    static boolean isOneOf(Alert alert, AlertName... names) {
         return Stream.of(names).anyMatch(name -> name.label.equals(alert.label(Labels.NAME)));
     }
 

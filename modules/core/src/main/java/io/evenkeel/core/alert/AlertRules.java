@@ -186,7 +186,7 @@ public final class AlertRules {
             return;
         }
         if (fires) {
-            holdFiles.put(problem.key(), problem.title());
+            holdFiles.put(problem.key(), "a HOLD file exists on " + problem.source());
         } else {
             holdFiles.remove(problem.key());
         }

@@ -169,7 +169,7 @@ public final class AlertState {
         return holdFiles.values().stream().findFirst().map(decision::blockedBy).orElse(decision);
     }
 
-    /** The titles of the firing HoldFile problems, by problem key. */
+    /** The firing HoldFile problems as reasons for not acting, by problem key. */
     Table<String> holdFiles() {
         return holdFiles;
     }

@@ -11,9 +11,9 @@ record AlertText(String title, List<String> lines, @Nullable String command) {
 
     private static final int MAX_LINES = 12;
 
-    /** Truncates a title that is too long, and repeats the full title as the first line. */
+    /** Shortens a title that is too long, and repeats the full title as the first line. */
     AlertText {
-        String fitting = Alert.fittingTitle(title);
+        String fitting = Titles.fit(title);
         lines = Stream.concat(fitting.equals(title) ? Stream.of() : Stream.of(title), lines.stream())
                 .filter(line -> !line.isEmpty())
                 .limit(MAX_LINES)

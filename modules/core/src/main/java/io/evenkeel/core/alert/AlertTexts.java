@@ -207,12 +207,11 @@ final class AlertTexts {
         } + outcome.detail();
     }
 
-    /**
-     * Returns the names with their noun, such as {@code service search} or {@code services ads, search}. Without the
-     * noun, a name in the middle of a sentence reads like an ordinary word.
-     */
+    /** Returns {@code service search}, {@code services ads, search} or {@code 10 services}. */
     static String services(List<String> names) {
-        return (names.size() == 1 ? "service " : "services ") + String.join(", ", names);
+        return Titles.isTooLong(names)
+                ? names.size() + " services"
+                : (names.size() == 1 ? "service " : "services ") + String.join(", ", names);
     }
 
     static Remedy why(ClusterId cluster) {

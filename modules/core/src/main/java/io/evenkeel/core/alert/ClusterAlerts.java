@@ -255,6 +255,11 @@ final class ClusterAlerts {
                 .map(service -> use(service, cluster.cluster()))
                 .toList();
         var texts = new ClusterTexts(cluster, uses, step.now());
+        var problem = problem(cluster, uses, texts);
+        return texts.affectsClients() ? problem : problem.withLabel(Labels.IMPACT, Labels.NO_IMPACT);
+    }
+
+    private Problem problem(KnownCluster cluster, List<ServiceUse> uses, ClusterTexts texts) {
         return switch (cluster.state()) {
             case FAILED -> isUndecided(cluster, uses)
                     ? problem(cluster, AlertName.CLUSTER_FAILED, Severity.INFO, texts.undecided())

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  */
 record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
 
+    /** The data of at most this many services is described, so that the lines after them still fit. */
+    private static final int MAX_DOUBTS = 3;
+
     private List<ServiceUse> served() {
         return uses.stream().filter(ServiceUse::isServed).toList();
     }
@@ -28,22 +31,26 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
         return uses.isEmpty() || !served().isEmpty();
     }
 
+    /** Returns whether the problem may affect clients: they use this cluster, or do not work on the other one yet. */
+    boolean affectsClients() {
+        return hasClients() || !unproved().isEmpty() || withoutWrites().isPresent();
+    }
+
     /** Returns whether the services of this cluster have failed over successfully, so that users are not affected. */
     boolean isSurvived() {
-        return served().isEmpty() && uses.stream().anyMatch(this::isMovedAway) && unproved().isEmpty()
-                && withoutWrites().isEmpty();
+        return !movedAway().isEmpty() && !affectsClients();
     }
 
     private Optional<ServiceUse> withoutWrites() {
-        return uses.stream().filter(use -> isMovedAway(use) && use.readOnly().isPresent()).findFirst();
+        return movedAway().stream().filter(use -> use.readOnly().isPresent()).findFirst();
     }
 
-    private Optional<ServiceUse> unproved() {
-        return uses.stream().filter(use -> isMovedAway(use) && !use.isProved()).findFirst();
+    private List<ServiceUse> unproved() {
+        return movedAway().stream().filter(use -> !use.isProved()).toList();
     }
 
-    private boolean isMovedAway(ServiceUse use) {
-        return !use.isServed() && use.hasFailedOver();
+    private List<ServiceUse> movedAway() {
+        return uses.stream().filter(use -> !use.isServed() && use.hasFailedOver()).toList();
     }
 
     AlertText undecided() {
@@ -60,9 +67,10 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                     why(), reason());
         }
         var unproved = unproved();
-        if (unproved.isPresent()) {
-            var use = unproved.get();
-            return AlertText.of(use.service() + " may still be down. Traffic was moved to " + use.other(),
+        if (!unproved.isEmpty()) {
+            var use = unproved.getFirst();
+            return AlertText.of(
+                    Titles.services(unproved) + " may still be down. Traffic was moved to " + others(unproved),
                     new Remedy.Explain(Subject.of(use.service())), "No search through its DNS name has succeeded yet",
                     use.doubts().orElse(""), reason());
         }
@@ -73,42 +81,49 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                     + cluster.cluster() + " is down", why(), use.readOnly().orElse(""), use.doubts().orElse(""),
                     reason());
         }
-        var first = uses.getFirst();
-        return isSurvived()
-                ? AlertText.of(
-                        first.service() + " works again, on " + first.other() + ". Nothing protects it until "
-                                + cluster.cluster() + " is repaired",
-                        why(), "If " + first.other() + " fails too, " + first.service() + " is down",
-                        first.doubts().orElse(""), reason())
-                : AlertText.of(
-                        cluster.cluster() + " is down. If " + first.other() + " fails now, " + names(uses)
-                                + " down too",
-                        why(), "No user is affected yet. Evenkeel does not repair a cluster", reason());
+        if (isSurvived()) {
+            return survived(movedAway());
+        }
+        return AlertText.of(cluster.cluster() + " is down. If " + uses.getFirst().other() + " fails now, "
+                + names(uses.stream().filter(use -> use.other().equals(uses.getFirst().other())).toList())
+                + " down too", why(), "No user is affected yet. Evenkeel does not repair a cluster", reason());
     }
 
-    /**
-     * Builds the text for a failed cluster that still has the traffic of services. If one of these services is not
-     * being failed over, the title is about that service.
-     */
-    private AlertText lost(List<ServiceUse> served) {
-        var stuck = served.stream().filter(use -> !texts(use).isMoving()).findFirst().orElse(served.getFirst());
-        var texts = texts(stuck);
-        var lines = new ArrayList<>(texts.lines());
-        served.stream()
-                .filter(use -> !use.equals(stuck))
-                .forEach(use -> lines.add(use.service() + ": " + texts(use).sentence()));
-        served.stream()
-                .filter(ServiceUse::fallsBack)
-                .forEach(use -> lines.add("Evenkeel's clients and HAProxy search " + use.other() + ". Other clients of "
-                        + use.service() + " fail, and so do writes that are not queued"));
-        // If the catch-up gate blocks, its line already says what is missing.
-        served.stream()
-                .filter(use -> !use.equals(stuck) || use.decision().filter(KnownDecision::lacksData).isEmpty())
-                .forEach(use -> use.doubts().ifPresent(lines::add));
+    private AlertText survived(List<ServiceUse> moved) {
+        boolean isOne = moved.size() == 1;
+        var lines = new ArrayList<>(List.of(
+                "If " + others(moved) + " fails too, " + ServiceUse.names(moved) + (isOne ? " is" : " are") + " down"));
+        moved.stream().flatMap(use -> use.doubts().stream()).limit(MAX_DOUBTS).forEach(lines::add);
         lines.add(reason());
-        boolean fallsBack = served.stream().allMatch(ServiceUse::fallsBack);
-        return AlertText.of(texts.title(names(served) + " down" + (fallsBack ? ", but searches can fall back" : "")),
-                lines, texts.next());
+        return AlertText.of(Titles.services(moved) + (isOne ? " works" : " work") + " again, on " + others(moved)
+                + ". Nothing protects " + (isOne ? "it" : "them") + " until " + cluster.cluster() + " is repaired",
+                lines, List.of(why()));
+    }
+
+    /** Builds the text for a failed cluster that still has the traffic of services. */
+    private AlertText lost(List<ServiceUse> served) {
+        var plan = FailoverTexts.together(served, this::texts);
+        var lines = new ArrayList<>(plan.lines());
+        if (!movedAway().isEmpty()) {
+            lines.add("Traffic has moved for " + ServiceUse.names(movedAway()));
+        }
+        var fallingBack = served.stream().filter(ServiceUse::fallsBack).toList();
+        if (!fallingBack.isEmpty()) {
+            lines.add("Evenkeel's clients and HAProxy search " + others(fallingBack) + ". Other clients of "
+                    + ServiceUse.names(fallingBack) + " fail, and so do writes that are not queued");
+        }
+        // If the catch-up gate blocks the service that the plan describes, its line already says what is missing.
+        var described = FailoverTexts.mostUrgent(served, this::texts);
+        served.stream()
+                .filter(use -> !use.equals(described) || use.decision().filter(KnownDecision::lacksData).isEmpty())
+                .flatMap(use -> use.doubts().stream())
+                .limit(MAX_DOUBTS)
+                .forEach(lines::add);
+        lines.add(reason());
+        return AlertText.of(
+                plan.title(
+                        names(served) + " down" + (fallingBack.equals(served) ? ", but searches can fall back" : "")),
+                lines, plan.next());
     }
 
     AlertText badSearches(SearchQuality searches) {
@@ -125,20 +140,16 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
             return AlertText.of(cluster.cluster() + ": " + share + (hasClients() ? "" : ". It is not active"), facts,
                     List.of(why()));
         }
-        var plan = served().stream()
-                .filter(use -> use.decision().isPresent())
-                .findFirst()
-                .map(this::texts)
-                .orElseGet(() -> staying(searches));
-        return planned(list(served()) + ": " + share, plan, facts);
+        var plan = FailoverTexts.together(served(),
+                use -> use.decision().isPresent() ? texts(use) : staying(use, searches));
+        return planned(Titles.services(served()) + ": " + share, plan, facts);
     }
 
     /**
      * Describes that traffic stays on a cluster with failing or slow searches. It suggests no switch if load may be the
      * cause, because the load would follow the traffic.
      */
-    private FailoverTexts staying(SearchQuality searches) {
-        var use = served().getFirst();
+    private FailoverTexts staying(ServiceUse use, SearchQuality searches) {
         boolean helps = use.allowsSwitch() && use.otherState() == ClusterState.HEALTHY
                 && 2 * searches.errorPercent() > searches.failedPercent() + searches.slowPercent();
         return new FailoverTexts(false, "Traffic stays on " + cluster.cluster(),
@@ -177,11 +188,10 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                     reason());
         }
         String advice = "Reduce the load. If the search threads stall, the cluster counts as FAILED";
-        var plan = served().stream()
-                .filter(use -> use.decision().filter(KnownDecision::hasEvidence).isPresent())
-                .findFirst();
-        if (plan.isPresent()) {
-            return planned(list(served()) + ": " + cluster.cluster() + " is overloaded", texts(plan.get()),
+        if (served().stream().anyMatch(ServiceUse::hasReasonToMove)) {
+            var staying = new FailoverTexts(false, "Traffic stays on " + cluster.cluster(), List.of(), List.of());
+            return planned(Titles.services(served()) + ": " + cluster.cluster() + " is overloaded",
+                    FailoverTexts.together(served(), use -> use.hasReasonToMove() ? texts(use) : staying),
                     List.of(advice, reason()));
         }
         return AlertText.of(
@@ -271,12 +281,14 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
         return AlertTexts.services(served().stream().map(use -> use.service().value()).toList());
     }
 
-    private static String list(List<ServiceUse> services) {
-        return services.stream().map(use -> use.service().value()).collect(Collectors.joining(", "));
+    /** Returns the other cluster of the services, or a description if they have different ones. */
+    private static String others(List<ServiceUse> services) {
+        var clusters = services.stream().map(ServiceUse::other).distinct().toList();
+        return clusters.size() == 1 ? clusters.getFirst().toString() : "the other cluster of each";
     }
 
     /** Returns the service names with the matching verb, such as {@code search is} or {@code ads, search are}. */
     private static String names(List<ServiceUse> services) {
-        return list(services) + (services.size() == 1 ? " is" : " are");
+        return Titles.services(services) + (services.size() == 1 ? " is" : " are");
     }
 }

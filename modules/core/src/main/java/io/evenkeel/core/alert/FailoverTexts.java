@@ -1,5 +1,9 @@
 package io.evenkeel.core.alert;
 
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.util.function.Function;
+import java.util.LinkedHashMap;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.GateAnswer;
@@ -22,6 +26,9 @@ import java.util.List;
 record FailoverTexts(boolean isMoving, String sentence, String shortSentence, List<String> lines,
         List<? extends Remedy> next) {
 
+    /** The maximum number of different plans that get a line, so that the lines after them still fit. */
+    private static final int MAX_PLANS = 3;
+
     FailoverTexts(boolean isMoving, String sentence, List<String> lines, List<? extends Remedy> next) {
         this(isMoving, sentence, sentence, lines, next);
     }
@@ -29,7 +36,50 @@ record FailoverTexts(boolean isMoving, String sentence, String shortSentence, Li
     /** Joins the impact on clients and the plan into a title. Omits the condition if the title would be too long. */
     String title(String impact) {
         String title = impact + ". " + sentence;
-        return Alert.fittingTitle(title).equals(title) ? title : impact + ". " + shortSentence;
+        return Titles.fit(title).equals(title) ? title : impact + ". " + shortSentence;
+    }
+
+    /**
+     * Combines the plans of the services on one cluster. The sentence is true for all of them. The lines and the
+     * command are those of the {@linkplain #mostUrgent most urgent} service, and further lines give the plan of each
+     * service.
+     */
+    static FailoverTexts together(List<ServiceUse> uses, Function<ServiceUse, FailoverTexts> plans) {
+        var first = plans.apply(mostUrgent(uses, plans));
+        if (uses.size() == 1) {
+            return first;
+        }
+        var bySentence = uses.stream()
+                .sorted(Comparator.comparing(use -> plans.apply(use).isMoving()))
+                .collect(Collectors.groupingBy(use -> plans.apply(use).sentence(), LinkedHashMap::new,
+                        Collectors.toList()));
+        var lines = new ArrayList<String>();
+        bySentence.forEach((sentence, same) -> lines.add(ServiceUse.names(same) + ": " + sentence));
+        if (lines.size() > MAX_PLANS) {
+            lines.subList(MAX_PLANS, lines.size()).clear();
+            lines.add("For the other services, run: evenkeel status");
+        }
+        lines.addAll(first.lines());
+        if (bySentence.size() == 1) {
+            return new FailoverTexts(first.isMoving(), first.sentence(), first.shortSentence(), lines, first.next());
+        }
+        var moving = uses.stream().filter(use -> plans.apply(use).isMoving()).toList();
+        var staying = uses.stream().filter(use -> !moving.contains(use)).toList();
+        return new FailoverTexts(staying.isEmpty(), summary(moving, staying), lines, first.next());
+    }
+
+    private static String summary(List<ServiceUse> moving, List<ServiceUse> staying) {
+        if (staying.isEmpty()) {
+            return "Traffic moves for each of them";
+        }
+        return moving.isEmpty()
+                ? "Traffic is NOT moved"
+                : "Traffic moves for " + Titles.services(moving) + ", but NOT for " + Titles.services(staying);
+    }
+
+    /** Returns the first service whose traffic does not move, or the first of all if they all move. */
+    static ServiceUse mostUrgent(List<ServiceUse> uses, Function<ServiceUse, FailoverTexts> plans) {
+        return uses.stream().filter(use -> !plans.apply(use).isMoving()).findFirst().orElse(uses.getFirst());
     }
 
     static FailoverTexts of(ServiceUse use, KnownCluster failed, Instant now) {

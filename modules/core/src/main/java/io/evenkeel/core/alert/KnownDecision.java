@@ -79,8 +79,9 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
      */
     KnownDecision blockedBy(String reason) {
         var block = new GateAnswer(GateName.UNKNOWN, GateAnswer.Answer.NO, reason);
-        return new KnownDecision(incident, Verdict.WAIT, Stream.concat(lasting().stream(), Stream.of(block)).toList(),
-                attempt, at);
+        // The file also stops each attempt, so the attempts gate blocks from time to time. That is not a second reason.
+        var others = lasting().stream().filter(each -> each.gate() != GateName.ATTEMPTS);
+        return new KnownDecision(incident, Verdict.WAIT, Stream.concat(others, Stream.of(block)).toList(), attempt, at);
     }
 
     /**

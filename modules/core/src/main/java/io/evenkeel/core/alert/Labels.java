@@ -20,11 +20,14 @@ public final class Labels {
     public static final String PART = "part";
     /** The name of the running drill that explains the alert. */
     public static final String DRILL = "drill";
+    /** {@value #NO_IMPACT} on the alert about a cluster whose problem affects no client. Otherwise it is absent. */
+    public static final String IMPACT = "impact";
+    public static final String NO_IMPACT = "none";
     /** {@code page}, {@code warn} or {@code info}. Not stored, but derived from {@link Alert#severity}. */
     public static final String SEVERITY = "severity";
 
     public static final List<String> ALL =
-            List.of(NAME, SEVERITY, CLUSTER, SERVICE, ZONE, NODE, VANTAGE, CHANNEL, PART, DRILL);
+            List.of(NAME, SEVERITY, CLUSTER, SERVICE, ZONE, NODE, VANTAGE, CHANNEL, PART, DRILL, IMPACT);
 
     private Labels() {}
 

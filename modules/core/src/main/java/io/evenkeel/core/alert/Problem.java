@@ -1,5 +1,6 @@
 package io.evenkeel.core.alert;
 
+import java.util.TreeMap;
 import io.evenkeel.core.alert.Alert.Severity;
 import java.time.Instant;
 import java.util.SortedMap;
@@ -15,5 +16,11 @@ record Problem(String subject, String incident, Severity severity, SortedMap<Str
     static Problem of(Alert alert) {
         return new Problem(alert.subject(), alert.key(), alert.severity(), alert.labels(), AlertText.of(alert),
                 alert.since());
+    }
+
+    Problem withLabel(String label, String value) {
+        var more = new TreeMap<>(labels);
+        more.put(label, value);
+        return new Problem(subject, incident, severity, more, text, since);
     }
 }

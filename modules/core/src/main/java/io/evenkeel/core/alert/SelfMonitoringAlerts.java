@@ -98,16 +98,19 @@ final class SelfMonitoringAlerts {
         step.resolve("*/actions", "Requests are being executed again: " + outcome.request().id());
     }
 
+    /**
+     * Fires or resolves ChannelFailed, and remembers the channels whose pages reach nobody, not even through a backup.
+     */
     void on(Delivery delivery) {
         String channel = delivery.channel();
         String subject = "*/channel/" + channel;
+        if (delivery.outcome() == Delivery.Outcome.FAILING) {
+            begin(CHANNEL + channel);
+        } else if (delivery.outcome().isAccepted() && delivery.rejections() != Delivery.Rejections.PAGES) {
+            state.begun().remove(CHANNEL + channel);
+        }
         switch (delivery.outcome()) {
             case FAILING, HANDED_OVER -> {
-                if (delivery.outcome() == Delivery.Outcome.FAILING) {
-                    begin(CHANNEL + channel);
-                } else {
-                    state.begun().remove(CHANNEL + channel);
-                }
                 if (!state.open().contains(subject)) {
                     step.report(new Problem(subject, new IncidentId("channel/" + channel, delivery.at()).toString(),
                             Severity.WARN, Labels.of(AlertName.CHANNEL_FAILED, Labels.CHANNEL, channel),
@@ -115,11 +118,12 @@ final class SelfMonitoringAlerts {
                 }
             }
             case DELIVERED -> {
-                state.begun().remove(CHANNEL + channel);
-                step.resolve(subject, "The channel delivers again");
+                if (delivery.via().equals(channel) && delivery.rejections() == Delivery.Rejections.NONE) {
+                    step.resolve(subject, "The channel delivers again");
+                }
             }
             case REJECTED, SUPERSEDED, EXPIRED -> {
-                // These outcomes do not indicate a failing channel.
+                // These outcomes only end a notification. If its channel has failed, FAILING has reported that.
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.evenkeel.core.alert;
 
+import java.util.stream.Collectors;
+import java.util.List;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.health.event.ClusterState;
@@ -22,4 +24,15 @@ import java.util.Optional;
  */
 record ServiceUse(ServiceId service, ClusterId other, ClusterState otherState, boolean isServed, boolean hasFailedOver,
         boolean isProved, boolean fallsBack, boolean allowsSwitch, Optional<KnownDecision> decision,
-        Optional<String> readOnly, Optional<String> doubts, boolean keepsFailing) {}
+        Optional<String> readOnly, Optional<String> doubts, boolean keepsFailing) {
+
+    /** Returns whether the state of the cluster is a reason to move the traffic of this service. */
+    boolean hasReasonToMove() {
+        return decision.filter(KnownDecision::hasEvidence).isPresent();
+    }
+
+    /** Returns the names of the services, separated by commas. */
+    static String names(List<ServiceUse> uses) {
+        return uses.stream().map(use -> use.service().value()).collect(Collectors.joining(", "));
+    }
+}

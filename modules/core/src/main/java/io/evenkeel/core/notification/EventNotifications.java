@@ -1,5 +1,6 @@
 package io.evenkeel.core.notification;
 
+import io.evenkeel.core.alert.Titles;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
@@ -35,8 +36,8 @@ final class EventNotifications {
         var request = outcome.request();
         return new Notification(Notification.EVENTS + request.id(), outcome.attempt(), Kind.EVENT,
                 outcome.status().isEffective() ? Severity.INFO : Severity.WARN, channels, labels(outcome),
-                Alert.fittingTitle(outcome.status() + ": " + request.command().describe()), List.of(), 0, 0, null,
-                List.of(), request.issuedAt(), now);
+                Titles.fit(outcome.status() + ": " + request.command().describe()), List.of(), 0, 0, null, List.of(),
+                request.issuedAt(), now);
     }
 
     private static SortedMap<String, String> labels(ActionOutcome outcome) {

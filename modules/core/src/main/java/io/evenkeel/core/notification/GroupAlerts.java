@@ -1,5 +1,6 @@
 package io.evenkeel.core.notification;
 
+import io.evenkeel.core.alert.Titles;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Labels;
@@ -109,16 +110,19 @@ record GroupAlerts(AlertGroup group, List<Alert> active, List<Alert> resolved, L
         return Stream.concat(active.stream(), resolved.stream()).limit(Notification.MAX_ALERTS).toList();
     }
 
-    /** Returns the title of the most urgent alert, followed by the number of further alerts. */
+    /** Returns the title of the most urgent alert, followed by the number of further alerts if there is room for it. */
     String title() {
         var named = active.isEmpty() ? resolved : active;
-        String mark = named.stream().allMatch(Alert::hasDrill) ? "Drill: " : "";
-        return Alert.fittingTitle(switch (named.size()) {
-            case 0 -> "suppressed: " + String.join(" ", group.labels().values());
-            case 1 -> mark + named.getFirst().title();
-            case 2 -> mark + named.getFirst().title() + ", and 1 more alert";
-            default -> mark + named.getFirst().title() + ", and " + (named.size() - 1) + " more alerts";
-        });
+        if (named.isEmpty()) {
+            return Titles.fit("suppressed: " + String.join(" ", group.labels().values()));
+        }
+        String title = (named.stream().allMatch(Alert::hasDrill) ? "Drill: " : "") + named.getFirst().title();
+        String more = switch (named.size()) {
+            case 1 -> "";
+            case 2 -> ", and 1 more alert";
+            default -> ", and " + (named.size() - 1) + " more alerts";
+        };
+        return title.length() + more.length() <= Titles.MAX ? title + more : Titles.fit(title);
     }
 
     Instant since(Instant now) {

@@ -26,10 +26,13 @@ import org.jspecify.annotations.Nullable;
  * @param links the configured links to runbooks and dashboards
  * @param since when the oldest problem began
  * @param at the append time of the record that caused the notification
+ * @param host where the commands can be run. It is not published: the process that delivers the notification
+ *     {@linkplain #on adds} its own host, because that host is known to be up
  */
 public record Notification(String incident, int sequence, int page, Kind kind, Alert.Severity severity,
         List<String> channels, SortedMap<String, String> labels, String title, List<Alert> alerts, int firing,
-        int resolved, @Nullable String acknowledgedBy, List<Link> links, Instant since, Instant at) {
+        int resolved, @Nullable String acknowledgedBy, List<Link> links, Instant since, Instant at,
+        @Nullable CommandHost host) {
 
     /** The incident id of all heartbeats. */
     public static final String HEARTBEATS = "heartbeat";
@@ -72,12 +75,29 @@ public record Notification(String incident, int sequence, int page, Kind kind, A
         links = List.copyOf(links);
     }
 
+    /** Creates a notification that names no host. */
+    public Notification(String incident, int sequence, int page, Kind kind, Alert.Severity severity,
+            List<String> channels, SortedMap<String, String> labels, String title, List<Alert> alerts, int firing,
+            int resolved, @Nullable String acknowledgedBy, List<Link> links, Instant since, Instant at) {
+        this(incident, sequence, page, kind, severity, channels, labels, title, alerts, firing, resolved,
+                acknowledgedBy, links, since, at, null);
+    }
+
     /** Creates a notification of an incident that has not become worse. */
     public Notification(String incident, int sequence, Kind kind, Alert.Severity severity, List<String> channels,
             SortedMap<String, String> labels, String title, List<Alert> alerts, int firing, int resolved,
             @Nullable String acknowledgedBy, List<Link> links, Instant since, Instant at) {
         this(incident, sequence, 1, kind, severity, channels, labels, title, alerts, firing, resolved, acknowledgedBy,
                 links, since, at);
+    }
+
+    /** Returns this notification with commands that work as pasted on the host. Only incidents have such commands. */
+    public Notification on(CommandHost next) {
+        return !kind.isIncident()
+                ? this
+                : new Notification(incident, sequence, page, kind, severity, channels, labels, title,
+                        alerts.stream().map(next::adapt).toList(), firing, resolved, acknowledgedBy, links, since, at,
+                        next);
     }
 
     /** Returns an id that stays the same on every redelivery. */

@@ -1,5 +1,6 @@
 package io.evenkeel.core.notification;
 
+import io.evenkeel.core.alert.Titles;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.AlertPolicy;
@@ -102,7 +103,7 @@ public record NotificationPolicy(List<Route> routes, Route defaultRoute, Optiona
         var labels = new TreeMap<>(problem.labels());
         labels.put(Labels.NAME, problem.name().label());
         var alert = new Alert(incident, sequence, problem.status(), Alert.Severity.PAGE, "*/" + problem.key(), labels,
-                Alert.fittingTitle(problem.title()), problem.lines(), problem.command(), now, now);
+                Titles.fit(problem.title()), problem.lines(), problem.command(), now, now);
         var values = new TreeMap<>(Map.of(LinkTemplate.INCIDENT, incident));
         Labels.ALL.forEach(label -> values.put(label, alert.label(label)));
         return new Notification(incident, sequence, alert.fires() ? Kind.FIRING : Kind.RESOLVED, Alert.Severity.PAGE,

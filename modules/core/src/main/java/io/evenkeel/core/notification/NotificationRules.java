@@ -255,7 +255,7 @@ public final class NotificationRules {
                 .rows()
                 .values()
                 .stream()
-                .anyMatch(alert -> alert.fires() && AlertName.isBlindness(alert));
+                .anyMatch(alert -> alert.fires() && (AlertName.isBlindness(alert) || AlertName.reachesNoPager(alert)));
         if (!isBlind && (last == null || !now.isBefore(last.at().plus(heartbeat.every())))) {
             int sequence = last == null ? 1 : last.sequence() + 1;
             state.put(new SentHeartbeat(sequence, now));
@@ -330,7 +330,8 @@ public final class NotificationRules {
         var next = group.notified(alerts.active(), alerts.resolved(), severity, now);
         var last = Objects.requireNonNull(next.last());
         state.put(next);
-        var channels = alerts.active().stream().anyMatch(AlertName::isBlindness)
+        // The resolved alerts count too, because their resolution must reach the same channels as their page.
+        var channels = alerts.shown().stream().anyMatch(AlertName::isBlindness)
                 ? policy.allChannels()
                 : policy.routeOf(group).channels();
         // Publish even if there is no channel, because the dashboard lists past incidents from these records.

@@ -3,6 +3,7 @@ package io.evenkeel.core.remedy;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.order.StandingOrder;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,7 +21,17 @@ public final class CommandLine {
     private static final Pattern SAFE = Pattern.compile("[A-Za-z0-9@%+=:,./_-]+");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+");
 
+    /** The start of a command: at the start of a text, after a colon, or after the previous command. */
+    private static final Pattern PROGRAM = Pattern.compile("(?<=^|: |&& )evenkeel(?= [a-z])");
+
     private CommandLine() {}
+
+    /**
+     * Returns the text with other words in place of {@code evenkeel} in each command, such as {@code sudo evenkeel}.
+     */
+    public static String withProgram(String text, String program) {
+        return PROGRAM.matcher(text).replaceAll(Matcher.quoteReplacement(program));
+    }
 
     /** Returns a command such as {@code evenkeel why primary}. */
     public static String of(Remedy remedy) {

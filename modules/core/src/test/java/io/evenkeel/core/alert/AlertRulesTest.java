@@ -434,7 +434,8 @@ class AlertRulesTest {
     }
 
     private void delivered(Delivery.Outcome outcome) {
-        apply(new AlertInput.Delivered(new Delivery("i", 1, "pager", "chat", outcome, 1, null, "503", T0)));
+        apply(new AlertInput.Delivered(new Delivery("i", 1, "pager",
+                outcome == Delivery.Outcome.HANDED_OVER ? "chat" : "pager", outcome, 1, null, "503", T0)));
     }
 
     @Test
@@ -537,7 +538,7 @@ class AlertRulesTest {
         decide(Verdict.ACT, List.of());
 
         apply(new AlertInput.Reported(RunProblems.holdFile("host-1", "/var/HOLD", true)));
-        assertThat(alerts.getLast().title()).contains("is NOT replaced", "/var/HOLD on host-1");
+        assertThat(alerts.getLast().title()).contains("is NOT replaced", "a HOLD file exists on host-1");
         apply(new AlertInput.Reported(RunProblems.holdFile("host-1", "/var/HOLD", false)));
         assertThat(alerts.getLast().title()).endsWith("Evenkeel replaces it now");
     }

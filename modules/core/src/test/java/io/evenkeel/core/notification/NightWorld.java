@@ -1,5 +1,6 @@
 package io.evenkeel.core.notification;
 
+import io.evenkeel.core.alert.ProblemReported;
 import java.util.function.Consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -79,19 +80,30 @@ final class NightWorld {
     private Consumer<Alert> listener = _ -> {};
 
     NightWorld() {
-        var services = List.of(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY));
+        this(List.of("search"));
+    }
+
+    /** @param names of the services, which all run on {@code primary} */
+    NightWorld(List<String> names) {
+        var services =
+                names.stream().map(name -> new DecisionPolicy.Service(new ServiceId(name), PRIMARY, STANDBY)).toList();
         policy = DecisionPolicy.defaults("r1", services)
                 .withArmed(true)
                 .with(SafetyPolicy.defaults().with(FactUse.OFF));
         notificationPolicy = NotificationPolicy.oneRoute("pager").with(services);
         alertPolicy = notificationPolicy.forAlerts();
-        read(DecisionWorld.onPrimary(services.getFirst()));
+        services.forEach(service -> read(DecisionWorld.onPrimary(service)));
         for (var cluster : List.of(PRIMARY, STANDBY)) {
             VANTAGES.forEach(vantage -> vantage(cluster, vantage, VantageState.VOTING));
             NODES.forEach(node -> node(cluster, node, NodeState.UP));
             cluster(cluster, ClusterState.HEALTHY);
         }
         at("20:00:00");
+    }
+
+    NightWorld reports(ProblemReported problem) {
+        alert(new AlertInput.Reported(problem));
+        return this;
     }
 
     /** Ticks each second until then. */
@@ -228,8 +240,9 @@ final class NightWorld {
 
     /** The name of the service leads there, and a search works. */
     NightWorld clientsReach(ClusterId cluster) {
-        read(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("search"), Duration.ZERO, cluster.value(),
-                cluster.value(), true, List.of(), List.of())));
+        policy.services()
+                .forEach(service -> read(new DecisionInput.TrafficChecked(new TrafficCheck(service.id(), Duration.ZERO,
+                        cluster.value(), cluster.value(), true, List.of(), List.of()))));
         return this;
     }
 }

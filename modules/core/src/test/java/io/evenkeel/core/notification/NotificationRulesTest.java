@@ -472,4 +472,15 @@ class NotificationRulesTest {
 
         assertThat(world.sent).extracting(Notification::title).endsWith("30 % fail", "34 % fail. Traffic moves");
     }
+
+    @Test
+    void aPageToAllChannelsIsResolvedInAllOfThem() {
+        var night = new NotificationWorld(
+                NotificationWorld.policy(NotificationWorld.route("pages", List.of("pager"), "severity=page")));
+        night.fires(AlertName.BLIND, "*/blind", Severity.PAGE);
+        night.ends("*/blind");
+        night.pass(Duration.ofSeconds(1));
+
+        assertThat(night.sent).hasSize(2).allSatisfy(sent -> assertThat(sent.channels()).containsOnly("chat", "pager"));
+    }
 }

@@ -32,11 +32,12 @@ final class SimulatedAlerts implements PipelineTask {
     private final AlertPolicy forAlerts;
     private final AlertState state;
     private final NotificationState notifications = new NotificationState();
+    private final SimulatedChannels channels;
     private Instant now = Instant.EPOCH;
     private long position;
     private boolean running;
 
-    SimulatedAlerts(PartsUnderTest parts, Consumer<PipelineEvent> events, Log<DecisionInput> log,
+    SimulatedAlerts(long seed, PartsUnderTest parts, Consumer<PipelineEvent> events, Log<DecisionInput> log,
             List<DecisionPolicy.Service> services, ToIntFunction<ClusterId> partitions) {
         this.state = new AlertState(partitions);
         this.policy = NotificationPolicy.oneRoute("pager").with(services);
@@ -44,6 +45,7 @@ final class SimulatedAlerts implements PipelineTask {
         this.parts = parts;
         this.events = events;
         this.log = log;
+        this.channels = new SimulatedChannels(seed, events, delivery -> read(new AlertInput.Delivered(delivery)));
     }
 
     /** @param input that is not on {@code decision-inputs} */
@@ -58,6 +60,9 @@ final class SimulatedAlerts implements PipelineTask {
             now = input.advance(state.clock(), appended);
             apply(new AlertInput.Shared(input));
             events.accept(new PipelineEvent.AlertsUpdated(Optional.of(input), now));
+            if (input instanceof DecisionInput.Ticked) {
+                channels.tick(now);
+            }
         }
         while (running && !others.isEmpty()) {
             apply(others.removeFirst());
@@ -76,8 +81,10 @@ final class SimulatedAlerts implements PipelineTask {
     }
 
     private void notify(NotificationInput input) {
-        parts.notify(notifications, input, policy, now)
-                .forEach(notification -> events.accept(new PipelineEvent.Notified(notification)));
+        for (var notification : parts.notify(notifications, input, policy, now)) {
+            events.accept(new PipelineEvent.Notified(notification));
+            channels.add(notification);
+        }
     }
 
     @Override

@@ -73,7 +73,8 @@ public final class Simulation {
         statistics = new Statistics(truth);
         ToIntFunction<ClusterId> partitioning = cluster -> partitions.indexOf(partition(cluster));
         decision = new SimulatedDecisions(world, policy.decision(), parts, this::happened, new Readers(), partitioning);
-        alerts = new SimulatedAlerts(parts, this::happened, decision.log(), policy.decision().services(), partitioning);
+        alerts = new SimulatedAlerts(seed, parts, this::happened, decision.log(), policy.decision().services(),
+                partitioning);
         for (int partition = 0; partition < PARTITIONS; partition++) {
             String source = HealthPartition.source(partition);
             partitions.add(new HealthPartition(partition, world.timeline(), policy.others(), parts, this::happened,

@@ -5,6 +5,7 @@ import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.notification.Link;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.avro.DeliveryOutcome;
+import io.evenkeel.events.avro.DeliveryRejections;
 import io.evenkeel.events.avro.NotificationKind;
 import io.evenkeel.events.avro.Severity;
 import java.util.TreeMap;
@@ -59,6 +60,7 @@ final class NotificationCodec {
                 .setAttempt(delivery.attempt())
                 .setReceipt(delivery.receipt())
                 .setDetail(delivery.detail())
+                .setRejections(AvroValues.same(DeliveryRejections.class, delivery.rejections()))
                 .setAtMicros(AvroValues.micros(delivery.at()))
                 .build();
     }
@@ -66,6 +68,7 @@ final class NotificationCodec {
     static Delivery decode(io.evenkeel.events.avro.Delivery avro) {
         return new Delivery(avro.getIncident(), avro.getSequence(), avro.getChannel(), avro.getVia(),
                 AvroValues.sameOr(Delivery.Outcome.FAILING, avro.getOutcome()), avro.getAttempt(), avro.getReceipt(),
-                avro.getDetail(), AvroValues.instant(avro.getAtMicros()));
+                avro.getDetail(), AvroValues.sameOr(Delivery.Rejections.SOME, avro.getRejections()),
+                AvroValues.instant(avro.getAtMicros()));
     }
 }

@@ -1,5 +1,6 @@
 package io.evenkeel.events.proxy;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Authenticator;
@@ -107,6 +108,11 @@ public final class EnvironmentProxy extends ProxySelector {
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException noAddress) {
             return false;
         }
+    }
+
+    /** Returns whether the proxy URL has a user. */
+    public boolean hasCredentials() {
+        return Stream.of("HTTPS_PROXY", "HTTP_PROXY").flatMap(name -> variable(name).stream()).anyMatch(url -> url.contains("@"));
     }
 
     /** Returns an authenticator for the user and password in the proxy URL. They are sent only to the proxy. */

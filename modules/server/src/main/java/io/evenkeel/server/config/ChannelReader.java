@@ -2,7 +2,7 @@ package io.evenkeel.server.config;
 
 import io.evenkeel.channels.aws.AwsChannels;
 import io.evenkeel.channels.delivery.DeliveryPolicy;
-import io.evenkeel.channels.delivery.RateLimit;
+import io.evenkeel.core.delivery.RateLimit;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

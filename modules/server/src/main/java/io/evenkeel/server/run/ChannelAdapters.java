@@ -1,5 +1,7 @@
 package io.evenkeel.server.run;
 
+import io.evenkeel.core.notification.CommandHost;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.channels.aws.AwsChannels;
 import io.evenkeel.channels.delivery.Deliverer;
@@ -32,13 +34,29 @@ public final class ChannelAdapters {
     private ChannelAdapters() {}
 
     /** Returns all configured channels by name. */
-    public static Map<String, Deliverer.ConfiguredChannel> all(Alerts alerts) {
+    static Map<String, Deliverer.ConfiguredChannel> all(Alerts alerts, CommandHost host) {
         return alerts.channels()
                 .entrySet()
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey,
                         entry -> new Deliverer.ConfiguredChannel(entry.getValue().terms(),
-                                () -> open(entry.getValue().config()))));
+                                () -> open(entry.getValue().config(), host))));
+    }
+
+    /** Opens a channel whose messages name the host, and contain commands that work there. */
+    static Channel open(ChannelConfig config, CommandHost host) {
+        var channel = open(config);
+        return new Channel() {
+            @Override
+            public Receipt send(Notification notification) {
+                return channel.send(notification.on(host));
+            }
+
+            @Override
+            public void close() {
+                channel.close();
+            }
+        };
     }
 
     /** Opens a channel for use by a single thread, which must close it. */
@@ -57,7 +75,7 @@ public final class ChannelAdapters {
     }
 
     /** Sends one test message, without Kafka and without retries. */
-    public static Channel.Receipt sendTest(String name, ChannelConfig config) {
+    public static Receipt sendTest(String name, ChannelConfig config) {
         var now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         var kind = config.takesHeartbeatsOnly() ? Notification.Kind.HEARTBEAT : Notification.Kind.TEST;
         try (var channel = open(config)) {

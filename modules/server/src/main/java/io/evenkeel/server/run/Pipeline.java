@@ -199,7 +199,7 @@ public final class Pipeline implements AutoCloseable {
         // Start the supervisor before reading any topic. An open transaction would block the read, and the supervisor
         // alerts on open transactions.
         var session = started(AdminSessions.open(config));
-        var supervisor = started(new Supervisor(config, publisher, session, readiness, this::exit));
+        var supervisor = started(new Supervisor(config, file, publisher, session, readiness, this::exit));
         var policies =
                 started(PolicyTable.start(kafka, "evenkeel-policies-" + instance, topics, serdes, config.policies()));
         var own = policies(publisher, session, policies);
@@ -354,7 +354,7 @@ public final class Pipeline implements AutoCloseable {
 
     private void startChannels() {
         if (!config.alerts().channels().isEmpty()) {
-            started(new Deliverer(kafka, topics, serdes, ChannelAdapters.all(config.alerts()),
+            started(new Deliverer(kafka, topics, serdes, ChannelAdapters.all(config.alerts(), ThisHost.of(file)),
                     ChannelAdapters.CALL_TIMEOUT)).start();
         }
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.server.run;
 
+import java.nio.file.Path;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
@@ -30,7 +31,7 @@ final class Supervisor implements AutoCloseable {
      * @param session remains owned by the caller, which must close it
      * @param exit stops the process with exit code 1
      */
-    Supervisor(EvenkeelConfig config, EventPublisher publisher, AdminSession session, Readiness readiness,
+    Supervisor(EvenkeelConfig config, Path file, EventPublisher publisher, AdminSession session, Readiness readiness,
             Runnable exit) {
         this.session = session;
         this.readiness = readiness;
@@ -38,7 +39,7 @@ final class Supervisor implements AutoCloseable {
         kafka = new TopicWatch(new KafkaSettings(config.kafka().clientSettings()), "evenkeel-supervisor");
 
         watch = new StallWatch(session.fleet()::stalls, problem -> publisher.send(topics.problems(), problem),
-                DirectPager.of(config.alerts(), topics.prefix()), readiness, exit);
+                DirectPager.of(config, file), readiness, exit);
         watch.add(OpenTransactions.on(topics, kafka), StallWatch.TRANSACTION_LIMIT);
         watch.start();
     }

@@ -87,26 +87,26 @@ public final class StandaloneProcess {
             throws InterruptedException, IOException {
         try (var directory = DataDirectory.lock(config.standalone().orElseThrow())) {
             EmbeddedBroker.onFatalError(
-                    () -> halt(config, directory.explain("the broker has failed, as its log shows", null)));
+                    () -> halt(config, file, directory.explain("the broker has failed, as its log shows", null)));
             return new StandaloneProcess(file, directory, signal).run(config);
         } catch (UnusableDirectoryException unusable) {
-            page(config, unusable);
+            page(config, file, unusable);
             throw unusable;
         }
     }
 
     /** Pages and halts the JVM. Synchronized, because several broker threads may fail at the same time. */
-    private static synchronized void halt(EvenkeelConfig config, UnusableDirectoryException failure) {
+    private static synchronized void halt(EvenkeelConfig config, Path file, UnusableDirectoryException failure) {
         try {
             LOG.atError().addKeyValue("error", failure.getMessage()).log("standalone process exits");
-            page(config, failure);
+            page(config, file, failure);
         } finally {
             Runtime.getRuntime().halt(UnusableDirectoryException.EXIT_CODE);
         }
     }
 
-    private static void page(EvenkeelConfig config, UnusableDirectoryException failure) {
-        DirectPager.sendBeforeExit(config,
+    private static void page(EvenkeelConfig config, Path file, UnusableDirectoryException failure) {
+        DirectPager.sendBeforeExit(config, file,
                 RunProblems.unusableDirectory(Host.name(), "Reason: " + failure.getMessage()));
     }
 

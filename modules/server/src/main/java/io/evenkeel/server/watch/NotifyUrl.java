@@ -1,6 +1,6 @@
 package io.evenkeel.server.watch;
 
-import io.evenkeel.channels.Channel.Receipt;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.text.Printable;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.ConfigFile;
@@ -92,6 +92,7 @@ public final class NotifyUrl {
             case Receipt.Accepted _ -> Optional.empty();
             case Receipt.RetryLater later -> Optional.of(later.detail());
             case Receipt.Rejected rejected -> Optional.of(rejected.detail());
+            case Receipt.Unconfirmed rejected -> Optional.of(rejected.detail());
         };
         if (problem.isPresent()) {
             throw NamedCluster

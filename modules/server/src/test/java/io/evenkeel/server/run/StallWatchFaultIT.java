@@ -3,6 +3,7 @@ package io.evenkeel.server.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.core.alert.RunProblems;
@@ -106,7 +107,7 @@ final class StallWatchFaultIT {
         opened(new TickWriter(publisher, topics.ticks(), "test", Optional::empty)).start();
         Channel pager = notification -> {
             pages.add(notification);
-            return new Channel.Receipt.Accepted(null);
+            return new Receipt.Accepted(null);
         };
         watch = opened(new StallWatch(session.fleet()::stalls, problem -> publisher.send(topics.problems(), problem),
                 new DirectPager(Map.of("pager", () -> pager), NotificationPolicy.oneRoute(), ""), readiness,

@@ -2,6 +2,7 @@ package io.evenkeel.server.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.ProblemReported;
@@ -82,10 +83,10 @@ final class StallWatchTest {
     private Channel pager() {
         return notification -> {
             if (!pagerAnswers) {
-                return new Channel.Receipt.RetryLater("503", Optional.empty());
+                return new Receipt.RetryLater("503", Optional.empty());
             }
             happened.add(notification.kind() + " " + notification.severity() + " " + notification.incident());
-            return new Channel.Receipt.Accepted(null);
+            return new Receipt.Accepted(null);
         };
     }
 

@@ -69,6 +69,12 @@ public sealed interface PipelineEvent {
     /** On the topic notifications, committed. */
     record Notified(Notification notification) implements PipelineEvent {}
 
+    /** The receiver of a channel has started or stopped to accept notifications. */
+    record ReceiverChanged(String channel, boolean works) implements PipelineEvent {}
+
+    /** @param isConfirmed false if the notification has arrived, but the call has timed out */
+    record Received(String channel, Notification notification, boolean isConfirmed) implements PipelineEvent {}
+
     /**
      * ALERT has applied an input, and all its outputs were reported before.
      *

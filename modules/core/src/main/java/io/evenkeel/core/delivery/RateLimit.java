@@ -1,4 +1,4 @@
-package io.evenkeel.channels.delivery;
+package io.evenkeel.core.delivery;
 
 import java.time.Duration;
 

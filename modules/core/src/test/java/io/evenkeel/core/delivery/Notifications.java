@@ -1,4 +1,4 @@
-package io.evenkeel.channels.delivery;
+package io.evenkeel.core.delivery;
 
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.notification.Notification;

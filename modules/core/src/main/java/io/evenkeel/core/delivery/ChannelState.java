@@ -1,4 +1,4 @@
-package io.evenkeel.channels.delivery;
+package io.evenkeel.core.delivery;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the rate limit, the backoff and the failures of one channel. */
-final class ChannelState {
+public final class ChannelState {
 
     private final String name;
     private final RateLimit rate;
@@ -22,13 +22,13 @@ final class ChannelState {
     private int failures;
     private String lastFailure = "";
 
-    ChannelState(String name, RateLimit rate, Duration backupAfter) {
+    public ChannelState(String name, RateLimit rate, Duration backupAfter) {
         this.name = name;
         this.rate = rate;
         this.backupAfter = backupAfter;
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
@@ -57,6 +57,11 @@ final class ChannelState {
         return withinRate && (retryAt == null || !retryAt.isAfter(now));
     }
 
+    /** Returns whether the channel is ready, and has its whole burst left. */
+    boolean isIdle(Instant now) {
+        return isReady(now) && (rateUsedUntil == null || !rateUsedUntil.isAfter(now));
+    }
+
     boolean isFailing() {
         return failingSince != null;
     }
@@ -71,7 +76,8 @@ final class ChannelState {
                 (rateUsedUntil != null && rateUsedUntil.isAfter(now) ? rateUsedUntil : now).plus(rate.interval());
     }
 
-    void succeeded() {
+    /** Ends the backoff, because the receiver has responded, whether or not it has accepted the notification. */
+    void responded() {
         failingSince = null;
         failures = 0;
         retryAt = null;

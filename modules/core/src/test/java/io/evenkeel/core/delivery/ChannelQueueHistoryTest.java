@@ -1,9 +1,8 @@
-package io.evenkeel.channels.delivery;
+package io.evenkeel.core.delivery;
 
-import static io.evenkeel.channels.delivery.Notifications.T0;
+import static io.evenkeel.core.delivery.Notifications.T0;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.channels.Channel.Receipt;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.alert.Delivery.Outcome;
@@ -59,7 +58,7 @@ class ChannelQueueHistoryTest {
                 works.compute(random.nextBoolean() ? "pager" : "mail", (_, before) -> !Boolean.TRUE.equals(before));
             }
             turn(queue, random, now);
-            queue.oldest().ifPresent(oldest -> assertThat(ends).as("what waits has no end").doesNotContainKey(oldest));
+
         }
         works.replaceAll((_, _) -> true);
         for (int i = 0; i < 20_000 && queue.oldest().isPresent(); i++) {
@@ -74,11 +73,11 @@ class ChannelQueueHistoryTest {
     }
 
     private void comes(ChannelQueue queue, SplittableRandom random, Instant now) {
-        var incident = "i" + random.nextInt(8);
+        var kind = Kind.values()[random.nextInt(Kind.values().length)];
+        var incident = (kind.isIncident() ? "i" : Notification.EVENTS + kind) + random.nextInt(8);
         int sequence = lastSequence.merge(incident, 1, Integer::sum);
-        var kinds = Kind.values();
-        var notification = Notifications.of(incident, sequence, kinds[random.nextInt(kinds.length)],
-                random.nextBoolean() ? Severity.PAGE : Severity.WARN, now);
+        var notification =
+                Notifications.of(incident, sequence, kind, random.nextBoolean() ? Severity.PAGE : Severity.WARN, now);
         long offset = came.size() * 2L;
         came.put(offset, notification);
         queue.add(offset, notification);
@@ -91,14 +90,16 @@ class ChannelQueueHistoryTest {
             var path = attempt.channel().name();
             sentOver.computeIfAbsent(path, _ -> new ArrayList<>()).add(now);
             var notification = attempt.queued().notification();
-            assertThat(ends).as("nothing is sent after its end").doesNotContainKey(attempt.queued().offset());
+            assertThat(ends.getOrDefault(attempt.queued().offset(), Outcome.DELIVERED))
+                    .as("nothing is sent after it was dropped")
+                    .isIn(Outcome.DELIVERED, Outcome.HANDED_OVER);
             var receipt = receipt(path, random);
-            if (receipt instanceof Receipt.Accepted) {
-                int before = lastTaken.getOrDefault(notification.incident(), 0);
+            if (receipt instanceof Receipt.Accepted && notification.kind().isIncident()) {
+                int before = lastTaken.getOrDefault(path + notification.incident(), 0);
                 assertThat(notification.sequence()).as("order of an incident").isGreaterThan(before);
-                lastTaken.put(notification.incident(), notification.sequence());
+                lastTaken.put(path + notification.incident(), notification.sequence());
             }
-            if (path.equals("pager") && !(receipt instanceof Receipt.RetryLater)) {
+            if (receipt instanceof Receipt.Accepted) {
                 mayReportFailing = true;
             }
             queue.answered(attempt, receipt, now).ifPresent(this::settled);
@@ -121,7 +122,10 @@ class ChannelQueueHistoryTest {
                     .findFirst()
                     .orElseThrow()
                     .getKey();
-            assertThat(ends.put(offset, receipt.outcome())).as("one end").isNull();
+            var before = ends.put(offset, receipt.outcome());
+            assertThat(before == null || (before.isAccepted() && receipt.outcome().isAccepted()))
+                    .as("one end, but for further channels that accept it")
+                    .isTrue();
         } else {
             assertThat(mayReportFailing).as("an outage is reported once").isTrue();
             mayReportFailing = false;

@@ -1,12 +1,11 @@
-package io.evenkeel.channels.delivery;
+package io.evenkeel.core.delivery;
 
-import static io.evenkeel.channels.delivery.Notifications.T0;
-import static io.evenkeel.channels.delivery.Notifications.page;
-import static io.evenkeel.channels.delivery.Notifications.resolved;
-import static io.evenkeel.channels.delivery.Notifications.warn;
+import static io.evenkeel.core.delivery.Notifications.T0;
+import static io.evenkeel.core.delivery.Notifications.page;
+import static io.evenkeel.core.delivery.Notifications.resolved;
+import static io.evenkeel.core.delivery.Notifications.warn;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.channels.Channel.Receipt;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.alert.Delivery.Outcome;
@@ -24,6 +23,7 @@ class ChannelQueueTest {
 
     private static final Receipt TAKEN = new Receipt.Accepted("id");
     private static final Receipt LATER = new Receipt.RetryLater("503", Optional.empty());
+    private static final Receipt REJECTED = new Receipt.Rejected("400");
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final List<Delivery> deliveries = new ArrayList<>();
@@ -262,12 +262,79 @@ class ChannelQueueTest {
     }
 
     @Test
-    void aRejectedNotificationDoesNotBlockTheNext() {
+    void aRejectedPageDelaysNothingAndIsRetriedUntilItIsAccepted() {
         admit(page("a", 1));
-        send(new Receipt.Rejected("too large"));
-        admit(page("b", 1));
+        send(REJECTED);
+        admit(warn("b", 1), page("c", 1));
         send(TAKEN);
-        assertThat(outcomes()).containsExactly("a#1 REJECTED", "b#1 DELIVERED");
+        assertThat(outcomes()).containsExactly("a#1 FAILING", "c#1 DELIVERED", "b#1 DELIVERED");
+
+        sendFor(Duration.ofSeconds(31), TAKEN);
+
+        assertThat(outcomes()).endsWith("a#1 DELIVERED");
+        assertThat(deliveries).extracting(Delivery::rejections)
+                .endsWith(Delivery.Rejections.SOME, Delivery.Rejections.PAGES, Delivery.Rejections.NONE);
+    }
+
+    @Test
+    void aRejectedEventDoesNotHoldBackTheNextOneOfItsAlert() {
+        admit(Notifications.of("event/a", 1, Kind.EVENT, Severity.PAGE, T0));
+        send(REJECTED);
+        admit(Notifications.of("event/a", 2, Kind.EVENT, Severity.PAGE, T0));
+        send(TAKEN);
+        assertThat(outcomes()).containsExactly("event/a#1 FAILING", "event/a#2 DELIVERED");
+
+        now = now.plus(ChannelQueue.RETRY_FOR).plusSeconds(1);
+        send(REJECTED);
+        assertThat(outcomes()).endsWith("event/a#1 REJECTED");
+        assertThat(queue.oldest()).isEmpty();
+    }
+
+    @Test
+    void rejectedEventsMakeRoomForAPage() {
+        queue = queue(new RateLimit(Duration.ofMillis(1), 2 * ChannelQueue.MAX_SIZE));
+        for (int i = 0; i < ChannelQueue.MAX_SIZE; i++) {
+            admit(Notifications.of("event/" + i, 1, Kind.EVENT, Severity.PAGE, T0));
+        }
+        send(REJECTED);
+        assertThat(queue.isFull()).isFalse();
+    }
+
+    @Test
+    void aResolutionIsRetriedOnAChannelThatHasAcceptedThePage() {
+        queue = queue(RateLimit.DEFAULT, "mail");
+        admit(page("a", 1));
+        send(TAKEN, TAKEN);
+        admit(resolved("a", 2));
+        sendFor(Duration.ofMinutes(10), REJECTED, TAKEN);
+
+        sendFor(Duration.ofMinutes(5), TAKEN, TAKEN);
+
+        assertThat(outcomes()).containsExactly("a#1 DELIVERED", "a#2 HANDED_OVER", "a#2 DELIVERED");
+        assertThat(queue.oldest()).isEmpty();
+    }
+
+    @Test
+    void aChannelThatRejectsEveryResolutionIsReportedOnce() {
+        for (String incident : List.of("a", "channel/pager")) {
+            admit(page(incident, 1));
+            send(TAKEN);
+            admit(resolved(incident, 2));
+            sendFor(Duration.ofMinutes(1), REJECTED);
+        }
+        assertThat(outcomes()).containsExactly("a#1 DELIVERED", "a#2 FAILING", "channel/pager#1 DELIVERED");
+        assertThat(deliveries.getLast().rejections()).isEqualTo(Delivery.Rejections.SOME);
+    }
+
+    @Test
+    void aBackupThatFailsAgainIsReportedAgain() {
+        queue = queue(RateLimit.DEFAULT, "mail");
+        admit(page("a", 1));
+        sendFor(Duration.ofMinutes(2), LATER, LATER);
+        sendFor(Duration.ofMinutes(2), LATER, TAKEN);
+        admit(page("b", 1));
+        sendFor(Duration.ofMinutes(2), LATER, LATER);
+        assertThat(outcomes()).containsExactly("a#1 FAILING", "a#1 HANDED_OVER", "b#1 FAILING");
     }
 
     @Test
@@ -275,9 +342,9 @@ class ChannelQueueTest {
         queue = queue(RateLimit.DEFAULT, "mail");
         admit(page("a", 1));
         sendFor(Duration.ofMinutes(2), LATER, new Receipt.Rejected("too large"));
-        assertThat(sent.stream().filter("mail a#1"::equals)).hasSize(1);
+        assertThat(sent.stream().filter("mail a#1"::equals)).hasSize(2);
         assertThat(outcomes()).containsExactly("a#1 FAILING");
-        sendFor(Duration.ofMinutes(2), TAKEN, TAKEN);
+        sendFor(Duration.ofMinutes(2), TAKEN, REJECTED);
         assertThat(outcomes()).containsExactly("a#1 FAILING", "a#1 DELIVERED");
     }
 

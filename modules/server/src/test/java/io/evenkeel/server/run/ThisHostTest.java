@@ -1,0 +1,19 @@
+package io.evenkeel.server.run;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+class ThisHostTest {
+
+    @Test
+    void thePackageNeedsOnlySudo() {
+        assertThat(ThisHost.program("evenkeel", Path.of("/etc/evenkeel/evenkeel.yaml"), true))
+                .isEqualTo("sudo evenkeel");
+    }
+
+    @Test
+    void anotherFileAndLauncherAreNamed() {
+        assertThat(ThisHost.program("/home/ann/evenkeel", Path.of("/home/ann/my files/../a b.yaml"), false))
+                .isEqualTo("EVENKEEL_CONFIG='/home/ann/a b.yaml' /home/ann/evenkeel");
+    }
+}
