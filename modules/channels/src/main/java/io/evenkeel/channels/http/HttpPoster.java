@@ -54,7 +54,8 @@ public final class HttpPoster implements AutoCloseable {
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .connectTimeout(callTimeout.dividedBy(2))
                 .proxy(proxy);
-        // With an authenticator, Java throws an exception for the status 401, which then looks like a temporary failure.
+        // With an authenticator, Java throws an exception for the status 401, which then looks like a temporary
+        // failure.
         this.client = (proxy.hasCredentials() ? builder.authenticator(proxy.login()) : builder).build();
     }
 

@@ -31,9 +31,9 @@ enum Impact {
         if (AlertName.isOneOf(alert, CLUSTER_FAILED)) {
             return OUTAGE;
         }
-        // ClusterDegraded pages only if authentication fails or data may be lost.
-        if (AlertName.isOneOf(alert, CLUSTER_OVERLOADED, SEARCHES_FAILING, INDEX_UNAVAILABLE, FAILOVER_INCOMPLETE)
-                || (AlertName.isOneOf(alert, CLUSTER_DEGRADED) && alert.severity() == Alert.Severity.PAGE)) {
+        // ClusterDegraded and FailoverIncomplete are pages only if searches may fail.
+        if (AlertName.isOneOf(alert, CLUSTER_OVERLOADED, SEARCHES_FAILING, INDEX_UNAVAILABLE)
+                || (AlertName.isOneOf(alert, CLUSTER_DEGRADED, FAILOVER_INCOMPLETE) && alert.severity() == Alert.Severity.PAGE)) {
             return SEARCHES;
         }
         return AlertName.isOneOf(alert, CLUSTER_QUORUM_LOST, INDEX_READ_ONLY, WRITES_SPLIT, SEARCHES_SLOW)

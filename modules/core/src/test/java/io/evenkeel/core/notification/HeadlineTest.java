@@ -30,8 +30,12 @@ class HeadlineTest {
         return world.nodes(cluster, NodeState.DOWN).cluster(cluster, ClusterState.FAILED);
     }
 
+    private static Notification last(NightWorld world) {
+        return world.sent.stream().filter(sent -> sent.incident().startsWith("primary@")).toList().getLast();
+    }
+
     private static String title(NightWorld world) {
-        return world.sent.getLast().title();
+        return last(world).title();
     }
 
     @ParameterizedTest
@@ -77,11 +81,11 @@ class HeadlineTest {
 
         dies(world, PRIMARY).at("20:00:15");
         assertThat(title(world)).isEqualTo("ads, shop are down. Traffic moves for ads, but NOT for shop");
-        assertThat(world.sent.getLast().alerts().getFirst().command()).startsWith("evenkeel release shop");
+        assertThat(last(world).alerts().getFirst().command()).startsWith("evenkeel release shop");
 
-        world.at("20:02:00").succeeds().at("20:10:00");
- assertThat(title(world)).startsWith("shop is down. Traffic is NOT moved");
-        assertThat(world.sent.getLast().alerts().getFirst().lines()).contains("Traffic has moved for ads");
+        world.at("20:02:00").succeeds().at("20:03:00");
+        assertThat(title(world)).startsWith("shop is down. Traffic is NOT moved");
+        assertThat(last(world).alerts().getFirst().lines()).contains("Traffic has moved for ads");
     }
 
     @Test
@@ -92,7 +96,7 @@ class HeadlineTest {
 
         assertThat(title(world))
                 .isEqualTo("10 services are down. Traffic moves for 9 services, but NOT for catalog-search-9");
-        assertThat(String.join("\n", world.sent.getLast().alerts().getFirst().lines())).contains(TEN)
+        assertThat(String.join("\n", last(world).alerts().getFirst().lines())).contains(TEN)
                 .contains("primary is FAILED");
     }
 
@@ -125,7 +129,8 @@ class HeadlineTest {
 
         world.at("20:02:00").refuses("the hold file exists").at("20:04:00");
 
-        assertThat(titles).filteredOn(title -> title.startsWith("search")).containsExactly(
-                "search is down. Traffic is NOT moved: a HOLD file exists on ip-10-0-1-5.ec2.internal");
+        assertThat(titles).filteredOn(title -> title.startsWith("search"))
+                .containsExactly(
+                        "search is down. Traffic is NOT moved: a HOLD file exists on ip-10-0-1-5.ec2.internal");
     }
 }

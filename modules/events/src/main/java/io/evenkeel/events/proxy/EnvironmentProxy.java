@@ -112,7 +112,9 @@ public final class EnvironmentProxy extends ProxySelector {
 
     /** Returns whether the proxy URL has a user. */
     public boolean hasCredentials() {
-        return Stream.of("HTTPS_PROXY", "HTTP_PROXY").flatMap(name -> variable(name).stream()).anyMatch(url -> url.contains("@"));
+        return Stream.of("HTTPS_PROXY", "HTTP_PROXY")
+                .flatMap(name -> variable(name).stream())
+                .anyMatch(url -> url.contains("@"));
     }
 
     /** Returns an authenticator for the user and password in the proxy URL. They are sent only to the proxy. */
