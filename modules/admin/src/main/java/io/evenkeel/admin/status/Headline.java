@@ -2,6 +2,7 @@ package io.evenkeel.admin.status;
 
 import io.evenkeel.admin.DataAge;
 import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.ReportTimes;
@@ -82,7 +83,7 @@ public record Headline(Verdict verdict, String text) {
                 ReportTimes.relative(asOf, age.now()));
     }
 
-    /** Lists what needs attention. An impaired service is included even if its alert is silenced. */
+    /** Lists what needs attention. An impaired service or a dead node counts even if its alert is silenced. */
     private static List<String> problems(FleetStatus status) {
         var sentences = new ArrayList<String>();
         var impaired = status.services().stream().filter(ServiceRow::isImpaired).toList();
@@ -105,7 +106,24 @@ public record Headline(Verdict verdict, String text) {
         if (incidents > 0) {
             sentences.add(count(incidents, "incident") + (incidents == 1 ? " needs" : " need") + " attention.");
         }
+        if (sentences.isEmpty()) {
+            deadNodes(status).ifPresent(sentences::add);
+        }
         return sentences;
+    }
+
+    /** Describes the nodes that are DOWN, or FLAPPING and therefore possibly dead at this moment. */
+    private static Optional<String> deadNodes(FleetStatus status) {
+        var dead = status.clusters()
+                .stream()
+                .flatMap(cluster -> cluster.nodes()
+                        .stream()
+                        .filter(node -> node.state() == NodeState.DOWN || node.state() == NodeState.FLAPPING)
+                        .map(node -> "%s/%s is %s.".formatted(cluster.name(), node.name(), node.state())))
+                .toList();
+        return dead.size() > 1
+                ? Optional.of(count(dead.size(), "node") + " are DOWN or FLAPPING.")
+                : dead.stream().findFirst();
     }
 
     private static boolean hasClients(FleetStatus status, String cluster) {
