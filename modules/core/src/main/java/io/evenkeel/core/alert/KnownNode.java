@@ -2,6 +2,7 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.health.IncidentId;
+import io.evenkeel.core.health.event.Ballot;
 import io.evenkeel.core.health.event.Evidence;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
@@ -20,10 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param symptom what is wrong with a node that responds to probes, or null if it does not respond
  * @param watched whether agents probe the node
  * @param inGroup whether an Auto Scaling group can replace the node
+ * @param diedAtStart whether the node has died after its start, before it was UP. Null means false
  */
 public record KnownNode(NodeId node, String zone, boolean masterEligible, NodeState state, Instant since, boolean dead,
         @Nullable FailureReason symptom, Instant firstFailureAt, String incident, String reason, Voters voters,
-        boolean watched, boolean inGroup) {
+        boolean watched, boolean inGroup, @Nullable Boolean diedAtStart) {
 
     static KnownNode of(NodeTransition transition) {
         var symptom = transition.cause()
@@ -44,11 +46,12 @@ public record KnownNode(NodeId node, String zone, boolean masterEligible, NodeSt
                 transition.to(), transition.at(),
                 transition.to() == NodeState.DOWN && transition.cause().mayFollow() == Consequence.REPLACE, symptom,
                 transition.firstFailureAt(), IncidentId.of(transition).toString(), seen.orElse(transition.reason()),
-                transition.voters(), transition.target().isWatched(), transition.target().autoScalingGroup() != null);
+                transition.voters(), transition.target().isWatched(), transition.target().autoScalingGroup() != null,
+                transition.from() == NodeState.JOINING && Ballot.of(transition.votes()).decides(Ballot.DOWN));
     }
 
     KnownNode with(Voters next) {
         return new KnownNode(node, zone, masterEligible, state, since, dead, symptom, firstFailureAt, incident, reason,
-                next, watched, inGroup);
+                next, watched, inGroup, diedAtStart);
     }
 }

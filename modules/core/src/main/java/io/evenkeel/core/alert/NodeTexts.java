@@ -114,8 +114,11 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, List<String> 
     }
 
     AlertText flapping() {
-        return AlertText.of(node.node() + " keeps failing and recovering. Evenkeel does not replace it", why(),
-                "Read the logs of Elasticsearch and of its host", node.reason());
+        String problem = Boolean.TRUE.equals(node.diedAtStart())
+                ? " has failed soon after its start. Evenkeel does not replace it now"
+                : " keeps failing and recovering. Evenkeel does not replace it";
+        return AlertText.of(node.node() + problem, why(), "Read the logs of Elasticsearch and of its host",
+                node.reason());
     }
 
     AlertText unknown() {

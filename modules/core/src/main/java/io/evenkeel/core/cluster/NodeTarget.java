@@ -24,6 +24,10 @@ public record NodeTarget(NodeId node, Member member, String incarnation, @Nullab
      * nothing shows that they are independent. This zone is never reported or frozen as impaired.
      */
     public static final String UNKNOWN_ZONE = "";
+
+    /** The incarnation of a configured node that discovery has never seen as a member of its cluster. */
+    public static final String UNSEEN = "unseen";
+
     /**
      * Whether the node is expected to run, is being removed, or is gone. RETIRING and RETIRED nodes cause no alerts.
      */

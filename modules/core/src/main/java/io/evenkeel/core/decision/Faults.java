@@ -13,6 +13,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.state.Fault;
+import io.evenkeel.core.decision.state.NodeSituation;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -50,7 +51,7 @@ final class Faults {
         var open = open(Action.REPLACE_INSTANCE, id.name()).stream()
                 .filter(fault -> fault.cluster().equals(id.cluster()))
                 .toList();
-        if (known != null && known.growsWorseBy(transition)) {
+        if (known != null && (known.growsWorseBy(transition) || becomesReplaceable(known, transition))) {
             open.stream()
                     .filter(fault -> fault.judgement().verdict() != Verdict.ACT)
                     .forEach(fault -> step.state().put(fault.worsened(transition.at())));
@@ -72,6 +73,11 @@ final class Faults {
                 // The fault stays open: the evidence gate defers until the node is DOWN again or recovers.
             }
         }
+    }
+
+    /** Failures from before a node had an Auto Scaling group may be those of another host, so they do not count. */
+    private static boolean becomesReplaceable(NodeSituation known, NodeTransition transition) {
+        return known.target().autoScalingGroup() == null && transition.target().autoScalingGroup() != null;
     }
 
     void onCluster(ClusterTransition transition) {

@@ -32,9 +32,21 @@ public record FlapScore(double value, @Nullable Instant at, boolean failing) {
         if (nowFailing == failing) {
             return this;
         }
-        return nowFailing && counts
-                ? new FlapScore(decayed(flapping, now) + 1, now, true)
-                : new FlapScore(value, at, nowFailing);
+        return nowFailing && counts ? plusOne(flapping, now) : new FlapScore(value, at, nowFailing);
+    }
+
+    /**
+     * Returns the score after the process of the node has restarted. The restart is a flap, unless the probes have
+     * already counted a failure of the old process.
+     *
+     * @param startedAt when the old process was first expected
+     */
+    FlapScore restarted(Instant startedAt, Flapping flapping, Instant now) {
+        return at != null && at.isAfter(startedAt) ? this : plusOne(flapping, now);
+    }
+
+    private FlapScore plusOne(Flapping flapping, Instant now) {
+        return new FlapScore(decayed(flapping, now) + 1, now, true);
     }
 
     /** Returns when the score will fall below the low threshold, or null if it is not above that threshold. */

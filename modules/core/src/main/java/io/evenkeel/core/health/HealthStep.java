@@ -194,9 +194,9 @@ final class HealthStep {
     private void nodeExpected(NodeTarget target) {
         var known = nodes.get(target.node().name());
         judge(known,
-                known == null || !known.target().incarnation().equals(target.incarnation())
-                        ? NodeHealth.joining(target, known == null ? 0 : known.version(), moment.now())
-                        : known.with(target));
+                known == null
+                        ? NodeHealth.joining(target, 0, moment.now())
+                        : known.expecting(target, policy.node().flapping(), moment.now()));
     }
 
     private void ticked() {

@@ -5,6 +5,7 @@ import io.evenkeel.core.health.event.Cause;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.health.policy.Flapping;
 import io.evenkeel.core.health.policy.NodePolicy;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,6 +33,34 @@ public record NodeHealth(NodeTarget target, Instant expectedSince, CurrentState 
     static NodeHealth joining(NodeTarget target, long version, Instant now) {
         return new NodeHealth(target, now, new CurrentState(NodeState.JOINING, now, version, Cause.NONE, List.of()),
                 null, FlapScore.NONE, List.of(), List.of());
+    }
+
+    /**
+     * Returns this node with its next target. A new incarnation starts without probe results. If the node is in no Auto
+     * Scaling group, a new incarnation is normally a restarted process, so the node keeps its flap score and stays
+     * FLAPPING. An instance that Evenkeel could replace inherits nothing.
+     */
+    NodeHealth expecting(NodeTarget next, Flapping flapping, Instant now) {
+        if (target.incarnation().equals(next.incarnation())) {
+            return with(next);
+        }
+        var fresh = joining(next, version(), now);
+        if (target.autoScalingGroup() != null || next.autoScalingGroup() != null) {
+            return fresh;
+        }
+        boolean isFirstJoin = target.incarnation().equals(NodeTarget.UNSEEN);
+        return new NodeHealth(next, now, state() == NodeState.FLAPPING && hasFlapped() ? current : fresh.current, null,
+                isFirstJoin ? flaps : flaps.restarted(expectedSince, flapping, now), List.of(), List.of());
+    }
+
+    /** Returns whether a flap was ever counted. A JOINING node with a flap is a restarted node, not a new one. */
+    boolean hasFlapped() {
+        return flaps.at() != null;
+    }
+
+    /** Returns whether a recent scheduled probe of this incarnation has succeeded. */
+    boolean hasResponded() {
+        return tallies.stream().anyMatch(tally -> ResultHistory.hasSuccess(tally.history()));
     }
 
     public NodeState state() {

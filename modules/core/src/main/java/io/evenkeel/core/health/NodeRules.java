@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * target EXPECTED:
  *   JOINING    -> UP          a majority votes UP; failures do not count until the startup grace period ends
+ *   JOINING    -> FLAPPING    a new node has run and failed; see {@link Startup}. This only causes an alert: the node
+ *                             keeps its grace period, collects no flaps, and leaves FLAPPING as it would leave JOINING
  *   UP         -> SUSPECT     a vantage point sees failures, or fewer than a majority report
  *   SUSPECT    -> UP          no vantage point sees failures, and a majority reports
  *   any        -> DOWN        a majority votes DOWN. From JOINING, only after the grace period; from FLAPPING, only
@@ -48,7 +50,9 @@ import org.jspecify.annotations.Nullable;
  *   any        -> UNKNOWN     the node has no address to probe; no vantage point reports; or fewer than a majority
  *                             report and the node was not UP or SUSPECT
  *   UNKNOWN    -> UP          a majority votes UP
- * target RETIRING: any -> DRAINING.   target RETIRED: any -> RETIRED.   A new incarnation starts in JOINING.
+ * target RETIRING: any -> DRAINING.   target RETIRED: any -> RETIRED.
+ * A new incarnation starts in JOINING. If it is a restarted process ({@link NodeHealth#expecting}), the restart is a
+ * flap, the node can be FLAPPING at once, and it loses its grace period when it dies again.
  * </pre>
  */
 public final class NodeRules {
@@ -61,6 +65,8 @@ public final class NodeRules {
     private final EvaluationTime moment;
     private final Instant now;
     private final Ballot ballot;
+    /** The state that the rules start from. A new node that is FLAPPING without a flap score is still JOINING. */
+    private final NodeState state;
 
     private NodeRules(NodeHealth node, HealthPolicy policy, EvaluationTime moment) {
         this.policy = policy;
@@ -68,6 +74,7 @@ public final class NodeRules {
         this.moment = moment;
         this.now = moment.now();
         this.ballot = ballot(node, policy, moment);
+        this.state = node.state() == NodeState.FLAPPING && !node.hasFlapped() ? NodeState.JOINING : node.state();
         this.node = withBallot(node);
     }
 
@@ -130,8 +137,8 @@ public final class NodeRules {
     private NodeHealth withBallot(NodeHealth before) {
         boolean down = ballot.decides(Ballot.DOWN);
         var downSince = down ? Instants.earlier(before.downSince(), now) : null;
-        var flaps = before.flaps()
-                .next(ballot.decides(Ballot.FAILING), before.state() != NodeState.JOINING, nodePolicy.flapping(), now);
+        boolean counts = state != NodeState.JOINING || (before.hasFlapped() && before.hasResponded());
+        var flaps = before.flaps().next(ballot.decides(Ballot.FAILING), counts, nodePolicy.flapping(), now);
         return Objects.equals(downSince, before.downSince()) && flaps.equals(before.flaps())
                 ? before
                 : before.with(downSince, flaps);
@@ -203,15 +210,26 @@ public final class NodeRules {
         return switch (node.target().phase()) {
             case RETIRED -> new Verdict(NodeState.RETIRED, "no longer part of the cluster");
             case RETIRING -> new Verdict(NodeState.DRAINING, "a planned termination is in progress");
-            case EXPECTED -> node.state() == NodeState.JOINING ? joining() : expected();
+            case EXPECTED -> state == NodeState.JOINING ? joining() : expected();
         };
     }
 
     private Verdict joining() {
         if (ballot.decides(Ballot.UP)) {
-            return new Verdict(NodeState.UP, ballot.tally(Ballot.UP, "UP"));
+            return flaps() ? flappingVerdict() : new Verdict(NodeState.UP, ballot.tally(Ballot.UP, "UP"));
         }
-        return now.isBefore(graceEnd()) ? new Verdict(NodeState.JOINING, "start-up grace") : expected();
+        var startup = new Startup(node, ballot, nodePolicy);
+        boolean hasGrace = now.isBefore(graceEnd()) && !(node.hasFlapped() && startup.hasDied());
+        var verdict = hasGrace ? new Verdict(NodeState.JOINING, "start-up grace") : expected();
+        if (verdict.state() != NodeState.JOINING) {
+            return verdict;
+        }
+        if (node.hasFlapped()) {
+            return flaps() ? flappingVerdict() : verdict;
+        }
+        return node.state() == NodeState.FLAPPING || startup.hasDied() || startup.keepsFailing()
+                ? new Verdict(NodeState.FLAPPING, "it has run, but has failed before it was UP: " + newestFailure())
+                : verdict;
     }
 
     private Verdict expected() {
@@ -221,14 +239,14 @@ public final class NodeRules {
         if (node.downSince() != null) {
             return down(node.downSince());
         }
-        return switch (node.state()) {
+        return switch (state) {
             case FLAPPING -> flapping();
             case DOWN, UNREACHABLE, RECOVERING -> recovering();
             case JOINING, UNKNOWN, DRAINING,
                     RETIRED ->
                 ballot.decides(Ballot.UP)
                         ? new Verdict(NodeState.UP, ballot.tally(Ballot.UP, "UP"))
-                        : new Verdict(node.state() == NodeState.JOINING ? NodeState.JOINING : NodeState.UNKNOWN,
+                        : new Verdict(state == NodeState.JOINING ? NodeState.JOINING : NodeState.UNKNOWN,
                                 "no majority for UP or DOWN");
             case UP, SUSPECT -> upOrSuspect();
         };
@@ -246,8 +264,8 @@ public final class NodeRules {
 
     private Verdict down(Instant downSince) {
         boolean downLongEnough = !now.isBefore(downSince.plus(nodePolicy.overrideFlappingAfter()));
-        boolean wasDown = node.state() == NodeState.DOWN || node.state() == NodeState.UNREACHABLE;
-        boolean damped = node.state() == NodeState.FLAPPING || (!wasDown && flaps());
+        boolean wasDown = state == NodeState.DOWN || state == NodeState.UNREACHABLE;
+        boolean damped = state == NodeState.FLAPPING || (!wasDown && flaps());
         if (damped && !downLongEnough) {
             return flappingVerdict();
         }
@@ -259,19 +277,23 @@ public final class NodeRules {
         }
         var unclear = wasDown || confirmed() ? Optional.<LifeSign>empty() : other.unclear(downSince);
         return unclear.isPresent()
-                ? new Verdict(node.state() == NodeState.UP ? NodeState.SUSPECT : node.state(),
+                ? new Verdict(state == NodeState.UP ? NodeState.SUSPECT : state,
                         seen + "; but " + LifeSigns.described(unclear.get()) + "; waiting for the next sign of life")
                 : new Verdict(NodeState.DOWN, seen);
     }
 
     private Verdict withoutMajority() {
+        if (state == NodeState.FLAPPING && node.target().autoScalingGroup() == null && now.isBefore(graceEnd())) {
+            // The process has restarted, and the vantage points have yet to probe the new one.
+            return flappingVerdict();
+        }
         if (!node.target().isWatched()) {
             return new Verdict(NodeState.UNKNOWN, "no agent can probe it: " + node.target().member().problem());
         }
         if (ballot.live() == 0) {
             return new Verdict(NodeState.UNKNOWN, ballot.reporting());
         }
-        return switch (node.state()) {
+        return switch (state) {
             case UP, SUSPECT -> new Verdict(NodeState.SUSPECT, ballot.reporting());
             default -> new Verdict(NodeState.UNKNOWN, ballot.reporting());
         };
@@ -291,7 +313,7 @@ public final class NodeRules {
         if (ballot.count(Ballot.ANSWERING) > 0) {
             return new Verdict(NodeState.RECOVERING, ballot.tally(Ballot.ANSWERING, "get responses again"));
         }
-        return new Verdict(node.state(), "no majority for UP or DOWN");
+        return new Verdict(state, "no majority for UP or DOWN");
     }
 
     private Verdict flapping() {
@@ -323,9 +345,12 @@ public final class NodeRules {
     private Instant graceEnd() {
         var grace = node.expectedSince().plus(nodePolicy.startupGrace());
         // A node that no agent probes gets a short grace period. No agent can see it start, and no other node on its
-        // host may be replaced until its state is known.
-        return node.target().isWatched()
-                ? grace
+        // host may be replaced until its state is known. After a restart it gets none, or it would never be reported.
+        if (node.target().isWatched()) {
+            return grace;
+        }
+        return node.hasFlapped()
+                ? node.expectedSince()
                 : Collections.min(List.of(grace, node.expectedSince().plus(nodePolicy.staleAfter())));
     }
 

@@ -50,6 +50,28 @@ public final class ResultHistory {
         return true;
     }
 
+    static boolean hasSuccess(long history) {
+        for (long rest = history; rest != 0; rest >>>= BITS) {
+            if ((rest & MASK) == SUCCESS) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns how often a success was directly followed by a failure that suggests a dead process. */
+    static int deaths(long history, NodePolicy policy) {
+        int deaths = 0;
+        for (long rest = history; rest != 0; rest >>>= BITS) {
+            var reason = BY_CODE.get((int) (rest & MASK));
+            if (reason != null && policy.of(reason).mayFollow() == Consequence.REPLACE
+                    && (rest >>> BITS & MASK) == SUCCESS) {
+                deaths++;
+            }
+        }
+        return deaths;
+    }
+
     /**
      * Returns the strongest action (nothing, alert or replace) that the probe results allow. A failure class reaches
      * its threshold of K of N if K of the last N results are failures that allow at least the same action. So three

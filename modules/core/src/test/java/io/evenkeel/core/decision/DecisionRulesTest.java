@@ -9,6 +9,7 @@ import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
@@ -23,6 +24,7 @@ import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.order.OverrideKeys;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
@@ -66,6 +68,22 @@ class DecisionRulesTest {
                 .later(600);
         assertThat(world.requests).isEmpty();
         assertThat(world.verdicts()).isNotEmpty().noneMatch(decision -> decision.verdict() == Verdict.ACT);
+    }
+
+    @Test
+    void failuresFromBeforeANodeHadAGroupDoNotShortenTheWaitForItsReplacement() {
+        var down = DecisionWorld.transition("d9", NodeState.JOINING, NodeState.DOWN, world.now, 0);
+        var known = down.target();
+        var process = new NodeTarget(known.node(), "ephemeral", known.url(), known.zone(), known.roles(), null,
+                known.vantages(), known.phase());
+        world.apply(new DecisionInput.NodeChanged(new NodeTransition(process, down.from(), down.to(), down.at(), 1, 0,
+                down.at(), down.cause(), down.reason(), down.votes(), down.evidence(), down.policyRevision())));
+
+        world.later(600).node("d9", NodeState.DOWN).later(59);
+        assertThat(world.requests).isEmpty();
+
+        world.later(1);
+        assertThat(world.requests).hasSize(1);
     }
 
     @Test

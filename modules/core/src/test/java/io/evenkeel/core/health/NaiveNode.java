@@ -55,6 +55,8 @@ final class NaiveNode {
     private List<String> voters = List.of();
     private Instant downSince = Instant.MAX;
     private boolean bad;
+    /** Whether JOINING is published as FLAPPING. */
+    private boolean failedStart;
 
     NaiveNode(HealthPolicy policy, Instant expectedSince) {
         this.policy = policy;
@@ -125,7 +127,7 @@ final class NaiveNode {
 
     /** Everything except successes of a node that has never been UP and has no failure. */
     private void keep() {
-        boolean isNew = state == NodeState.JOINING && results.values().stream().allMatch(this::clean);
+        boolean isNew = state == NodeState.JOINING && !failedStart && results.values().stream().allMatch(this::clean);
         if (!isNew || !keptNew) {
             kept = new HashMap<>();
             results.forEach((vantage, all) -> kept.put(vantage, List.copyOf(all)));
@@ -165,6 +167,7 @@ final class NaiveNode {
     private List<Change> judged(EvaluationTime moment) {
         var now = moment.now();
         var stands = stands(moment);
+        boolean hadFailedStart = failedStart;
         boolean down = majority(stands, Vote.State.DOWN, Vote.State.CONFIRMED_DOWN);
         boolean failing = majority(stands, Vote.State.DOWN, Vote.State.CONFIRMED_DOWN, Vote.State.FAILING);
         downSince = !down ? Instant.MAX : downSince.equals(Instant.MAX) ? now : downSince;
@@ -173,6 +176,7 @@ final class NaiveNode {
         }
         bad = failing;
         var next = next(stands, moment);
+        failedStart = next == NodeState.JOINING && (failedStart || hasFailedToStart(stands));
         var allowed = Consequence.NOTHING;
         boolean sure = false;
         if (next == NodeState.DOWN) {
@@ -184,7 +188,7 @@ final class NaiveNode {
                 .map(vote -> new Vote(vote.vantage(), vote.zone(), Vote.State.DOWN, 0))
                 .toList();
         boolean replaced = state == NodeState.DOWN && down && !majority(stillThere, Vote.State.DOWN);
-        if (next == state && allowed == mayFollow && sure == confirmed && !replaced) {
+        if (next == state && allowed == mayFollow && sure == confirmed && !replaced && failedStart == hadFailedStart) {
             return List.of();
         }
         voters = stands.stream()
@@ -194,7 +198,30 @@ final class NaiveNode {
         state = next;
         mayFollow = allowed;
         confirmed = sure;
-        return List.of(new Change(next, allowed, sure, now));
+        return List.of(new Change(failedStart ? NodeState.FLAPPING : next, allowed, sure, now));
+    }
+
+    private boolean hasFailedToStart(List<Vote> stands) {
+        boolean responded = stands.stream()
+                .anyMatch(vote -> vote.isCounted() && recent(vote.vantage()).contains("+")
+                        && (vote.state() == Vote.State.CONFIRMED_DOWN || met(vote.vantage()) == Consequence.REPLACE));
+        long alternating = stands.stream()
+                .filter(vote -> vote.isCounted() && recent(vote.vantage()).split("\\+-", -1).length > 3)
+                .count();
+        return (responded && allowed(stands) == Consequence.REPLACE) || alternating >= 2;
+    }
+
+    /** The last 16 scheduled results, the oldest first: + for a success, - for a sign of death, ? for the rest. */
+    private String recent(String vantage) {
+        var text = new StringBuilder();
+        for (var seen : results.getOrDefault(vantage, List.of())) {
+            if (seen.success() && seen.scheduled()) {
+                text.append('+');
+            } else if (seen.counted()) {
+                text.append(numbers.of(seen.reason()).mayFollow() == Consequence.REPLACE ? '-' : '?');
+            }
+        }
+        return text.substring(Math.max(0, text.length() - 16));
     }
 
     List<Vote> stands(EvaluationTime moment) {

@@ -40,12 +40,6 @@ import org.jspecify.annotations.Nullable;
  */
 record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings settings) {
 
-    /**
-     * The placeholder incarnation of a configured node that has never responded. The incarnation is normally the node's
-     * EC2 instance ID, or the ephemeral ID of its process.
-     */
-    static final String UNSEEN = "unseen";
-
     TargetPlan {
         // Sort the vantage points, so that processes whose configuration files list them in different orders compute
         // the same records.
@@ -249,7 +243,7 @@ record TargetPlan(ClusterId cluster, List<Vantage> vantages, DiscoverySettings s
             }
             var member = seen.get(node);
             if (member == null) {
-                return before == null ? UNSEEN : before.incarnation();
+                return before == null ? NodeTarget.UNSEEN : before.incarnation();
             }
             var stated = member.attribute(plan.settings().instanceAttribute());
             if (stated.isPresent()) {

@@ -105,7 +105,7 @@ final class TargetPlanTest {
         var configured = plan(List.of(), new StaticNode("n1", "http://10.0.0.9:9200", "zone-c", Set.of("master")));
 
         assertThat(put(configured, UNSEEN, NO_GROUPS))
-                .isEqualTo(new NodeTarget(new NodeId(CLUSTER, "n1"), TargetPlan.UNSEEN, "http://10.0.0.9:9200",
+                .isEqualTo(new NodeTarget(new NodeId(CLUSTER, "n1"), NodeTarget.UNSEEN, "http://10.0.0.9:9200",
                         "zone-c", List.of("master"), null, List.of(A, B), Phase.EXPECTED));
     }
 
