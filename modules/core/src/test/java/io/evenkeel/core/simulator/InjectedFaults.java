@@ -127,7 +127,7 @@ final class InjectedFaults {
 
     private void retire() {
         var node = anyNode();
-        if (!node.isMaster() && node.process() == Condition.RUNNING && !node.isCutOff()) {
+        if (!node.isMaster() && node.group() != null && node.process() == Condition.RUNNING && !node.isCutOff()) {
             world.timeline().note(node + " is retired as planned");
             simulation.cloud().retire(node);
         }

@@ -35,7 +35,7 @@ final class LocalNodeReport extends EventQueue.Event {
             return;
         }
         var outcome = node.serves() ? new Outcome.Success() : new Outcome.Failure(FailureReason.CONNECT_REFUSED, "");
-        partition.append(new NodeReported(node.id(), node.instance(),
+        partition.append(new NodeReported(node.id(), node.incarnation(),
                 new ProbeSource("host", "host", node.id().name(), node.instance(), ++counter), outcome, TIMING));
     }
 }

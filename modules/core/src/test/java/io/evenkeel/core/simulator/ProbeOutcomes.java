@@ -29,7 +29,7 @@ final class ProbeOutcomes {
             return failure(FailureReason.ADDRESS);
         }
         if (network.isCut(agent.number(), node.zone()) || node.isCutOff()
-                || !node.target().incarnation().equals(node.instance())) {
+                || (node.hasInstanceId() && !node.target().incarnation().equals(node.instance()))) {
             return failure(FailureReason.CONNECT_TIMEOUT);
         }
         return switch (node.process()) {

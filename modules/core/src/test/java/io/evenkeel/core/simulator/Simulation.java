@@ -18,6 +18,7 @@ import io.evenkeel.core.simulator.rule.Statistics;
 import io.evenkeel.core.simulator.rule.Truth;
 import io.evenkeel.core.simulator.rule.Violation;
 import io.evenkeel.core.simulator.world.Cloud;
+import io.evenkeel.core.simulator.world.Cluster;
 import io.evenkeel.core.simulator.world.EventQueue;
 import io.evenkeel.core.simulator.world.Node;
 import io.evenkeel.core.simulator.world.World;
@@ -40,6 +41,7 @@ public final class Simulation {
 
     private static final int PARTITIONS = 3;
     private static final long TICK = 1_000;
+    private static final long DISCOVERY_INTERVAL = 10_000;
 
     private final long seed;
     private final SimulationOptions options;
@@ -65,8 +67,8 @@ public final class Simulation {
     private Simulation(long seed, SimulationOptions options, PartsUnderTest parts) {
         this.seed = seed;
         this.options = options;
-        world = new World(seed, options.clusters(), options.lostProbes());
         mode = WorldMode.of(seed);
+        world = new World(seed, options.clusters(), options.lostProbes(), !mode.nodesCrash());
         PolicySet policy = Policies.of(world, mode);
         rules = new SafetyRules(new RuleContext(world, policy));
         truth = new Truth(world);
@@ -130,8 +132,13 @@ public final class Simulation {
 
     /** Runs one seed with this fault instead of random ones. */
     static SeedReport runOnly(long seed, SimulationOptions options, Consumer<World> fault) {
-        var simulation = new Simulation(seed, options, PartsUnderTest.REAL);
-        return simulation.run(() -> fault.accept(simulation.world));
+        return runOnly(seed, options, PartsUnderTest.REAL, simulation -> fault.accept(simulation.world));
+    }
+
+    /** The same, for a fault that needs more than the world. */
+    static SeedReport runOnly(long seed, SimulationOptions options, PartsUnderTest parts, Consumer<Simulation> fault) {
+        var simulation = new Simulation(seed, options, parts);
+        return simulation.run(() -> fault.accept(simulation));
     }
 
     /**
@@ -183,6 +190,21 @@ public final class Simulation {
         }
         startProbes();
         world.timeline().in(0, this::tick);
+        if (mode.nodesCrash()) {
+            discoverRestarts();
+        }
+    }
+
+    /** Discovery sees a new process only if that process is a member of its cluster during a round. */
+    private void discoverRestarts() {
+        world.timeline().in(DISCOVERY_INTERVAL, this::discoverRestarts);
+        world.clusters()
+                .stream()
+                .filter(Cluster::hasMaster)
+                .flatMap(cluster -> cluster.nodes().stream())
+                .filter(node -> !node.hasInstanceId() && node.serves())
+                .filter(node -> !node.incarnation().equals(node.target().incarnation()))
+                .forEach(cloud::discover);
     }
 
     private void planFaults() {
@@ -190,6 +212,9 @@ public final class Simulation {
         faults.plan();
         if (mode.clocksJump()) {
             faults.planClockJumps();
+        }
+        if (mode.nodesCrash()) {
+            new CrashLoops(this).plan();
         }
         operators.plan();
     }
@@ -308,6 +333,10 @@ public final class Simulation {
 
     SimulatedPipeline pipeline() {
         return pipeline;
+    }
+
+    World world() {
+        return world;
     }
 
     Cloud cloud() {

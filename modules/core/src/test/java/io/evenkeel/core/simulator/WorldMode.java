@@ -9,8 +9,9 @@ import io.evenkeel.core.decision.policy.FactUse;
  * @param facts whether missing or old facts block an action
  * @param approval whether an operator must approve each action
  * @param clocksJump only in some worlds, because a jump stops actions for minutes and makes other rules less exact
+ * @param nodesCrash whether single nodes have crash loops, and some clusters have no instance ids
  */
-record WorldMode(Arming arming, FactUse facts, boolean approval, boolean clocksJump) {
+record WorldMode(Arming arming, FactUse facts, boolean approval, boolean clocksJump, boolean nodesCrash) {
 
     private static final int RESIDUES = 8;
 
@@ -29,6 +30,7 @@ record WorldMode(Arming arming, FactUse facts, boolean approval, boolean clocksJ
         };
         var uses = FactUse.values();
         return new WorldMode(arming, uses[Math.floorMod(seed, uses.length)],
-                Math.floorMod(seed, RESIDUES) == 2 || Math.floorMod(seed, RESIDUES) == 5, Math.floorMod(seed, 5) == 3);
+                Math.floorMod(seed, RESIDUES) == 2 || Math.floorMod(seed, RESIDUES) == 5, Math.floorMod(seed, 5) == 3,
+                Math.floorMod(seed, RESIDUES) == 6);
     }
 }

@@ -2,7 +2,6 @@ package io.evenkeel.core.simulator.rule;
 
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -10,7 +9,6 @@ import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.simulator.world.Cluster;
 import io.evenkeel.core.simulator.world.World;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,7 +21,6 @@ import java.util.Set;
  */
 abstract class ActionRule extends Rule {
     private static final long CHECK_EVERY = 5_000;
-    private static final long STANDS_STILL = 5_000;
     /** For the probes, their confirmations, and the pause between two requests. */
     private static final long GRACE = 150_000;
     private static final long REQUEST_LASTS = DecisionPolicy.ACT_WITHIN.plusMinutes(2).toMillis();
@@ -42,8 +39,7 @@ abstract class ActionRule extends Rule {
     private final Map<String, StandingOrder> overrides = new HashMap<>();
     private final Map<ClusterId, ClusterTransition> clusters = new HashMap<>();
     private final Map<String, Long> requestedAt = new HashMap<>();
-    private final Map<Integer, Instant> judgedUpTo = new HashMap<>();
-    private long lastTick;
+    private final Visibility visibility;
     private long impairedAt;
     private long nextCheck;
 
@@ -51,6 +47,7 @@ abstract class ActionRule extends Rule {
         super(number, name);
         this.context = context;
         world = context.world();
+        visibility = new Visibility(world);
     }
 
     /** Calls {@link #demand} or {@link #release} for each subject. */
@@ -72,13 +69,11 @@ abstract class ActionRule extends Rule {
                     count("acted");
                 }
             }
-            case PipelineEvent.InputRead(DecisionInput.HealthProgressed(var progress)) ->
-                judgedUpTo.put(progress.partition(), progress.evaluatedUpTo());
-            case PipelineEvent.InputRead(DecisionInput.Ticked _) -> lastTick = now;
             default -> {
                 // It neither demands nor excuses an action.
             }
         }
+        visibility.on(event);
         note(event, now);
     }
 
@@ -86,8 +81,7 @@ abstract class ActionRule extends Rule {
     final void checkOverdue(long now) {
         if (now >= nextCheck) {
             nextCheck = now + CHECK_EVERY;
-            boolean isBehind = judgedUpTo.values().stream().anyMatch(upTo -> now - upTo.toEpochMilli() > STANDS_STILL);
-            if (isBehind || now - lastTick > STANDS_STILL || world.clocks().error() > 0) {
+            if (visibility.isPipelineImpaired()) {
                 impairedAt = now;
             }
             check(now);
@@ -148,10 +142,7 @@ abstract class ActionRule extends Rule {
     private Optional<Excuse> findCommonExcuse(Command action, Cluster cluster) {
         long now = world.now();
         return first(when(Excuse.APPROVAL, context.policy().decision().safety().approval().contains(action.action())),
-                when(Excuse.PIPELINE, impairedAt == now),
-                when(Excuse.NO_MAJORITY,
-                        cluster.isCertificateUnknown()
-                                || 2 * world.network().troubledWithin(now, now) >= cluster.vantages().size()),
+                when(Excuse.PIPELINE, impairedAt == now), when(Excuse.NO_MAJORITY, visibility.lacksMajority(cluster)),
                 when(Excuse.AWS, now - requestedAt.getOrDefault(action.subject(), 0L) < REQUEST_LASTS));
     }
 

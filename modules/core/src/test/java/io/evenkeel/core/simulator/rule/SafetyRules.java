@@ -22,7 +22,7 @@ public final class SafetyRules {
         general = List.of(new OneEffectRule(context), new StandbyRule(context), new DeliveryRule(),
                 new ExpiryRule(context), new OrderRule(), new EarlyAlertRule(), new PageRule(context),
                 new ChannelRule(), new OperationRule(context), new MarkRule(context), new LivenessRule(context),
-                new FailoverRule(context), new ReplacementRule(context));
+                new FailoverRule(context), new ReplacementRule(context), new CrashRule(context));
         // Last, so that a fault that is not about time is reported by its own rule.
         rules = Stream.of(automatic, general, List.of(new TrueTimeRule(context))).<Rule>flatMap(List::stream).toList();
     }

@@ -1,6 +1,7 @@
 package io.evenkeel.core.simulator.world;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Member;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.NodeTarget.Phase;
@@ -36,6 +37,7 @@ public final class Cloud {
     }
 
     private static final long LAUNCH_RETRY = 60_000;
+    private static final long JOINED_AFTER = 10_000;
 
     private final World world;
     private final Consumer<NodeTarget> discovery;
@@ -121,6 +123,7 @@ public final class Cloud {
         world.timeline().in(world.chance().between(40_000, 120_000), () -> {
             node.lifecycleState("InService", world.now());
             world.change(node, it -> it.process(Node.Condition.RUNNING, world.now()));
+            world.timeline().in(JOINED_AFTER, () -> discover(node));
         });
     }
 
@@ -129,8 +132,19 @@ public final class Cloud {
         if (phase == Phase.RETIRING && !known.incarnation().equals(node.instance())) {
             return;
         }
-        var target = new NodeTarget(known.node(), known.member(), node.instance(), known.url(), known.zone(),
-                known.roles(), known.autoScalingGroup(), known.vantages(), phase);
+        // A node on a new instance has no node id until it has joined its cluster.
+        write(node, phase == Phase.EXPECTED ? Member.named(node.id().name()) : known.member(), phase);
+    }
+
+    /** Publishes the ids of a node that its cluster lists as a member. */
+    public void discover(Node node) {
+        write(node, new Member("id-" + node.id().name(), node.id().name(), null), node.target().phase());
+    }
+
+    private void write(Node node, Member member, Phase phase) {
+        var known = node.target();
+        var target = new NodeTarget(known.node(), member, node.incarnation(), known.url(), known.zone(), known.roles(),
+                known.autoScalingGroup(), known.vantages(), phase);
         node.discovered(target);
         discovery.accept(target);
     }

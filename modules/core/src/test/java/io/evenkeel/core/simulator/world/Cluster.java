@@ -52,18 +52,20 @@ public final class Cluster {
     /**
      * @param mixed whether three data nodes are the master-eligible ones, instead of dedicated masters
      * @param dataNodes at least 3
+     * @param onEc2 false if its nodes have neither an instance id nor an Auto Scaling group
      */
-    Cluster(ClusterId id, List<Vantage> vantages, boolean mixed, int dataNodes) {
+    Cluster(ClusterId id, List<Vantage> vantages, boolean mixed, int dataNodes, boolean onEc2) {
         this.id = id;
         this.vantages = vantages;
         var all = new ArrayList<Node>();
         for (int master = 0; master < (mixed ? 0 : Zones.COUNT); master++) {
-            all.add(new Node(new NodeId(id, "master-" + master), master, List.of("master"), null, vantages));
+            all.add(new Node(new NodeId(id, "master-" + master), master, List.of("master"), null, onEc2, vantages));
         }
         for (int data = 0; data < dataNodes; data++) {
             boolean eligible = mixed && data < Zones.COUNT;
             var roles = eligible ? List.of("data", "master") : List.of("data", "ingest");
-            all.add(new Node(new NodeId(id, "data-" + data), data % Zones.COUNT, roles, id + "-data", vantages));
+            all.add(new Node(new NodeId(id, "data-" + data), data % Zones.COUNT, roles, onEc2 ? id + "-data" : null,
+                    onEc2, vantages));
         }
         nodes = List.copyOf(all);
     }

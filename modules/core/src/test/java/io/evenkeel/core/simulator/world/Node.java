@@ -4,6 +4,7 @@ import io.evenkeel.core.cluster.Member;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Vantage;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,22 +25,28 @@ public final class Node {
     private final NodeId id;
     private final int zone;
     private final @Nullable String group;
+    private final boolean hasInstanceId;
+    private final List<Long> crashes = new ArrayList<>();
     private final Periods gone = new Periods();
     private final Periods strained = new Periods();
     private Condition process = Condition.RUNNING;
     private boolean overloaded;
     private boolean cutOff;
     private int incarnation = 1;
+    private int starts = 1;
     private String lifecycleState = "InService";
     private long lifecycleSince = EventQueue.START;
     private long changedAt = EventQueue.START;
     private NodeTarget target;
 
-    Node(NodeId id, int zone, List<String> roles, @Nullable String group, List<Vantage> vantages) {
+    /** @param hasInstanceId false if Evenkeel knows only the ephemeral id of its process */
+    Node(NodeId id, int zone, List<String> roles, @Nullable String group, boolean hasInstanceId,
+            List<Vantage> vantages) {
+        this.hasInstanceId = hasInstanceId;
         this.id = id;
         this.zone = zone;
         this.group = group;
-        this.target = new NodeTarget(id, new Member("id-" + id.name(), id.name(), null), instance(),
+        this.target = new NodeTarget(id, new Member("id-" + id.name(), id.name(), null), incarnation(),
                 "http://" + id.name() + ":9200", Zones.name(zone), roles, group, vantages, NodeTarget.Phase.EXPECTED);
     }
 
@@ -66,6 +73,20 @@ public final class Node {
     /** Id of the current EC2 instance. */
     public String instance() {
         return "i-" + id.cluster() + "-" + id.name() + "-" + incarnation;
+    }
+
+    public boolean hasInstanceId() {
+        return hasInstanceId;
+    }
+
+    /** What discovery would publish now: the id of its instance, or an id that changes with each start. */
+    public String incarnation() {
+        return hasInstanceId ? instance() : "process-" + id.cluster() + "-" + id.name() + "-" + starts;
+    }
+
+    /** How often its process was killed on the current instance since this time, in milliseconds. */
+    public long crashesSince(long time) {
+        return crashes.stream().filter(at -> at >= time).count();
     }
 
     /** State of its instance in the Auto Scaling group, as AWS names it. */
@@ -131,6 +152,11 @@ public final class Node {
     }
 
     public void process(Condition next, long now) {
+        if (process == Condition.RUNNING && next == Condition.KILLED) {
+            crashes.add(now);
+        } else if (next == Condition.RUNNING && (process == Condition.KILLED || process == Condition.HOST_GONE)) {
+            starts++;
+        }
         change(now, () -> process = next);
     }
 
@@ -145,6 +171,7 @@ public final class Node {
     /** A new instance takes its place. */
     public void replaced(long now) {
         incarnation++;
+        crashes.clear();
         overloaded(false, now);
     }
 

@@ -30,14 +30,15 @@ public final class World {
     /**
      * @param clusters at least 2
      * @param lost share of probes that are lost although nothing is broken, 0 to 1
+     * @param allOnEc2 if false, the nodes of every third cluster have no instance id
      */
-    public World(long seed, int clusters, double lost) {
+    public World(long seed, int clusters, double lost, boolean allOnEc2) {
         chance = new Chance(seed);
         network = new Network(lost);
         for (int i = 0; i < clusters; i++) {
             // Every fifth cluster has only two vantages, which must agree.
-            add(new Cluster(new ClusterId("c" + i), Zones.vantages(i % 5 == 4 ? 2 : 3), i % 4 == 3,
-                    3 + chance.below(3)));
+            add(new Cluster(new ClusterId("c" + i), Zones.vantages(i % 5 == 4 ? 2 : 3), i % 4 == 3, 3 + chance.below(3),
+                    allOnEc2 || i % 3 != 1));
         }
         for (int i = 0; i + 1 < clusters; i += 2) {
             var service = new Service(new ServiceId("s" + i / 2), this.clusters.get(i), this.clusters.get(i + 1));
