@@ -118,7 +118,7 @@ class PreflightCheckTest {
         facts.without(group, "no answer within 10000 ms");
         var ending = handle(Requests.replace(), FactUse.REQUIRED);
         assertThat(ending.status()).isEqualTo(Status.REFUSED);
-        assertThat(ending.detail()).contains("no data: no agent has read these facts; no answer within 10000 ms");
+        assertThat(ending.detail()).contains("no data: these facts have not been read yet; no answer within 10000 ms");
         assertThat(instances.marked()).isEmpty();
     }
 

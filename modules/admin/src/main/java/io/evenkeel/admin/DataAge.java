@@ -41,7 +41,7 @@ public record DataAge(@Nullable Instant asOf, Instant now) {
         String age = asOf == null
                 ? "there is no recent data"
                 : "the newest data is from " + asOf + ", " + ReportTimes.relative(asOf, now);
-        return Optional.of("WARNING: this output may be out of date: " + age + ". Is the pipeline ('evenkeel run' or "
-                + "'evenkeel standalone') running?");
+        return Optional.of("WARNING: this output may be out of date: " + age
+                + ". Evenkeel may be stopped, starting or overloaded");
     }
 }

@@ -1,5 +1,8 @@
 package io.evenkeel.admin;
 
+import io.evenkeel.topology.decision.DecisionTopology;
+import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.core.alert.StartProblems;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
 import io.evenkeel.admin.log.ReadFailedException;
@@ -284,7 +287,7 @@ public final class FleetView {
      */
     public DecisionSnapshot decision() {
         var askedAt = clock.instant();
-        var asOf = log.processedUpTo(topics.decisionGroup(), topics.decisionInputs());
+        var asOf = decidedUpTo();
         var rows = table(Changelogs.decision(topics)).bytes();
         var inForce = new PolicyInForce(policies());
         inForce.load(rows.get(PolicyInForce.KEY));
@@ -304,6 +307,33 @@ public final class FleetView {
                 obstacles, alerts);
     }
 
+    private Instant decidedUpTo() {
+        try {
+            return log.processedUpTo(topics.decisionGroup(), topics.decisionInputs());
+        } catch (ReadFailedException failed) {
+            // With a cause, Kafka itself has failed, and a second read would only wait as long again.
+            throw failed.getCause() != null
+                    ? failed
+                    : start().map(StartProblems::describe).map(ReadFailedException::new).orElse(failed);
+        }
+    }
+
+    /**
+     * Returns the first of the HEALTH, DECISION and ALERT applications that has not processed its recent input, or
+     * empty if all of them work.
+     *
+     * @throws ReadFailedException also if DECISION or ALERT has never processed anything
+     */
+    public Optional<String> findLaggingApplication(Instant now) {
+        if (age().at(now).isOld()) {
+            return Optional.of(RunProblems.HEALTH);
+        }
+        return Stream.of(DecisionTopology.NAME, RunProblems.ALERT)
+                .filter(name -> new DataAge(log.processedUpTo(topics.prefix() + name, topics.decisionInputs()), now)
+                        .isOld())
+                .findFirst();
+    }
+
     /** Returns the reasons why no action would be executed now, according to the alerts and stall reports. */
     public List<String> obstacles() {
         return obstacles(alerts());
@@ -321,6 +351,18 @@ public final class FleetView {
      * stalled.
      */
     public List<ProblemReported> stalls() {
+        return stallsAndStart().stream().filter(problem -> !StartProblems.isProgress(problem)).toList();
+    }
+
+    /** Returns the progress report of a pipeline that is starting. Empty once it has started, or has died. */
+    public Optional<ProblemReported> start() {
+        return tail(topics.problems()).find(StartProblems.started().key())
+                .filter(record -> record.appendedAt().plus(StartProblems.VALID_FOR).isAfter(clock.instant()))
+                .flatMap(LogRecord::event)
+                .filter(report -> report.status() == Alert.Status.FIRING);
+    }
+
+    private List<ProblemReported> stallsAndStart() {
         return tail(topics.problems()).retain(
                 problem -> problem.name() == AlertName.PIPELINE_STALLED && problem.status() == Alert.Status.FIRING);
     }

@@ -139,8 +139,7 @@ final class KafkaConnection implements Connection {
             return "it was not read within " + policiesWithin.toSeconds() + " s";
         } catch (ExecutionException failed) {
             return failed.getCause() instanceof UnknownTopicOrPartitionException
-                    ? "it does not exist. Check kafka.topicPrefix, and that the pipeline ('evenkeel run' or "
-                            + "'evenkeel standalone') has been started"
+                    ? "it does not exist. If Evenkeel is starting, try again. Otherwise check kafka.topicPrefix, and start 'evenkeel run'"
                     : KafkaFailures.text(failed);
         }
     }

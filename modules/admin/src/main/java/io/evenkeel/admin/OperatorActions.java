@@ -173,8 +173,8 @@ public final class OperatorActions {
      */
     public boolean confirmOrders(Attribution attribution) throws InterruptedException {
         if (!fleet.hasPolicy()) {
-            throw new CommandRejectedException("the pipeline ('evenkeel run' or 'evenkeel standalone') has not started "
-                    + "on these topics yet. Start it first");
+            throw new CommandRejectedException(
+                    "Evenkeel has not published a policy on these topics yet. Start it, or wait until it has started");
         }
         boolean waits = fleet.orders().all().stream().anyMatch(order -> order.key().equals(OverrideKeys.AFTER_LOSS));
         if (!waits || fleet.newestPolicy().filter(policy -> policy.decision().armed()).isEmpty()) {

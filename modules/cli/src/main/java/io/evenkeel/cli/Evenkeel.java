@@ -1,5 +1,7 @@
 package io.evenkeel.cli;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.CommandRejectedException;
 import io.evenkeel.core.action.Author;
@@ -58,6 +60,9 @@ public final class Evenkeel implements Runnable {
 
     private final Function<EvenkeelConfig, AdminSession> sessions;
 
+    /** The configuration of the session that the command has opened, which determines the advice in an error. */
+    private @Nullable EvenkeelConfig connectedWith;
+
     private Evenkeel(Function<EvenkeelConfig, AdminSession> sessions) {
         this.sessions = sessions;
     }
@@ -114,6 +119,7 @@ public final class Evenkeel implements Runnable {
     }
 
     AdminSession openSession(EvenkeelConfig config) {
+        connectedWith = config;
         return sessions.apply(config);
     }
 
@@ -180,10 +186,13 @@ public final class Evenkeel implements Runnable {
         }
         LoggerFactory.getLogger(Evenkeel.class).atDebug().setCause(error).log("command failed");
         String message = error.getMessage() == null ? error.getClass().getSimpleName() : error.getMessage();
+        var config = ((Evenkeel) command.getCommandSpec().root().userObject()).connectedWith;
         command.getErr()
-                .println(error instanceof KafkaException || KafkaFailures.isRefusal(error)
-                        ? KafkaFailures.text(error)
-                        : message);
+                .println(Optional.ofNullable(config)
+                        .flatMap(read -> read.explain(error))
+                        .orElseGet(() -> error instanceof KafkaException || KafkaFailures.isRefusal(error)
+                                ? KafkaFailures.text(error)
+                                : message));
         return error instanceof ConfigException ? 2 : 1;
     }
 }

@@ -225,7 +225,7 @@ public record DrillGates(Drill drill, Fault fault, DrillEnvironment site, AdminS
         // Require fresh shard locations explicitly, because with facts.use set to optional, the gates pass without
         // them.
         if (!present.state().facts(target.node().cluster()).isFresh(FactGroup.COPIES, present.asOf())) {
-            return Optional.of("no agent has read where the copies of its shards are");
+            return Optional.of("Evenkeel has not read where the copies of its shards are");
         }
         String name = target.node().toString();
         var outlook = WhatIf

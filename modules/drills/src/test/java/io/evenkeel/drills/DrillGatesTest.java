@@ -208,6 +208,6 @@ class DrillGatesTest {
     void noNodeIsATargetWithoutRecentFactsAboutShards() {
         search.pass(Duration.ofHours(1));
 
-        assertRefusedForNow("no agent has read where the copies", NODE);
+        assertRefusedForNow("has not read where the copies", NODE);
     }
 }

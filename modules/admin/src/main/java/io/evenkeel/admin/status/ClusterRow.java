@@ -40,7 +40,7 @@ public record ClusterRow(String name, ClusterState state, @Nullable Instant sinc
         @Nullable SearchQuality searches, List<Node> nodes, @Nullable Allocation shards) {
     private static final Set<NodeState> FAILING =
             Set.of(NodeState.SUSPECT, NodeState.DOWN, NodeState.UNREACHABLE, NodeState.FLAPPING);
-    private static final String NOT_JUDGED = "no agent has reported on it";
+    private static final String NOT_JUDGED = "it has no probe result yet";
 
     /**
      * One expected node.

@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param policy the revision of the policy that DECISION follows
  * @param stalls the stalled components, for the headline. They are missing from the alerts while ALERT itself is
  *     stalled
+ * @param start the progress of a pipeline that is starting, for the headline; otherwise null
  * @param alerts the firing alerts, most urgent first
  * @param lastAction the latest action that took effect; null if there is none
  */
-public record FleetStatus(DataAge age, String policy, @JsonIgnore List<String> stalls, List<AlertRow> alerts,
-        List<ServiceRow> services, List<QueueRow> queues, List<ReplicationRow> replications, List<ActionRow> inProgress,
-        List<OverrideRow> orders, List<ClusterRow> clusters, @Nullable ActionRow lastAction) {
+public record FleetStatus(DataAge age, String policy, @JsonIgnore List<String> stalls,
+        @JsonIgnore @Nullable ProblemReported start, List<AlertRow> alerts, List<ServiceRow> services,
+        List<QueueRow> queues, List<ReplicationRow> replications, List<ActionRow> inProgress, List<OverrideRow> orders,
+        List<ClusterRow> clusters, @Nullable ActionRow lastAction) {
 
     /**
      * Reads the current status.
@@ -48,7 +50,7 @@ public record FleetStatus(DataAge age, String policy, @JsonIgnore List<String> s
         var alerts = fleet.rankedAlerts().stream().map(firing -> AlertRow.of(firing, acknowledgements)).toList();
         var clusters = ClusterRow.list(fleet, decision);
         return new FleetStatus(age, policy.revision(), fleet.stalls().stream().map(ProblemReported::title).toList(),
-                alerts, services, QueueRow.list(decision), ReplicationRow.list(decision),
+                fleet.start().orElse(null), alerts, services, QueueRow.list(decision), ReplicationRow.list(decision),
                 ActionRow.inProgress(decision.state()), fleet.orders().all().stream().map(OverrideRow::of).toList(),
                 clusters, fleet.lastAction().map(ActionRow::ended).orElse(null));
     }
@@ -72,7 +74,7 @@ public record FleetStatus(DataAge age, String policy, @JsonIgnore List<String> s
         var itsServices = filter(services, service -> service.uses(cluster));
         var names = new HashSet<>(List.of(cluster, Subject.everything().toString()));
         itsServices.forEach(service -> names.add(service.name()));
-        return Optional.of(new FleetStatus(age, policy, stalls,
+        return Optional.of(new FleetStatus(age, policy, stalls, start,
                 filter(alerts, alert -> alert.cluster() == null || Objects.equals(alert.cluster(), cluster)),
                 itsServices, filter(queues, queue -> queue.cluster().equals(cluster)),
                 filter(replications, replication -> names.contains(replication.service())),

@@ -1,5 +1,6 @@
 package io.evenkeel.admin.status;
 
+import io.evenkeel.core.alert.StartProblems;
 import io.evenkeel.admin.DataAge;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
@@ -18,7 +19,21 @@ public record Headline(Verdict verdict, String text) {
         OK, NEEDS_ATTENTION, UNKNOWN
     }
 
+    /** A start explains missing data, but it never replaces a problem that is known. */
     static Headline of(FleetStatus status) {
+        var headline = withoutStart(status);
+        var start = status.start();
+        if (start == null || !status.stalls().isEmpty()) {
+            return headline;
+        }
+        if (headline.verdict() == Verdict.UNKNOWN) {
+            return new Headline(Verdict.UNKNOWN, StartProblems.describe(start));
+        }
+        return new Headline(StartProblems.isOverdue(start) ? Verdict.NEEDS_ATTENTION : headline.verdict(),
+                headline.text() + (headline.text().endsWith(".") ? " " : ". ") + start.title() + ".");
+    }
+
+    private static Headline withoutStart(FleetStatus status) {
         if (status.age().isOld()) {
             return unknown(outage(status.age()));
         }

@@ -124,7 +124,7 @@ public final class WhyCommand implements Callable<Integer> {
                         (appended, event, _) -> replay.apply(appended, event));
         if (replay.cluster().nodes().isEmpty() && replay.cluster().clusterLevel().vantages().isEmpty()) {
             throw new ParameterException(spec.commandLine(), read.clusterIds().contains(cluster)
-                    ? "no agent watches cluster '" + cluster + "'. To find out why: "
+                    ? "cluster '" + cluster + "' has no probe result yet. To find out why: "
                             + CommandLine.of(new Remedy.Diagnose())
                     : "there is no cluster or service '" + cluster + "'. Clusters in " + config.file() + ": "
                             + String.join(", ", read.clusters().stream().map(known -> known.id().value()).toList()));

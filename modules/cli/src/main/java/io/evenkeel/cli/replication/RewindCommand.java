@@ -86,7 +86,7 @@ public final class RewindCommand implements Callable<Integer> {
                     throw FailureCode.BLOCKED.exception("the rewind has stopped, because " + late.get());
                 }
             });
-            options.print("The writer now brings " + inactive
+            options.print("Replication now brings " + inactive
                     + " up to date, and 'evenkeel status' shows its progress. To see the saved writes: "
                     + CommandLine.of(new Remedy.ListUnreplicated(service.id())));
         } else if (hasWork) {

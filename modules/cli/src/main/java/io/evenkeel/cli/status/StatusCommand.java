@@ -1,5 +1,6 @@
 package io.evenkeel.cli.status;
 
+import io.evenkeel.server.config.EvenkeelConfig;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -61,9 +62,10 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, JsonProcessingException {
-        try (var session = config.openSession(config.read())) {
+        var settings = config.read();
+        try (var session = config.openSession(settings)) {
             if (watch) {
-                watch(session.fleet());
+                watch(session.fleet(), settings);
                 return 1;
             }
             var status = read(session.fleet());
@@ -78,10 +80,10 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     /** Prints the status repeatedly. Returns when the output is closed, for example by {@code head}. */
-    private void watch(FleetView fleet) throws InterruptedException, JsonProcessingException {
+    private void watch(FleetView fleet, EvenkeelConfig settings) throws InterruptedException, JsonProcessingException {
         String clear = Ansi.AUTO.enabled() && !output.isJson() ? CLEAR_SCREEN : "";
         while (true) {
-            String frame = frame(fleet);
+            String frame = frame(fleet, settings);
             TerminalWriter.control(out(), clear);
             out().println(frame);
             if (output.isClosed()) {
@@ -92,12 +94,13 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     /** Renders one update. A Kafka outage is shown in place of the status, and does not end the watch. */
-    private String frame(FleetView fleet) throws JsonProcessingException {
+    private String frame(FleetView fleet, EvenkeelConfig settings) throws JsonProcessingException {
         try {
             var status = read(fleet);
             return output.isJson() ? jsonLine(status) : text(status);
         } catch (ReadFailedException failed) {
-            var unknown = new Headline(Headline.Verdict.UNKNOWN, "UNKNOWN: " + failed.getMessage());
+            var unknown = new Headline(Headline.Verdict.UNKNOWN,
+                    "UNKNOWN: " + settings.explain(failed).orElse(failed.getMessage()));
             return output.isJson() ? jsonLine(Map.of("headline", unknown)) : unknown.text();
         }
     }

@@ -108,7 +108,7 @@ final class ClockJumpsTest {
 
         assertThat(pages()).containsExactly(Notification.Kind.FIRING);
         assertThat(pipeline.call(1, "can-failover").replaceAll("\\s+", " ")).contains("Kafka's clock went back",
-                "29 s ahead of Kafka's", "ends when Kafka's clock reaches 2026-11-22T10:00:32Z", "Check the clocks");
+                "29 s ahead of Kafka's", "ends when Kafka's clock reaches 2026-11-22T10:00:32Z", "Check the time");
 
         pass(29);
         assertThat(pages()).containsExactly(Notification.Kind.FIRING, Notification.Kind.RESOLVED);
@@ -150,7 +150,7 @@ final class ClockJumpsTest {
 
         assertThat(sentTo("pager")).anyMatch(sent -> sent.title().contains(PAGE));
         assertThat(sentTo("watchdog")).isNotEmpty().isEqualTo(heartbeats);
-        assertThat(pipeline.call(1, "can-failover").replaceAll("\\s+", " ")).contains("brokers differ");
+        assertThat(pipeline.call(1, "can-failover").replaceAll("\\s+", " ")).contains("have not been evaluated yet");
     }
 
     @Test
@@ -159,7 +159,7 @@ final class ClockJumpsTest {
         pass(70);
 
         assertThat(sentTo("pager")).anyMatch(sent -> sent.title().contains("is not checking"));
-        assertThat(pipeline.call(1, "can-failover").replaceAll("\\s+", " ")).contains("brokers differ");
+        assertThat(pipeline.call(1, "can-failover").replaceAll("\\s+", " ")).contains("have not been evaluated yet");
     }
 
     @Test

@@ -94,24 +94,28 @@ final class InMemoryPipeline implements AutoCloseable {
 
     record Answer(int exit, String text) {}
 
-    /** @param yaml the keys {@code clusters}, {@code services} and {@code decision} */
+    /**
+     * @param yaml the keys {@code clusters}, {@code services} and {@code decision}, after an optional
+     *     {@code standalone}
+     */
     InMemoryPipeline(Path directory, String yaml) throws IOException {
         this(directory, yaml, null);
     }
 
     /** @param aws carries out the actions; null to only record them, for {@link #replaced} and {@link #switched} */
     InMemoryPipeline(Path directory, String yaml, @Nullable AwsAdapters aws) throws IOException {
-        file = Files.writeString(directory.resolve("evenkeel.yaml"), """
+        String distributed = """
                 kafka: {bootstrapServers: "unused:1"}
                 schemaRegistry: {url: "http://127.0.0.1:1"}
                 vantages: [{name: %s, zone: %s}]
-                actions: {home: %s}
-                """.formatted(FakeAgent.VANTAGE.name(), FakeAgent.VANTAGE.zone(), directory) + yaml);
+                """.formatted(FakeAgent.VANTAGE.name(), FakeAgent.VANTAGE.zone());
+        file = Files.writeString(directory.resolve("evenkeel.yaml"),
+                (yaml.startsWith("standalone:") ? "" : distributed) + "actions: {home: " + directory + "}\n" + yaml);
         var config = ConfigFile.read(file);
         policies.publish(config.policies());
         holdFile = HoldFile.in(directory);
         streams = new InMemoryStreams(directory.resolve("state"), log, this::brokerTime, policies,
-                config.alerts().policy());
+                config.alerts().policy(), config.standalone().isPresent());
         config.services().forEach(service -> traffic.put(service.id(), new InMemoryTrafficSwitch(service.primary())));
         var check = new PreflightCheck(preflight,
                 revision -> policies.revision(revision).map(policy -> policy.decision().safety().facts()));

@@ -68,7 +68,7 @@ final class InMemoryStreams implements AutoCloseable {
             @Nullable Driven writer) {}
 
     InMemoryStreams(Path state, InMemoryLog log, Function<TopicSpec<?>, Instant> clock, PolicySource policies,
-            NotificationPolicy alerts) throws IOException {
+            NotificationPolicy alerts, boolean isStandalone) throws IOException {
         this.log = log;
         this.clock = clock;
         // A driver has one partition.
@@ -76,7 +76,7 @@ final class InMemoryStreams implements AutoCloseable {
                 AdmissionProcessor.Checks.NONE);
         applications = List.of(drive(state, "health", health.get()),
                 drive(state, DecisionTopology.NAME, new DecisionTopology(topics, serdes, policies).get()),
-                drive(state, "alert", new AlertTopology(topics, serdes, alerts).get()));
+                drive(state, "alert", new AlertTopology(topics, serdes, alerts, isStandalone).get()));
     }
 
     private Driven drive(Path state, String name, Topology topology) {

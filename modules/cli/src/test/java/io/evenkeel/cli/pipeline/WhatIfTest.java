@@ -157,8 +157,7 @@ final class WhatIfTest {
     void anAnswerFromOldDataSaysSo() throws IOException {
         pipeline.pause();
         pipeline.pass(Duration.ofSeconds(11));
-        assertThat(pipeline.call(1, "can-failover"))
-                .contains("Is the pipeline ('evenkeel run' or 'evenkeel standalone') running?");
+        assertThat(pipeline.call(1, "can-failover")).contains("Evenkeel may be stopped, starting or overloaded");
         assertThat(json(1, "can-failover").at("/old").asBoolean()).isTrue();
         assertThat(pipeline.call(1, "status")).startsWith("UNKNOWN: no data since");
 

@@ -55,8 +55,7 @@ final class WhyTest {
             }
         }
         for (String command : List.of("alerts", "why search", "why ClusterFailed")) {
-            assertThat(pipeline.call(0, command))
-                    .contains("Is the pipeline ('evenkeel run' or 'evenkeel standalone') running?");
+            assertThat(pipeline.call(0, command)).contains("Evenkeel may be stopped, starting or overloaded");
         }
         var second = new Notification(SampleAlerts.INCIDENT + "+2", 1, Notification.Kind.FIRING, Alert.Severity.PAGE,
                 List.of("pager"), new TreeMap<>(), "title", List.of(SampleAlerts.failed()), 1, 0, null, List.of(),

@@ -66,8 +66,8 @@ class StatusReportTest {
 
     private FleetStatus status() {
         var last = new ActionRow("", "replace logs-a/n9", List.of("logs-a"), NOW.minus(Duration.ofDays(3)), "");
-        return new FleetStatus(new DataAge(asOf, NOW), "3f9c01", List.of(), alerts, services, queues, replications,
-                inProgress, orders, clusters, last);
+        return new FleetStatus(new DataAge(asOf, NOW), "3f9c01", List.of(), null, alerts, services, queues,
+                replications, inProgress, orders, clusters, last);
     }
 
     private String text() {

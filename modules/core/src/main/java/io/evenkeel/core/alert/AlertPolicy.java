@@ -9,12 +9,26 @@ import java.util.Set;
  * The part of the configuration that the alert rules need.
  *
  * @param pagers the names of the channels that receive pages
+ * @param isStandalone whether all parts run in one process, whose operator has no agents or brokers to check
  */
-public record AlertPolicy(List<Service> services, Set<String> pagers) {
+public record AlertPolicy(List<Service> services, Set<String> pagers, boolean isStandalone) {
 
     public AlertPolicy {
         services = List.copyOf(services);
         pagers = Set.copyOf(pagers);
+    }
+
+    public AlertPolicy(List<Service> services, Set<String> pagers) {
+        this(services, pagers, false);
+    }
+
+    public AlertPolicy withStandalone(boolean next) {
+        return new AlertPolicy(services, pagers, next);
+    }
+
+    /** Returns the advice for a distributed installation, unless this is a standalone process. */
+    String advise(String distributed) {
+        return isStandalone ? RunProblems.CHECK_OWN_HOST : distributed;
     }
 
     /** Returns the services that have this cluster as their primary or standby. */

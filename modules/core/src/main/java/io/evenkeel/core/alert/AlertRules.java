@@ -47,6 +47,7 @@ import java.util.TreeMap;
  * blind    no cluster is known to work, no action is executed, or no pager delivers, for two minutes: PAGE
  * channel  does not deliver: WARN
  * process  reports a problem: the reported severity, until the process resolves it
+ * start    no alert. It defers the alerts that it explains: see {@link StartRules}
  * drill    was killed, or cannot undo its fault: PAGE
  * resolved node UP, DRAINING or RETIRED; vantage VOTING; cluster HEALTHY; service on its primary; nothing stops actions
  * </pre>
@@ -88,6 +89,8 @@ public final class AlertRules {
             }
             case AlertInput.Delivered(var delivery) -> new SelfMonitoringAlerts(step).on(delivery);
             case AlertInput.Drilled(var run) -> new DrillAlerts(step).on(run);
+            case AlertInput.Reported(var problem) when StartProblems.isProgress(problem) ->
+                new StartRules(step).on(problem);
             case AlertInput.Reported(var problem) -> {
                 onProblem(problem);
                 noteHoldFile(problem);
@@ -120,6 +123,7 @@ public final class AlertRules {
                 new DataAlerts(step).onTick();
                 new DrillAlerts(step).onTick();
                 new SelfMonitoringAlerts(step).onTick();
+                new StartRules(step).onTick();
                 step.state()
                         .lostOrders()
                         .values()

@@ -30,6 +30,7 @@ public final class AlertState {
 
     private final Tables tables = new Tables();
     private final Table<OpenAlert> open = tables.table("open", OpenAlert.class);
+    private final Table<OpenAlert> deferred = tables.table("deferred", OpenAlert.class);
     private final Table<KnownCluster> clusters = tables.table("cluster", KnownCluster.class);
     private final Table<KnownNode> nodes = tables.table("node", KnownNode.class);
     private final Table<KnownVantage> vantages = tables.table("vantage", KnownVantage.class);
@@ -92,6 +93,11 @@ public final class AlertState {
     /** The open alerts, by subject. */
     Table<OpenAlert> open() {
         return open;
+    }
+
+    /** The alerts that wait for the end of a start, by subject. They have not been published. */
+    Table<OpenAlert> deferred() {
+        return deferred;
     }
 
     /** The latest state of each cluster, by cluster id. */

@@ -67,6 +67,9 @@ final class AlertStep {
 
     /** Opens the alert of the subject, or publishes a new version if its content has changed. */
     void report(Problem found) {
+        if (new StartRules(this).defer(found)) {
+            return;
+        }
         var problem = new DrillAlerts(this).mark(found);
         var open = state.open().get(problem.subject());
         if (open == null || !open.says(problem)) {
@@ -78,6 +81,7 @@ final class AlertStep {
 
     /** Resolves the open alert of the subject. Does nothing if the subject has no open alert. */
     void resolve(String subject, String line) {
+        state.deferred().remove(subject);
         var open = state.open().get(subject);
         if (open != null) {
             resolve(subject, open.alert().title(), line);
@@ -86,6 +90,7 @@ final class AlertStep {
 
     /** Resolves the open alert under a new title, because its old title would state the opposite of the present. */
     void resolve(String subject, String title, String line) {
+        state.deferred().remove(subject);
         var open = state.open().get(subject);
         if (open != null) {
             state.open().remove(subject);

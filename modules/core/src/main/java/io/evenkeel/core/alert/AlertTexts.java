@@ -30,8 +30,12 @@ final class AlertTexts {
 
     private AlertTexts() {}
 
-    static AlertText silent(List<KnownVantage> affected) {
+    static AlertText silent(List<KnownVantage> affected, AlertPolicy policy) {
         var first = affected.getFirst();
+        if (policy.isStandalone()) {
+            return AlertText.of("Evenkeel has no recent probe results for " + clusters(affected), why(first.cluster()),
+                    RunProblems.CHECK_OWN_HOST, first.reason());
+        }
         return AlertText.of(
                 "No results from the agents of vantage " + first.vantage().name()
                         + ". Evenkeel continues with the others",
@@ -40,8 +44,13 @@ final class AlertTexts {
                 "Affected clusters: " + clusters(affected), first.reason());
     }
 
-    static AlertText doubted(List<KnownVantage> affected) {
+    static AlertText doubted(List<KnownVantage> affected, AlertPolicy policy) {
         var first = affected.getFirst();
+        if (policy.isStandalone()) {
+            return AlertText.of("Evenkeel does not trust its own probes, and ignores their failures",
+                    why(first.cluster()), "Check the network and the CPU of its host",
+                    "Clusters: " + clusters(affected), first.reason());
+        }
         return AlertText.of("vantage " + first.vantage().name() + " is unreliable", why(first.cluster()),
                 "Evenkeel ignores the failures that it reports. Check its host and network",
                 "Clusters: " + clusters(affected), first.reason());
@@ -51,7 +60,7 @@ final class AlertTexts {
         return affected.stream().map(known -> known.cluster().value()).sorted().collect(Collectors.joining(", "));
     }
 
-    static AlertText blind(Collection<KnownCluster> clusters, Collection<KnownVantage> vantages) {
+    static AlertText blind(Collection<KnownCluster> clusters, Collection<KnownVantage> vantages, AlertPolicy policy) {
         var silent = vantages.stream().map(known -> known.vantage().name()).distinct().sorted().toList();
         var failed = clusters.stream()
                 .filter(cluster -> cluster.state() == ClusterState.FAILED)
@@ -59,7 +68,8 @@ final class AlertTexts {
                 .toList();
         return AlertText.of("Evenkeel does not know the state of any cluster, so it cannot detect failures",
                 new Remedy.Diagnose(),
-                "Check whether your clients are served. Then start the agents, or fix their connection to Kafka",
+                "Check whether your clients are served. "
+                        + policy.advise("Then start the agents, or fix their connection to Kafka"),
                 failed.isEmpty() ? "" : "Clusters that had already failed: " + String.join(", ", failed),
                 silent.isEmpty() ? "" : "No results from: " + String.join(", ", silent));
     }
@@ -168,14 +178,15 @@ final class AlertTexts {
     }
 
     /** @param clusters the clusters that are not being checked; empty if none of them was ever evaluated */
-    static AlertText stalled(List<String> clusters, Instant since, Instant now) {
+    static AlertText stalled(List<String> clusters, Instant since, Instant now, AlertPolicy policy) {
         String names = String.join(", ", clusters);
         return AlertText.of("Evenkeel is not checking " + switch (clusters.size()) {
             case 0 -> "some clusters";
             case 1, 2, 3 -> names;
             default -> clusters.size() + " clusters";
         } + ". Failures there go unnoticed", new Remedy.Diagnose(),
-                "Check whether your clients are served. Then fix the pipeline, Kafka or the brokers' clocks",
+                "Check whether your clients are served. "
+                        + policy.advise("Then fix the pipeline, Kafka or the brokers' clocks"),
                 "Last check: " + Times.minute(since, now), clusters.size() > 3 ? "Clusters: " + names : "");
     }
 

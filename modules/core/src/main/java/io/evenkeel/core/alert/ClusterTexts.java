@@ -1,5 +1,6 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
@@ -228,7 +229,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                     "Start the nodes that have the security index. Evenkeel does not move traffic for this", reason());
             case LOGIN_REFUSED -> AlertText.of(
                     cluster.cluster() + " rejects Evenkeel's credentials, so Evenkeel cannot check its searches", why(),
-                    "Your clients may be unaffected. Renew the API key or the password of the agents", reason());
+                    "Your clients may be unaffected. Renew the API key or the password that the probes use", reason());
             case CANARY_REFUSED ->
                 AlertText.of(cluster.cluster() + " rejects the test search, so Evenkeel cannot check its searches",
                         why(), "Check that the canary index is open, and that Evenkeel may read it",
@@ -251,13 +252,13 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
         return AlertText.of("The state of " + cluster.cluster() + " is unknown. If it fails, traffic is not moved",
                 why(), switch (cluster.cause()) {
                     case OBSERVERS ->
-                        "Your clients may be unaffected. Fix what the agents report: a certificate, a host name or a"
+                        "Your clients may be unaffected. Fix what the probes report: a certificate, a host name or a"
                                 + " proxy";
                     case NEVER_ANSWERED ->
-                        "Most agents have never had a response from it. Check its addresses and the" + " firewall";
+                        "Most vantage points have never had a response from it. Check its addresses and the firewall";
                     case NONE, CANARY_REFUSED, STATUS_REFUSED, LOGIN_REFUSED, LOGINS_FAIL, SEARCHES, REPLACED, RED,
                             UNANSWERED ->
-                        "Check the agents";
+                        "Too few probe results arrive. To find out why: " + CommandLine.of(new Remedy.Diagnose());
                 }, reason());
     }
 

@@ -92,8 +92,8 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, List<String> 
 
     /** @param lasts whether the problem has outlasted a restart; until then, no command is suggested */
     AlertText unreachable(boolean lasts) {
-        return AlertText.of(node.node() + " is alive, but the agents cannot reach it",
-                List.of("Evenkeel does not replace a node that is alive. Check the network between it and the agents",
+        return AlertText.of(node.node() + " is alive, but the probes cannot reach it",
+                List.of("Evenkeel does not replace a node that is alive. Check the network between it and Evenkeel",
                         node.reason()),
                 lasts ? List.of(why()) : List.of());
     }
@@ -124,7 +124,7 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, List<String> 
     AlertText unknown() {
         if (!node.watched()) {
             return AlertText.of(node.node() + " is not watched. Evenkeel cannot detect its failure", why(),
-                    "Give it an address that the agents can reach", node.reason());
+                    "Give it an address that Evenkeel can reach", node.reason());
         }
         return AlertText.of("The state of " + node.node() + " is unknown", why(),
                 "If it fails, Evenkeel does not replace it", node.reason());

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the problem reports of a {@code run} or {@code standalone} process about itself. */
 public final class RunProblems {
 
-    static final String HEALTH = "health";
+    public static final String HEALTH = "health";
     static final String ACTIONS = "actions";
     public static final String ALERT = "alert";
     public static final String TICKS = "ticks";
@@ -27,6 +27,10 @@ public final class RunProblems {
      * the ALERT application does not page a second time when it recovers.
      */
     private static final Severity PAGED_DIRECTLY = Severity.WARN;
+    /** What the operator of a standalone process can check if one of its parts does not work. */
+    public static final String CHECK_OWN_HOST =
+            "Check the CPU, memory and disk of Evenkeel's host, and read: journalctl -u evenkeel-standalone";
+
     private static final String FIND_HANGING = "kafka-transactions.sh find-hanging";
 
     private RunProblems() {}
@@ -118,6 +122,14 @@ public final class RunProblems {
                 describeImpact(part),
                 "Evenkeel restarts it. If that does not help, look for a hanging transaction: " + FIND_HANGING,
                 "Kafka Streams: " + state, "Not processed: " + String.join(", ", partitions));
+    }
+
+    /** Returns a stall with advice for a standalone process, whose operator has no Kafka to repair. */
+    public static ProblemReported forStandalone(ProblemReported stall, String host) {
+        return stall(stall.source(), stall.severity(),
+                "Component " + upper(stall.source()) + " of Evenkeel on " + host + " makes no progress",
+                describeImpact(stall.source()), CHECK_OWN_HOST,
+                "If it does not recover: sudo systemctl restart evenkeel-standalone");
     }
 
     private static String describeImpact(String application) {

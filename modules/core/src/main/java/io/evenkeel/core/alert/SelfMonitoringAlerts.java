@@ -73,7 +73,8 @@ final class SelfMonitoringAlerts {
                 Severity.WARN,
                 Labels.of(silent ? AlertName.VANTAGE_SILENT : AlertName.VANTAGE_UNRELIABLE, Labels.VANTAGE,
                         first.vantage().name(), Labels.ZONE, first.vantage().zone()),
-                silent ? AlertTexts.silent(affected) : AlertTexts.doubted(affected), first.since()));
+                silent ? AlertTexts.silent(affected, step.policy()) : AlertTexts.doubted(affected, step.policy()),
+                first.since()));
     }
 
     /** Records that an action was requested, so that a missing outcome can be detected. */
@@ -134,7 +135,7 @@ final class SelfMonitoringAlerts {
         checkVerdicts();
         expireLosses();
         check("blind", Labels.of(AlertName.BLIND), isBlind(),
-                AlertTexts.blind(state.clusters().values(), state.vantages().values()));
+                AlertTexts.blind(state.clusters().values(), state.vantages().values(), step.policy()));
         check("actions", stalled(RunProblems.ACTIONS),
                 state.begun()
                         .rows()
@@ -189,7 +190,8 @@ final class SelfMonitoringAlerts {
                     stalled(RunProblems.HEALTH),
                     AlertText.of(
                             "Evenkeel has no state for " + String.join(", ", missing) + ". Failures there go unnoticed",
-                            new Remedy.Diagnose(), "Start agents whose configuration lists these clusters"),
+                            new Remedy.Diagnose(),
+                            step.policy().advise("Start agents whose configuration lists these clusters")),
                     since));
         }
     }
@@ -269,8 +271,8 @@ final class SelfMonitoringAlerts {
         var since = begin(subject);
         if (step.hasLasted(since, CATCH_UP) && !state.open().contains(subject)) {
             step.report(new Problem(subject, new IncidentId("health", since).toString(), Severity.PAGE,
-                    stalled(RunProblems.HEALTH), AlertTexts.stalled(state.unchecked(limit), stalled.get(), step.now()),
-                    since));
+                    stalled(RunProblems.HEALTH),
+                    AlertTexts.stalled(state.unchecked(limit), stalled.get(), step.now(), step.policy()), since));
         }
     }
 }

@@ -46,8 +46,8 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
      * that cluster.
      */
     static KnownReplication leftBy(TrafficMove move, Service service, ClusterId cluster, long unreplicated) {
-        var problem =
-                new ReplicationReading.Problem(State.REWINDING, null, "no writer has reported since the traffic moved");
+        var problem = new ReplicationReading.Problem(State.REWINDING, null,
+                "replication has not reported since the traffic moved");
         return new KnownReplication(new ReplicationReading(service.id(), cluster, List.of(problem), unreplicated,
                 ReplicatedData.leftBy(move, service), move.at()), move.at(), null, move.at(), null);
     }

@@ -178,7 +178,7 @@ final class ClusterRules {
 
     /** Returns the transition to RETIRED. Call this when no vantage point is expected to probe the cluster any more. */
     ClusterTransition retired() {
-        return transition(new Verdict(ClusterState.RETIRED, "no agent watches it any more"));
+        return transition(new Verdict(ClusterState.RETIRED, "it is not probed any more"));
     }
 
     private ClusterTransition transition(Verdict verdict) {

@@ -52,7 +52,7 @@ record LifeSigns(List<LifeSign> lifeSigns, @Nullable Instant failingSince, NodeP
     static String described(LifeSign life) {
         return switch (life.kind()) {
             case MEMBERSHIP -> "the master listed it as a member at " + life.observedAt();
-            case OWN_REPORT -> "the agent on its host got a response at " + life.observedAt();
+            case OWN_REPORT -> "a probe from its own host got a response at " + life.observedAt();
         };
     }
 }

@@ -288,7 +288,7 @@ public final class NodeRules {
             return flappingVerdict();
         }
         if (!node.target().isWatched()) {
-            return new Verdict(NodeState.UNKNOWN, "no agent can probe it: " + node.target().member().problem());
+            return new Verdict(NodeState.UNKNOWN, "it cannot be probed: " + node.target().member().problem());
         }
         if (ballot.live() == 0) {
             return new Verdict(NodeState.UNKNOWN, ballot.reporting());

@@ -68,7 +68,7 @@ class FactGatesTest {
         var world = world(FactUse.REQUIRED);
         world.node("d1", NodeState.DOWN).later(600);
         assertThat(world.requests).isEmpty();
-        assertThat(world.last().reason()).isEqualTo("foreign-operation: no data: no agent has read these facts");
+        assertThat(world.last().reason()).isEqualTo("foreign-operation: no data: these facts have not been read yet");
     }
 
     @Test

@@ -250,7 +250,7 @@ class GatesTest {
         assertThat(world.last().verdict()).isEqualTo(Verdict.WAIT);
         assertThat(world.last().reason()).isEqualTo(
                 "input-lag: health of primary is 35 s old, from 2026-11-22T10:02:30Z; at most 5 s are allowed"
-                        + ". HEALTH is behind, or the clocks of Kafka's brokers differ");
+                        + ". Newer probe results have not been evaluated yet");
         world.node("d1", NodeState.UP).later(1);
         assertThat(world.requests).isEmpty();
     }

@@ -289,7 +289,7 @@ class DetectionTest {
         world.tick(world.policy.node().staleAfter());
 
         assertThat(world.stateOf("d9")).isEqualTo(NodeState.UNKNOWN);
-        assertThat(world.nodes.getLast().reason()).isEqualTo("no agent can probe it: it publishes no address");
+        assertThat(world.nodes.getLast().reason()).isEqualTo("it cannot be probed: it publishes no address");
     }
 
     @Test

@@ -135,7 +135,8 @@ final class Endpoints {
             var _ = ports.fleet().rankedAlerts();
         } catch (ReadFailedException failed) {
             LOG.atWarn().addKeyValue("error", failed.getMessage()).log("failed to read the topics");
-            return ApiResponse.error(503, "Kafka cannot be read now", "see the log of 'evenkeel serve'");
+            return ApiResponse.error(503, "Kafka cannot be read now",
+                    "see the log of the process that serves this API");
         }
         return ApiResponse.of(200, Map.of("status", "ready"));
     }

@@ -151,7 +151,7 @@ final class LiveFeed implements AutoCloseable {
         } catch (ReadFailedException failed) {
             return new Reading(newest.parts(), "Kafka cannot be read: " + failed.getMessage());
         } catch (RuntimeException | JsonProcessingException bug) {
-            String problem = "Internal error. See the log of 'evenkeel serve'";
+            String problem = "Internal error. See the log of the process that serves this page";
             if (!closed && !Objects.equals(newest.problem(), problem)) {
                 LOG.atError().setCause(bug).log("failed to read the status");
             }

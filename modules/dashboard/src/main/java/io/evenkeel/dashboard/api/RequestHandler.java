@@ -54,11 +54,10 @@ final class RequestHandler {
         } catch (ReadFailedException failed) {
             LOG.atWarn().addKeyValue("error", failed.getMessage()).log("failed to read the topics");
             return ApiResponse.error(503, "the alerts and silences are unknown, because Kafka cannot be read now",
-                    "try again in a few seconds; check Kafka, the schema registry,"
-                            + " and that the pipeline has started once");
+                    "try again in a few seconds. If it still fails, run 'evenkeel doctor'");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            return ApiResponse.error(503, "evenkeel serve is shutting down, and may not have stored the request",
+            return ApiResponse.error(503, "the API is shutting down, and may not have stored the request",
                     "check, and try again");
         } catch (RuntimeException bug) {
             LOG.atError()
@@ -66,7 +65,7 @@ final class RequestHandler {
                     .addKeyValue("method", request.method())
                     .addKeyValue("path", request.path())
                     .log("request failed");
-            return ApiResponse.error(500, "internal error", "see the log of 'evenkeel serve'");
+            return ApiResponse.error(500, "internal error", "see the log of the process that serves this API");
         }
     }
 

@@ -74,6 +74,11 @@ public final class KafkaFailures {
         return isRefusal(failure) || find(failure, cause -> cause instanceof RetriableException).isPresent();
     }
 
+    /** Returns whether Kafka has not responded in time. */
+    public static boolean isTimeout(Throwable failure) {
+        return find(failure, cause -> cause instanceof TimeoutException).isPresent();
+    }
+
     /** Returns whether this failure may leave a producer permanently unusable. */
     static boolean mayBreakProducer(Throwable failure) {
         // Kafka throws a plain KafkaException for a producer that is "in an error state".
@@ -82,7 +87,10 @@ public final class KafkaFailures {
                 .isPresent();
     }
 
-    /** Returns a short, human-readable message without client internals. Also {@link #note records} the failure. */
+    /**
+     * Returns a short, human-readable message without client internals. Also {@link #note records} the failure. For a
+     * timeout it names no setting, because a standalone process has none.
+     */
     public static String text(Throwable failure) {
         note(failure);
         return refusal(failure).map(KafkaFailures::refused).orElseGet(() -> {
@@ -95,7 +103,6 @@ public final class KafkaFailures {
             }
             return cause instanceof TimeoutException
                     ? "Kafka does not respond: " + message.replaceFirst("\\.$", "")
-                            + ". Check kafka.bootstrapServers and security.protocol"
                     : message;
         });
     }

@@ -88,7 +88,7 @@ final class SecuredDoctorFaultIT {
         Indices.call(node.url(), "PUT", "/internal", "{\"settings\": {\"index.hidden\": true}}");
 
         assertThat(doctor(ClusterRole.ADMIN, "orders"))
-                .doesNotContain("user lacks ", "is not checked", "a read of the agents fails")
+                .doesNotContain("user lacks ", "is not checked", "a read of the probes fails")
                 .contains("primary has indices that no check covers: products, reviews.2026, sales-1. ");
         assertThat(doctor(ClusterRole.AGENT, "sales")).contains(
                 "primary: the admin user lacks manage_index_templates on the cluster",

@@ -161,7 +161,7 @@ public final class FactReader {
             }
             problems.put(group, url + ": " + switch (response) {
                 case ProbeResponse.Response(int status, _) when status == 401 || status == 403 ->
-                    "HTTP " + status + ", the user of the agent needs the cluster privilege monitor";
+                    "HTTP " + status + ", the user of the probes needs the cluster privilege monitor";
                 case ProbeResponse.Response(int status, _) -> "HTTP " + status;
                 case ProbeResponse.Failed(var reason, var detail) -> reason + ", " + detail;
             });

@@ -67,7 +67,7 @@ record ServerError(int status, @Nullable String type, @Nullable String reason, L
         String why = credentials == null ? ": " : " (" + credentials + "): ";
         return switch (login()) {
             case NONE -> "";
-            case REFUSED -> "Agents cannot authenticate" + why;
+            case REFUSED -> "The probes cannot authenticate" + why;
             case UNAVAILABLE -> "All API keys fail" + why;
         };
     }

@@ -109,13 +109,14 @@ public record Report(Instant at, List<String> selection, List<Problem> problems,
             Instant now) {
         var all = new ArrayList<Problem>();
         if (!at.plus(SILENT_AFTER).isAfter(now)) {
-            all.add(new Problem(State.COPYING, null, "no writer has reported since " + Times.minute(at, now)));
+            all.add(new Problem(State.COPYING, null, "replication has not reported since " + Times.minute(at, now)));
         }
         var covered = data;
         for (String pattern : current.findBeyond(new Selection(selection, Set.of()))) {
             if (covered != null) {
                 covered = covered.with(new Flaw(Cause.UNKNOWN, pattern));
-                all.add(new Problem(State.COPYING, pattern, "no writer has polled the source with this pattern yet"));
+                all.add(new Problem(State.COPYING, pattern,
+                        "replication has not polled the source with this pattern yet"));
             }
         }
         all.addAll(problems);

@@ -72,7 +72,7 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, C
             return Objects
                     .requireNonNullElseGet(report,
                             () -> Report.waiting(clock.instant(), ReplicationReading.State.COPYING,
-                                    "no writer has started to copy, which is normal in the first minute after a start"))
+                                    "replication has not begun to copy, which is normal while Evenkeel starts"))
                     .toReading(id(), selection(), cluster, unreplicated, clock.instant());
         } catch (ClusterException failed) {
             return ReplicationReading.failed(id(), cluster, failed.getMessage(), clock.instant());

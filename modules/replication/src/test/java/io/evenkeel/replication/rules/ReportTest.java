@@ -22,7 +22,7 @@ final class ReportTest {
 
     @Test
     void anOldReportNamesTheSilenceOfTheWriters() {
-        assertThat(read("a", "a", 61).problem()).contains("no writer has reported");
+        assertThat(read("a", "a", 61).problem()).contains("replication has not reported");
     }
 
     /** Case 237. */

@@ -41,11 +41,16 @@ public final class AgentProcess {
      */
     public static void run(EvenkeelConfig config, Vantage own, @Nullable HealthEndpointSettings healthEndpoint,
             ShutdownSignal signal) throws InterruptedException {
+        run(config, own, healthEndpoint, signal, new Readiness());
+    }
+
+    /** Like the other {@code run}, but the caller can see when the agent has started. */
+    public static void run(EvenkeelConfig config, Vantage own, @Nullable HealthEndpointSettings healthEndpoint,
+            ShutdownSignal signal, Readiness readiness) throws InterruptedException {
         var topics = new Topics(config.kafka().topicPrefix());
         var kafka = new KafkaSettings(config.kafka().clientSettings());
         var used = List.of(topics.targets(), topics.probeResults(), topics.dataComparisons(), topics.clusterFacts());
         CompressionLibraries.load();
-        var readiness = new Readiness();
         try (var serdes = new EventSerdes(config.registry().settings(), config.signingKeys().ofVantage(own.name()));
                 var groups = AwsScalingGroups.of(config);
                 var agent =

@@ -1,5 +1,8 @@
 package io.evenkeel.server.config;
 
+import org.apache.kafka.common.KafkaException;
+import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.cluster.ClusterId;
@@ -58,6 +61,21 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
         standalone.flatMap(Standalone::findUnreachableReason).ifPresent(obstacle -> {
             throw new IllegalStateException(obstacle);
         });
+    }
+
+    /**
+     * Returns the message for a failed read from Kafka, if its advice depends on the kind of installation. The operator
+     * of a standalone process has no Kafka settings to correct.
+     */
+    public Optional<String> explain(Throwable failure) {
+        // Other exceptions that wrap a timeout say whether a change was stored, which must not be lost.
+        boolean isRead = failure instanceof ReadFailedException || failure instanceof KafkaException;
+        if (standalone.isPresent()) {
+            return standalone.filter(_ -> isRead).map(Standalone::explainFailedRead);
+        }
+        return KafkaFailures.isTimeout(failure) && isRead
+                ? Optional.of(KafkaFailures.text(failure) + ". Check kafka.bootstrapServers and security.protocol")
+                : Optional.empty();
     }
 
     /**

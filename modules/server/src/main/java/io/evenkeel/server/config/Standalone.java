@@ -1,5 +1,7 @@
 package io.evenkeel.server.config;
 
+import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.core.alert.StartProblems;
 import io.evenkeel.core.cluster.Regions;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.events.Topics;
@@ -58,17 +60,36 @@ public record Standalone(Path directory, String zone, @Nullable LocalAccess acce
         return directory.resolve("access.properties");
     }
 
+    Path startFile() {
+        return directory.resolve("starting");
+    }
+
+    /** Returns the start of the process, or empty if it has started, is not running, or cannot be seen. */
+    public Optional<StartFile> findStart() {
+        return StartFile.read(startFile()).filter(StartFile::isCurrent);
+    }
+
+    /** Returns what a command prints if it has failed to read from the process. */
+    public String explainFailedRead() {
+        return describeStart().orElse("'evenkeel standalone' has not responded in time, or has no current state. "
+                + RunProblems.CHECK_OWN_HOST);
+    }
+
+    private Optional<String> describeStart() {
+        return findStart().map(start -> StartProblems.describe(start.progress("this host")));
+    }
+
     /** Returns why a command cannot reach the process and what to do about it, or empty if it can. */
     public Optional<String> findUnreachableReason() {
         if (access != null) {
             return Optional.empty();
         }
         boolean isForbidden = !Files.notExists(accessFile()) && !Files.isReadable(accessFile());
-        return Optional.of(isForbidden
+        return describeStart().or(() -> Optional.of(isForbidden
                 ? "only root and the account of 'evenkeel standalone' may read " + directory + ". Use sudo"
                 : "'evenkeel standalone' is not running with the data directory " + directory
-                        + ", or is still starting. To see why: journalctl -u evenkeel-standalone."
-                        + " 'evenkeel switch --direct' moves traffic without it");
+                        + ". To see why: journalctl -u evenkeel-standalone."
+                        + " 'evenkeel switch --direct' moves traffic without it"));
     }
 
     /**

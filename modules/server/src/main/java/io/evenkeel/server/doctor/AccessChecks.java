@@ -69,7 +69,7 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
         }
         return problems.stream()
                 .distinct()
-                .map(problem -> Finding.failed(cluster.id() + ": a read of the agents fails: " + problem,
+                .map(problem -> Finding.failed(cluster.id() + ": a read of the probes fails: " + problem,
                         "repair the cluster. If a privilege is missing: " + PREPARE))
                 .toList();
     }

@@ -4,7 +4,6 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.SecretCheck;
-import io.evenkeel.server.config.Standalone;
 import io.evenkeel.server.writer.WriterSetup;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +54,8 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
         var outside = new ClusterChecks(config, timeout.multipliedBy(4).dividedBy(9));
         var groups = new LinkedHashMap<String, Callable<List<Finding>>>();
         groups.put("configuration", () -> Finding.of(SecretCheck.ofApi(config.api())));
-        boolean hasKafka = config.standalone().flatMap(Standalone::findUnreachableReason).isEmpty();
+        boolean hasKafka =
+                config.standalone().map(own -> new StandaloneChecks(config, own).canCheckPipeline()).orElse(true);
         config.standalone()
                 .ifPresentOrElse(
                         own -> groups.put("standalone", () -> new StandaloneChecks(config, own).check(isBeforeStart)),
@@ -118,7 +118,7 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
                     : Finding.unknown(text));
         } catch (ExecutionException failed) {
             var cause = Objects.requireNonNullElse(failed.getCause(), failed);
-            String text = KafkaFailures.text(cause);
+            String text = config.explain(cause).orElseGet(() -> KafkaFailures.text(cause));
             return List.of(KafkaFailures.isRefusal(cause) ? Finding.skipped(text) : Finding.unknown(text));
         }
     }

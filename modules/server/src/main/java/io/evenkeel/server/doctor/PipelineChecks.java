@@ -46,6 +46,10 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
     List<Finding> pipeline(InstantSource clock) throws InterruptedException, ExecutionException {
         var findings = new ArrayList<Finding>();
         try (var admin = kafka.openAdmin(); var session = kafka.openSession()) {
+            session.fleet()
+                    .start()
+                    .ifPresent(start -> findings.add(Finding.warning(start.title(),
+                            "check again in a minute. If nothing has changed, read its log")));
             var firstTick = session.fleet().newestInputAt();
             // Each pipeline process has one stream thread in HEALTH, so the members of its consumer group count the
             // processes.
@@ -183,11 +187,10 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
     private static Finding progress(List<HealthProgress> partitions, Instant now) {
         long late = partitions.stream().filter(each -> each.evaluatedUpTo().isBefore(now.minus(FRESH))).count()
                 + Topics.SPREAD - partitions.size();
-        return Finding
-                .failed(late + " of " + Topics.SPREAD + " partitions were not evaluated in the last "
-                        + FRESH.toSeconds() + " s: failures there go unnoticed",
-                        "this is normal in the first minute after a start. Otherwise, on each host of the pipeline: "
-                                + "curl http://127.0.0.1:9464/ready")
+        return Finding.failed(
+                late + " of " + Topics.SPREAD + " partitions were not evaluated in the last " + FRESH.toSeconds()
+                        + " s: failures there go unnoticed",
+                "this is normal while Evenkeel starts. Otherwise, on its host: " + "curl http://127.0.0.1:9464/ready")
                 .when(late > 0);
     }
 
@@ -224,7 +227,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
 
     private static Optional<String> fixFor(NodeTarget node) {
         if (!node.isWatched()) {
-            return Optional.of("give each an address that the agents can reach");
+            return Optional.of("give each an address that Evenkeel can reach");
         }
         if (node.whyNeverReplaced().isPresent()) {
             return Optional.of("use dedicated master nodes, and only roles that Evenkeel knows");
@@ -240,9 +243,12 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
         try (var admin = kafka.openAdmin()) {
             for (var vantage : config.vantages()) {
                 boolean silent = members(admin, topics.agentGroup(vantage.name())).isEmpty();
-                findings.add(Finding
-                        .failed("no agent of vantage " + vantage.name() + " is running", orRestart("in zone "
-                                + vantage.zone() + ": evenkeel agent --config FILE --vantage " + vantage.name()))
+                findings.add(Finding.failed(
+                        config.standalone().isPresent()
+                                ? "the probes are not running"
+                                : "no agent of vantage " + vantage.name() + " is running",
+                        orRestart("in zone " + vantage.zone() + ": evenkeel agent --config FILE --vantage "
+                                + vantage.name()))
                         .when(silent));
             }
         }

@@ -1,5 +1,7 @@
 package io.evenkeel.server.doctor;
 
+import java.util.Optional;
+import io.evenkeel.core.alert.StartProblems;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -22,13 +24,27 @@ record StandaloneChecks(EvenkeelConfig config, Standalone standalone) {
 
     List<Finding> check(boolean isBeforeStart) {
         var findings = new ArrayList<Finding>();
-        findings.add(standalone.findUnreachableReason()
-                .map(obstacle -> isBeforeStart
+        findings.add(findWait().map(Finding::unknown)
+                .or(() -> standalone.findUnreachableReason()
+                        .map(obstacle -> Finding.failed(obstacle, "sudo systemctl start evenkeel-standalone")))
+                .map(finding -> isBeforeStart
                         ? Finding.skipped("the process is not checked before its start")
-                        : Finding.failed(obstacle, "sudo systemctl start evenkeel-standalone"))
+                        : finding)
                 .orElseGet(this::disk));
         config.policies().decision().services().forEach(service -> findings.addAll(routing(service)));
         return findings;
+    }
+
+    /** Returns whether the checks of the pipeline can run. During a normal start, they would only report that start. */
+    boolean canCheckPipeline() {
+        return standalone.findUnreachableReason().isEmpty()
+                && standalone.findStart().filter(start -> start.waitsFor() != null && !start.isOverdue()).isEmpty();
+    }
+
+    private Optional<String> findWait() {
+        return standalone.findStart()
+                .filter(start -> start.waitsFor() != null)
+                .map(start -> StartProblems.describe(start.progress("this host")));
     }
 
     private Finding disk() {

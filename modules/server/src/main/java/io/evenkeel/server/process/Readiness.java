@@ -56,6 +56,17 @@ public final class Readiness {
         checks.put(part, reason);
     }
 
+    /** Returns what the start waits for, or empty once all components have started. */
+    public Optional<String> findStartWait() {
+        return started
+                ? Optional.empty()
+                : Optional.of(reasons.entrySet()
+                        .stream()
+                        .map(each -> "It waits for " + each.getKey() + ": " + each.getValue())
+                        .findFirst()
+                        .orElse("Its components are starting"));
+    }
+
     /** Returns one line per component that is not ready. */
     public List<String> reasons() {
         var all = new TreeMap<>(reasons);

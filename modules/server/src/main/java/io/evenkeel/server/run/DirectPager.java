@@ -44,6 +44,7 @@ public final class DirectPager {
     private final NotificationPolicy policy;
     private final String topicPrefix;
     private final Map<Addressed, Pending> pending = new ConcurrentHashMap<>();
+    private volatile boolean hasDelivered;
 
     DirectPager(Map<String, Supplier<Channel>> channels, NotificationPolicy policy, String topicPrefix) {
         this.channels = Map.copyOf(channels);
@@ -97,10 +98,23 @@ public final class DirectPager {
         }
     }
 
+    /** Returns whether any channel has accepted a notification. */
+    boolean hasDelivered() {
+        return hasDelivered;
+    }
+
+    /** Returns whether no notification waits for another attempt. */
+    boolean isIdle() {
+        return pending.isEmpty();
+    }
+
     private void attempt(Addressed to, Pending each) {
         switch (send(to.channel(), each.notification())) {
-            case Receipt.Accepted _,
-                    Receipt.Unconfirmed _ -> pending.remove(to, each);
+            case Receipt.Accepted _ -> {
+                hasDelivered = true;
+                pending.remove(to, each);
+            }
+            case Receipt.Unconfirmed _ -> pending.remove(to, each);
             case Receipt.Rejected _ -> pending.replace(to, each, each.rejected());
             case Receipt.RetryLater _ -> {
                 // The next call of flush tries again.

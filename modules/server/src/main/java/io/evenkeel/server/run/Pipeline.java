@@ -1,5 +1,10 @@
 package io.evenkeel.server.run;
 
+import java.util.concurrent.atomic.AtomicReference;
+import io.evenkeel.admin.FleetView;
+import java.time.Instant;
+import java.util.Locale;
+import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.actions.ActionConsumer;
 import io.evenkeel.actions.ActionHandlers;
 import io.evenkeel.actions.MetricPublishers;
@@ -90,6 +95,7 @@ public final class Pipeline implements AutoCloseable {
     private final EvenkeelConfig config;
     private final Path file;
     private final ShutdownSignal signal;
+    private final @Nullable StartWatch startWatch;
     private final Topics topics;
     private final KafkaSettings kafka;
     private final EventSerdes serdes;
@@ -110,6 +116,11 @@ public final class Pipeline implements AutoCloseable {
      * @param file the file that the configuration was read from
      */
     public Pipeline(EvenkeelConfig config, Path file, ShutdownSignal signal) {
+        this(config, file, signal, null);
+    }
+
+    private Pipeline(EvenkeelConfig config, Path file, ShutdownSignal signal, @Nullable StartWatch startWatch) {
+        this.startWatch = startWatch;
         this.config = config;
         this.file = file;
         this.signal = signal;
@@ -127,8 +138,19 @@ public final class Pipeline implements AutoCloseable {
      * @return the exit code: 1 after a failure, otherwise 0
      */
     public static int run(EvenkeelConfig config, Path file, ShutdownSignal signal) throws InterruptedException {
+        try (var start = StartWatch.begin(config, file)) {
+            return run(config, file, signal, start);
+        }
+    }
+
+    /** Like {@link #run(EvenkeelConfig, Path, ShutdownSignal)}, for a process that has begun its start earlier. */
+    public static int run(EvenkeelConfig config, Path file, ShutdownSignal signal, StartWatch start)
+            throws InterruptedException {
         while (true) {
-            try (var pipeline = new Pipeline(config, file, signal)) {
+            try (var pipeline = new Pipeline(config, file, signal, start)) {
+                // The reasons name settings of Kafka, which a standalone process does not have.
+                start.awaitOwnParts(() -> pipeline.readiness.findStartWait()
+                        .map(reason -> config.standalone().isPresent() ? "The pipeline is starting" : reason));
                 pipeline.start();
                 while (!pipeline.mustRestart()) {
                     if (signal.await(Duration.ofSeconds(1))) {
@@ -199,7 +221,14 @@ public final class Pipeline implements AutoCloseable {
         // Start the supervisor before reading any topic. An open transaction would block the read, and the supervisor
         // alerts on open transactions.
         var session = started(AdminSessions.open(config));
-        var supervisor = started(new Supervisor(config, file, publisher, session, readiness, this::exit));
+        var supervisor = started(new Supervisor(config, file, publisher, session, readiness, startWatch, this::exit));
+        if (startWatch != null) {
+            var lastInput = new AtomicReference<Optional<Instant>>(Optional.empty());
+            startWatch.awaitPipeline(() -> findLag(session.fleet(), lastInput));
+            startWatch.reportTo(progress -> {
+                var _ = publisher.send(topics.problems(), progress);
+            });
+        }
         var policies =
                 started(PolicyTable.start(kafka, "evenkeel-policies-" + instance, topics, serdes, config.policies()));
         var own = policies(publisher, session, policies);
@@ -216,6 +245,24 @@ public final class Pipeline implements AutoCloseable {
             started(new ProtectionMeters(registry, () -> Protection.read(session.fleet()))).start();
         }
         return new Rules(access, publisher, policies, own, watchdog);
+    }
+
+    /**
+     * Returns why the pipeline does not work yet, in this process or any other. While ticks arrive, it uses their time,
+     * because the clock of this host may be wrong.
+     *
+     * @param lastInput the time of the newest input at the previous call
+     */
+    private static Optional<String> findLag(FleetView fleet, AtomicReference<Optional<Instant>> lastInput) {
+        try {
+            var input = fleet.newestInputAt();
+            var before = lastInput.getAndSet(input);
+            var now = input.filter(_ -> before.isPresent() && !before.equals(input)).orElseGet(fleet::now);
+            return fleet.findLaggingApplication(now)
+                    .map(name -> "Component " + name.toUpperCase(Locale.ROOT) + " has not caught up yet");
+        } catch (ReadFailedException _) {
+            return Optional.of("The pipeline has not reported any progress yet");
+        }
     }
 
     private void finishStart(Rules rules) {
@@ -241,7 +288,9 @@ public final class Pipeline implements AutoCloseable {
                         new HealthTopology(topics, serdes, policies, meters, Partitioning.SPREAD, checks).get()),
                 new Application(DecisionTopology.NAME,
                         new DecisionTopology(topics, serdes, own.source(), checks).get()),
-                new Application(RunProblems.ALERT, new AlertTopology(topics, serdes, config.alerts().policy()).get()));
+                new Application(RunProblems.ALERT,
+                        new AlertTopology(topics, serdes, config.alerts().policy(), config.standalone().isPresent())
+                                .get()));
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.evenkeel.server.run;
 
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.events.Host;
@@ -47,13 +49,14 @@ final class StallWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StallWatch.class);
 
-    private record Watched(WatchedPart part, StallDetector detector) {}
+    private record Watched(WatchedPart part, StallDetector detector, BooleanSupplier isStarting) {}
 
     private final Supplier<List<ProblemReported>> openStalls;
     private final Consumer<ProblemReported> publisher;
     private final DirectPager pager;
     private final Readiness readiness;
     private final Runnable exit;
+    private final UnaryOperator<ProblemReported> wording;
     private final List<Watched> watched = new CopyOnWriteArrayList<>();
     /**
      * The stalls that this process has reported, by component. A stall may prevent its own report from reaching the
@@ -66,18 +69,25 @@ final class StallWatch implements AutoCloseable {
     /**
      * @param openStalls reads the open stalls that any process has published
      * @param exit stops the process with exit code 1
+     * @param wording adapts the report of a stalled part to the kind of installation
      */
     StallWatch(Supplier<List<ProblemReported>> openStalls, Consumer<ProblemReported> publisher, DirectPager pager,
-            Readiness readiness, Runnable exit) {
+            Readiness readiness, Runnable exit, UnaryOperator<ProblemReported> wording) {
         this.openStalls = openStalls;
         this.publisher = publisher;
         this.pager = pager;
         this.readiness = readiness;
         this.exit = exit;
+        this.wording = wording;
     }
 
     void add(WatchedPart part, Duration limit) {
-        watched.add(new Watched(part, new StallDetector(limit)));
+        add(part, limit, () -> false);
+    }
+
+    /** @param isStarting while it is true, a stall is not reported, because {@link StartWatch} pages instead */
+    void add(WatchedPart part, Duration limit, BooleanSupplier isStarting) {
+        watched.add(new Watched(part, new StallDetector(limit), isStarting));
     }
 
     void start() {
@@ -101,8 +111,8 @@ final class StallWatch implements AutoCloseable {
                     }
                     case Verdict.Stalled(var partitions, boolean isRestartDue) -> {
                         // Report again with each restart, as a reminder and in case the report was lost.
-                        if (isRestartDue || !own.containsKey(part.name())) {
-                            report(part.stalled(partitions));
+                        if (!each.isStarting().getAsBoolean() && (isRestartDue || !own.containsKey(part.name()))) {
+                            report(wording.apply(part.stalled(partitions)));
                         }
                         if (isRestartDue) {
                             due.add(part);

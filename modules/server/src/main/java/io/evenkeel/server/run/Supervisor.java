@@ -1,6 +1,10 @@
 package io.evenkeel.server.run;
 
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
+import io.evenkeel.events.Host;
+import org.jspecify.annotations.Nullable;
+import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
@@ -26,21 +30,32 @@ final class Supervisor implements AutoCloseable {
     private final TopicWatch kafka;
     private final AdminSession session;
     private final StallWatch watch;
+    private final BooleanSupplier isStarting;
 
     /**
      * @param session remains owned by the caller, which must close it
+     * @param start null if nothing watches the start of this process
      * @param exit stops the process with exit code 1
      */
     Supervisor(EvenkeelConfig config, Path file, EventPublisher publisher, AdminSession session, Readiness readiness,
-            Runnable exit) {
+            @Nullable StartWatch start, Runnable exit) {
         this.session = session;
         this.readiness = readiness;
+        isStarting = () -> start != null && start.isStarting();
+        boolean isStandalone = config.standalone().isPresent();
         topics = new Topics(config.kafka().topicPrefix());
         kafka = new TopicWatch(new KafkaSettings(config.kafka().clientSettings()), "evenkeel-supervisor");
 
-        watch = new StallWatch(session.fleet()::stalls, problem -> publisher.send(topics.problems(), problem),
-                DirectPager.of(config, file), readiness, exit);
-        watch.add(OpenTransactions.on(topics, kafka), StallWatch.TRANSACTION_LIMIT);
+        watch = new StallWatch(session.fleet()::stalls, problem -> {
+            if (start != null) {
+                start.noteStall(problem);
+            }
+            var _ = publisher.send(topics.problems(), problem);
+        }, DirectPager.of(config, file), readiness, exit,
+                stall -> isStandalone ? RunProblems.forStandalone(stall, Host.name()) : stall);
+        // In a standalone process, no other publisher exists, so an open transaction belongs to the slow start.
+        watch.add(OpenTransactions.on(topics, kafka), StallWatch.TRANSACTION_LIMIT,
+                () -> isStandalone && isStarting.getAsBoolean());
         watch.start();
     }
 
@@ -63,14 +78,14 @@ final class Supervisor implements AutoCloseable {
 
     void run(TickWriter ticks) {
         ticks.start();
-        watch.add(new RunningTicks(ticks, List.copyOf(topics.ticks()), kafka), StallWatch.PART_LIMIT);
+        watch.add(new RunningTicks(ticks, List.copyOf(topics.ticks()), kafka), StallWatch.PART_LIMIT, isStarting);
     }
 
     /** Starts and watches an application. The caller closes the result. */
     RunningApplication run(Application application, Supplier<StreamsRunner> runners) {
         var running = new RunningApplication(application.name(), application.steadyInputs(topics), runners, kafka);
         readiness.check(application.name(), running::problem);
-        watch.add(running, StallWatch.PART_LIMIT);
+        watch.add(running, StallWatch.PART_LIMIT, isStarting);
         return running;
     }
 

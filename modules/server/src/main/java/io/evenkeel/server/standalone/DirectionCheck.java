@@ -1,5 +1,7 @@
 package io.evenkeel.server.standalone;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.action.Author;
@@ -12,7 +14,6 @@ import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.NotAcknowledgedException;
 import io.evenkeel.replication.service.ReplicatedService;
@@ -36,21 +37,40 @@ import org.slf4j.LoggerFactory;
  * direction that is stored in the clusters, or when they have stored none. Otherwise it pages, and an operator releases
  * the hold. The hold is an ordinary override, so it survives a restart.
  */
-final class DirectionCheck {
+final class DirectionCheck implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectionCheck.class);
     private static final Duration INTERVAL = Duration.ofSeconds(3);
-    /**
-     * The check pages only if the replication direction is still unconfirmed after this long, because the pipeline
-     * needs some seconds to start and to read Route 53.
-     */
-    private static final Duration PAGE_AFTER = Duration.ofSeconds(45);
+    /** A doubt pages only if it lasts this long, because a single read of Route 53 or of a cluster may fail. */
+    static final Duration PAGE_AFTER = Duration.ofSeconds(45);
+
+    /** What the check has found for one service. */
+    sealed interface Finding {
+        record Confirmed() implements Finding {}
+
+        /** Nothing has failed, but the pipeline has no state of the service yet. */
+        record Pending() implements Finding {}
+
+        record Doubt(String text) implements Finding {}
+    }
+
+    /** Measures how long the findings have had doubts. The time that the process needs to start does not count. */
+    static final class DoubtTimer {
+        private @Nullable Duration since;
+
+        /** @param now the time of a monotonic clock */
+        boolean isDue(boolean hasDoubts, Duration now) {
+            since = hasDoubts ? Objects.requireNonNullElse(since, now) : null;
+            return since != null && now.minus(since).compareTo(PAGE_AFTER) >= 0;
+        }
+    }
 
     private final EvenkeelConfig config;
     private final AdminSession session;
     private final EventPublisher publisher;
     private final List<ReplicatedService> services;
-    private final Deadline pageAt = Deadline.after(PAGE_AFTER);
+    private final DoubtTimer timer = new DoubtTimer();
+    private @Nullable Rehearsals rehearsals;
     private List<String> reported = List.of();
 
     /** The caller closes the session, the publisher and the services. */
@@ -62,14 +82,22 @@ final class DirectionCheck {
         this.services = services;
     }
 
-    /** Waits until the hold no longer exists, and returns true. Returns false if the signal is raised first. */
-    boolean awaitConfirmed(ShutdownSignal signal) throws InterruptedException {
+    /**
+     * Waits until the hold no longer exists, and returns true. Returns false if the signal is raised first.
+     *
+     * @param onResult runs when the direction is confirmed, or an operator has been asked to confirm it
+     */
+    boolean awaitConfirmed(ShutdownSignal signal, Runnable onResult) throws InterruptedException {
         while (!isConfirmed()) {
+            if (!reported.isEmpty()) {
+                onResult.run();
+            }
             if (signal.await(INTERVAL)) {
                 return false;
             }
         }
         report(List.of());
+        onResult.run();
         return true;
     }
 
@@ -85,23 +113,28 @@ final class DirectionCheck {
                 return true;
             }
             var doubts = new ArrayList<String>();
+            boolean isConfirmed = true;
             for (var service : services) {
-                findDoubt(service, holds.getFirst().setAt())
-                        .ifPresent(doubt -> doubts.add(service.id() + ": " + doubt));
+                var finding = examine(service, holds.getFirst().setAt());
+                isConfirmed &= finding instanceof Finding.Confirmed;
+                if (finding instanceof Finding.Doubt(var text)) {
+                    doubts.add(service.id() + ": " + text);
+                }
             }
-            if (doubts.isEmpty()) {
+            if (isConfirmed) {
                 session.orders().end(holds, Author.EVENKEEL, "nothing in the clusters contradicts Route 53");
-            } else if (pageAt.hasPassed() && !doubts.equals(reported)) {
+            } else if (timer.isDue(!doubts.isEmpty(), Duration.ofNanos(System.nanoTime()))
+                    && !doubts.equals(reported)) {
                 report(doubts);
             }
-            return doubts.isEmpty();
+            return isConfirmed;
         } catch (ReadFailedException | NotAcknowledgedException failed) {
             LOG.atWarn().addKeyValue("error", failed.getMessage()).log("failed to check the direction, will try again");
             return false;
         }
     }
 
-    private Optional<String> findDoubt(ReplicatedService service, Instant heldSince) throws InterruptedException {
+    private Finding examine(ReplicatedService service, Instant heldSince) throws InterruptedException {
         // DECISION has no state for a service until it has read Route 53.
         var routed = session.fleet().service(service.id()).map(ServiceStatus::active);
         var source = routed.orElse(service.service().primary());
@@ -112,28 +145,56 @@ final class DirectionCheck {
                         .disarmOnceSince(heldSince, "the data directory was empty, but Evenkeel has run before");
             }
             if (!stored.exists()) {
-                return Optional.empty();
+                return new Finding.Confirmed();
             }
-            if (routed.isEmpty() || !leadsTo(service.id(), source)) {
-                return Optional
-                        .of("Evenkeel cannot read from Route 53 where the DNS name leads, or that has just changed");
+            var routing = compare(readRoute53(service.id()), routed);
+            if (!(routing instanceof Finding.Confirmed)) {
+                return routing;
             }
             return stored.findConflict(source, service.service().other(source))
-                    .map(text -> "Route 53 leads to " + source + ", but " + text);
+                    .<Finding>map(text -> new Finding.Doubt("Route 53 leads to " + source + ", but " + text))
+                    .orElse(routing);
         } catch (ClusterException failed) {
-            return Optional.of(routed.map(active -> "Route 53 leads to " + active + ", but ").orElse("")
+            return new Finding.Doubt(routed.map(active -> "Route 53 leads to " + active + ", but ").orElse("")
                     + "the stored direction cannot be read: " + failed.getMessage());
         }
     }
 
     /**
-     * Returns whether the service's DNS name leads to this cluster. It reads Route 53 directly, because the state in
-     * the DECISION application may be minutes old, or from before a restart.
+     * Compares Route 53 with the state of the pipeline.
+     *
+     * @param record the cluster that Route 53 leads to; null if Route 53 was asked, and did not tell
+     * @param routed the active cluster according to the DECISION application
      */
-    private boolean leadsTo(ServiceId id, ClusterId cluster) throws InterruptedException {
+    static Finding compare(@Nullable String record, Optional<ClusterId> routed) {
+        if (record == null) {
+            return new Finding.Doubt("Evenkeel cannot read from Route 53 where the DNS name leads");
+        }
+        if (routed.isEmpty()) {
+            return new Finding.Pending();
+        }
+        return routed.get().value().equals(record)
+                ? new Finding.Confirmed()
+                : new Finding.Doubt(
+                        "Route 53 leads to " + record + ", but Evenkeel last saw the traffic on " + routed.get());
+    }
+
+    /**
+     * Returns the cluster that the service's DNS name leads to, or null if that is unknown. It reads Route 53 directly,
+     * because the state in the DECISION application may be minutes old, or from before a restart.
+     */
+    private @Nullable String readRoute53(ServiceId id) throws InterruptedException {
         var service = config.services().stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
-        try (var rehearsals = new Rehearsals(config)) {
-            return cluster.value().equals(rehearsals.of(service).run(() -> {}).check().record());
+        if (rehearsals == null) {
+            rehearsals = new Rehearsals(config);
+        }
+        return rehearsals.of(service).run(() -> {}).check().record();
+    }
+
+    @Override
+    public void close() {
+        if (rehearsals != null) {
+            rehearsals.close();
         }
     }
 

@@ -1,5 +1,8 @@
 package io.evenkeel.server.standalone;
 
+import java.util.Optional;
+import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.run.StartWatch;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.Recovery;
 import io.evenkeel.admin.log.ReadFailedException;
@@ -66,12 +69,15 @@ public final class StandaloneProcess {
 
     private final Path file;
     private final DataDirectory directory;
+    private final StartWatch start;
     private final ShutdownSignal signal;
     private volatile int exitCode;
+    private volatile boolean isDirectionChecked;
 
-    private StandaloneProcess(Path file, DataDirectory directory, ShutdownSignal signal) {
+    private StandaloneProcess(Path file, DataDirectory directory, StartWatch start, ShutdownSignal signal) {
         this.file = file;
         this.directory = directory;
+        this.start = start;
         this.signal = signal;
     }
 
@@ -85,10 +91,11 @@ public final class StandaloneProcess {
      */
     public static int run(EvenkeelConfig config, Path file, ShutdownSignal signal)
             throws InterruptedException, IOException {
-        try (var directory = DataDirectory.lock(config.standalone().orElseThrow())) {
+        try (var directory = DataDirectory.lock(config.standalone().orElseThrow());
+                var start = StartWatch.begin(config, file)) {
             EmbeddedBroker.onFatalError(
                     () -> halt(config, file, directory.explain("the broker has failed, as its log shows", null)));
-            return new StandaloneProcess(file, directory, signal).run(config);
+            return new StandaloneProcess(file, directory, start, signal).run(config);
         } catch (UnusableDirectoryException unusable) {
             page(config, file, unusable);
             throw unusable;
@@ -124,10 +131,17 @@ public final class StandaloneProcess {
                 if (directory.isEmpty() || hasLostOrders(config, session.recovery(publisher))) {
                     initialize(config, session, publisher);
                 }
+                var agent = new Readiness();
+                start.await(() -> agent.findStartWait().map(_ -> "The probes have not started yet"));
+                start.await(() -> Optional.of("The direction of replication has not been checked yet")
+                        .filter(_ -> !isDirectionChecked));
+                start.reportTo(progress -> {
+                    var _ = publisher.send(new Topics().problems(), progress);
+                });
                 directory.publish(servers.access());
-                runAll(List.of(() -> exitCode = Pipeline.run(config, file, signal),
+                runAll(List.of(() -> exitCode = Pipeline.run(config, file, signal, start),
                         () -> AgentProcess.run(config, config.vantages().getFirst(), AgentSetup.healthEndpoint(config),
-                                signal),
+                                signal, agent),
                         () -> replicate(config, session, publisher), () -> keepServing(config),
                         () -> awaitArming(session, publisher)));
             }
@@ -211,8 +225,8 @@ public final class StandaloneProcess {
         var services =
                 WriterSetup.replicated(config).stream().map(each -> WriterSetup.forReading(config, each)).toList();
         boolean isConfirmed;
-        try {
-            isConfirmed = new DirectionCheck(config, session, publisher, services).awaitConfirmed(signal);
+        try (var check = new DirectionCheck(config, session, publisher, services)) {
+            isConfirmed = check.awaitConfirmed(signal, () -> isDirectionChecked = true);
         } finally {
             services.forEach(ReplicatedService::close);
         }

@@ -1,6 +1,13 @@
 package io.evenkeel.server.doctor;
 
+import java.time.Instant;
+import java.nio.file.Path;
+import io.evenkeel.admin.log.ReadFailedException;
+import io.evenkeel.server.config.StartFile;
+import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.apache.kafka.common.errors.TimeoutException;
 
 import io.evenkeel.server.config.ConfigFile;
 import java.util.List;
@@ -33,6 +40,37 @@ final class StandaloneChecksTest {
         assertThat(problems(
                 CONFIG.replace("recordName", "route53Checks: false, recordName") + "decision: {approval: []}", true))
                 .isEmpty();
+    }
+
+    @Test
+    void aProcessThatIsStartingIsNotReportedAsDead(@TempDir Path directory) {
+        String text = CONFIG.replace("/nonexistent/evenkeel", directory.toString());
+        var config = ConfigFile.parse("file", text);
+        new StartFile(ProcessHandle.current().pid(), Instant.now(), Instant.now(), "It waits", false, false)
+                .write(StartFile.path(config));
+        assertThat(problems(text, false)).first().asString().startsWith("STARTING: ");
+        assertThatThrownBy(config::requireKafka).hasMessageStartingWith("STARTING: ");
+
+        new StartFile(Integer.MAX_VALUE, Instant.now(), Instant.now(), "It waits", false, false)
+                .write(StartFile.path(config));
+        assertThat(problems(text, false)).as("after a kill").first().asString().contains("is not running");
+    }
+
+    @Test
+    void onlyAFileWithKafkaSettingsIsToldToCheckThem() {
+        var timeout = new ReadFailedException(new TimeoutException("no response"));
+        var distributed = ConfigFile.parse("file", """
+                kafka: {bootstrapServers: "k:9092"}
+                schemaRegistry: {url: "http://r"}
+                vantages: [{name: a, zone: a}]
+                clusters: [{id: a, endpoint: "https://a"}]
+                """);
+
+        assertThat(timeout).hasMessageNotContaining("kafka.");
+        assertThat(ConfigFile.parse("file", CONFIG).explain(timeout)).get()
+                .asString()
+                .doesNotContainIgnoringCase("kafka");
+        assertThat(distributed.explain(timeout)).get().asString().contains("kafka.bootstrapServers");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.evenkeel.server.run;
 
+import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -111,7 +112,7 @@ final class StallWatchFaultIT {
         };
         watch = opened(new StallWatch(session.fleet()::stalls, problem -> publisher.send(topics.problems(), problem),
                 new DirectPager(Map.of("pager", () -> pager), NotificationPolicy.oneRoute(), ""), readiness,
-                () -> exited.set(true)));
+                () -> exited.set(true), UnaryOperator.identity()));
         readiness.started();
     }
 

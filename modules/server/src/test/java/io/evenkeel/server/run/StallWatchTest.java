@@ -1,5 +1,6 @@
 package io.evenkeel.server.run;
 
+import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.delivery.Receipt;
@@ -39,6 +40,7 @@ final class StallWatchTest {
         final String name;
         final boolean isOwner;
         boolean stops = true;
+        boolean isStarting;
 
         Process(String name, boolean isOwner) {
             this.name = name;
@@ -49,8 +51,8 @@ final class StallWatchTest {
             var pager = new DirectPager(Map.of("broken", broken, "pager", StallWatchTest.this::pager),
                     NotificationPolicy.oneRoute(), "evenkeel.");
             watch = new StallWatch(StallWatchTest.this::open, StallWatchTest.this::publish, pager, readiness,
-                    () -> happened.add("exit"));
-            watch.add(this, StallWatch.PART_LIMIT);
+                    () -> happened.add("exit"), UnaryOperator.identity());
+            watch.add(this, StallWatch.PART_LIMIT, () -> isStarting);
             readiness.started();
         }
 
@@ -171,6 +173,18 @@ final class StallWatchTest {
 
         process.watch.checkLastRun("health", stuck, stuck.plusSeconds(65), stuck.plusSeconds(75));
         assertThat(happened).containsExactly("FIRING PAGE evenkeel.PipelineStalled/health");
+    }
+
+    @Test
+    void aPartThatIsStillStartingIsRestartedWithoutAPage() {
+        var process = new Process("alert", true);
+        process.isStarting = true;
+        pass(100, 0, process);
+        assertThat(happened).containsExactly("restart");
+
+        process.isStarting = false;
+        pass(5, 0, process);
+        assertThat(happened).containsExactly("restart", PAGE);
     }
 
     @Test

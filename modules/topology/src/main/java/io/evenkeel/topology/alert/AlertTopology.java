@@ -23,7 +23,7 @@ import org.apache.kafka.streams.Topology;
  *                  -> notification (store notification-state) -> notifications
  * </pre>
  */
-public record AlertTopology(Topics topics, EventSerdes serdes, NotificationPolicy policy)
+public record AlertTopology(Topics topics, EventSerdes serdes, NotificationPolicy policy, boolean isStandalone)
         implements Supplier<Topology> {
 
     static final String ALERTS = "write-alerts";
@@ -35,7 +35,7 @@ public record AlertTopology(Topics topics, EventSerdes serdes, NotificationPolic
 
     /** Creates a topology that routes alerts to no channel. */
     public AlertTopology(Topics topics, EventSerdes serdes) {
-        this(topics, serdes, NotificationPolicy.oneRoute());
+        this(topics, serdes, NotificationPolicy.oneRoute(), false);
     }
 
     @Override
@@ -48,7 +48,7 @@ public record AlertTopology(Topics topics, EventSerdes serdes, NotificationPolic
         topology.addProcessor(DECODE, new DecodeProcessor.Wiring(topics, serdes, ALERT, Optional.empty()).supplier(),
                 source.output());
         var commits = new EarlyCommits();
-        var forAlerts = policy.forAlerts();
+        var forAlerts = policy.forAlerts().withStandalone(isStandalone);
         topology.addProcessor(ALERT, new AlertProcessor.Supplier(
                 (state, input, now) -> AlertRules.apply(state, forAlerts, input, now), commits), DECODE);
         source.connect(topology);

@@ -170,7 +170,7 @@ final class EvidenceGates {
         return lag.compareTo(RuleClock.TOLERANCE) > 0
                 ? notYet(GateName.INPUT_LAG, "health of " + cluster + " is " + lag.toSeconds() + " s old, from "
                         + upTo.get().truncatedTo(ChronoUnit.SECONDS) + "; at most " + RuleClock.TOLERANCE.toSeconds()
-                        + " s are allowed. HEALTH is behind, or the clocks of Kafka's brokers differ")
+                        + " s are allowed. Newer probe results have not been evaluated yet")
                 : yes(GateName.INPUT_LAG, "up to date");
     }
 

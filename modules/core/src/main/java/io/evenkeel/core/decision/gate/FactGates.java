@@ -245,7 +245,7 @@ record FactGates(ClusterFacts known, FactUse use, String node, @Nullable String 
             return fresh.apply(known);
         }
         String why = age.map(old -> "facts are " + old.toSeconds() + " s old, at most " + KnownFacts.MAX_AGE.toSeconds()
-                + " s are allowed").orElse("no agent has read these facts");
+                + " s are allowed").orElse("these facts have not been read yet");
         return unknown(gate, why, use);
     }
 

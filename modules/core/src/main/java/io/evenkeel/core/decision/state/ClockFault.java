@@ -19,7 +19,7 @@ public record ClockFault(String cause, Instant rulesTime, Instant kafkaTime) {
         String ahead = words(Duration.between(kafkaTime, rulesTime));
         return List.of(cause + ", so Evenkeel's time is " + ahead + " ahead of Kafka's",
                 "This ends when Kafka's clock reaches " + rulesTime.truncatedTo(ChronoUnit.SECONDS) + ", in " + ahead,
-                "Check the clocks of all brokers. If you cannot wait, follow the runbook of ClockJumped");
+                "Check the time on each host that stores the topics. If you cannot wait, follow the runbook of ClockJumped");
     }
 
     private static String words(Duration time) {
