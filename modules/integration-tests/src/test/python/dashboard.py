@@ -1,9 +1,10 @@
-"""The operator of DashboardClientIT and LabClientIT.
+"""The operator of DashboardClientIT, LabClientIT and PhoneClientIT.
 
 Arguments: the address of `evenkeel serve`, the folder with the tokens, a folder for screenshots, and the story.
 """
 
 import os
+import re
 import shutil
 import sys
 import time
@@ -26,7 +27,7 @@ CHECKS = [checks.status_code_conformance, checks.content_type_conformance, check
 
 
 def token(name):
-    return (TOKENS / f"{name}.token").read_text()
+    return (TOKENS / f"{name}.token").read_text().strip()
 
 
 def api(method, path, **values):
@@ -57,10 +58,10 @@ def inspect(page, name, *screens):
         size = SIZES[device]
         page.set_viewport_size(size)
         page.emulate_media(color_scheme=scheme)
-        page.locator("[role=status]").evaluate("notices => notices.hidden = true")
+        page.locator("[role=status]").evaluate_all("all => all.forEach(notices => notices.hidden = true)")
         page.screenshot(path=SHOTS / f"{name}-{device}-{scheme}.png", full_page=True, caret="initial")
         assert page.evaluate("document.documentElement.scrollWidth") <= size["width"], f"{name} is too wide"
-        for table in page.locator(".table:is(.past, .lag)").all():
+        for table in page.locator(".table:is(.past, .lag, .indices)").all():
             assert table.evaluate("table => table.scrollWidth <= table.clientWidth"), f"{name} cuts a table"
         check_accessibility(page)
 
@@ -134,6 +135,7 @@ def a_switch_stops_if_the_situation_changes(page):
     expect(dialog.get_by_label("to confirm")).to_be_empty()
     assert api("POST", "switches", service="search", to="standby", version=seen, reason="r").status_code == 409
     inspect(page, "switch", ("desktop", "dark"))
+    expect(dialog).to_contain_text("may disrupt the work that the hold protects")
     dialog.get_by_label("Override hold once").click()
     submit(dialog, "Switch", "planned maintenance", "search")
     expect(region(page, "Timeline")).to_contain_text("forced by ann")
@@ -187,7 +189,7 @@ def a_dead_node_is_explained_and_its_replacement_approved(page):
     inspect(page, "incident", ("desktop", "dark"))
     check_reading_calls()
     order(region(page, "Incident"), "Silence", "known")
-    order(region(page, "Incident"), "Approve", "it is dead", "search-east/data-2")
+    order(region(page, "Result"), "Approve", "it is dead", "search-east/data-2")
     expect(region(page, "Timeline")).to_contain_text("by ann: it is dead")
     go_home(page)
     expect(region(page, "Overrides")).to_contain_text("SILENCE search-east/data-2")
@@ -205,6 +207,7 @@ def check_reading_calls():
     calls = {
         "alerts": {},
         "history": {},
+        "lag": {},
         "searches": {"cluster": "search-east"},
         "unblocks/preview": {"service": "search"},
         "cluster": {"name": "search-east"},
@@ -329,6 +332,100 @@ def lab_story(page):
     the_last_picture_stays_while_kafka_is_away(page, "primary")
 
 
+def look(page, name):
+    inspect(page, name, ("desktop", "light"), ("phone", "light"))
+
+
+def the_overview_shows_what_protects_the_service(page):
+    page.goto(f"{URL}/ui/#token={token('ann')}")
+    services = region(page, "Services")
+    expect(services.get_by_text(re.compile("^(GREEN|YELLOW)$"))).to_have_count(2)
+    expect(services).to_contain_text("Only the 20 worst of 23 indices")
+    expect(services.get_by_role("img", name="Replication lag")).to_be_visible()
+    for absent in "not known", "no nodes", "Last equal", "Replacement":
+        expect(page.get_by_role("main")).not_to_contain_text(absent)
+    look(page, "standalone-calm")
+    page.get_by_role("link", name="Gates").click()
+    indices = page.get_by_role("group", name="Replicated indices of search")
+    expect(indices.get_by_role("row")).to_have_count(21)
+    expect(indices.get_by_role("row").filter(has_text="shop-products")).to_contain_text("1,200")
+    look(page, "standalone-service")
+    for path in "status", "lag":
+        assert api("GET", path).status_code == 200
+    page.get_by_role("button", name="Sign out").click()
+    expect(page.get_by_label("Token")).to_be_visible()
+
+
+def the_link_of_a_page_needs_a_sign_in_and_changes_nothing(page):
+    cause("the primary dies")
+    link = (TOKENS / "link").read_text()
+    assert token("ann") not in link and "token" not in link, link
+    changes = []
+    page.on("request", lambda request: request.method != "GET" and changes.append(request.url))
+    page.goto("about:blank")
+    page.goto(link)
+    expect(page.get_by_role("main")).to_contain_text("Sign in to see the incident")
+    look(page, "standalone-sign-in")
+    sign_in(page, token("ann"))
+    expect(region(page, "Result").get_by_role("button", name="Approve…")).to_be_in_viewport()
+    expect(page).to_have_url(link)
+    assert changes == [f"{URL}/api/v1/session"], changes
+    look(page, "standalone-incident")
+    go_home(page)
+    expect(region(page, "Services")).to_contain_text("Searches can fall back to standby")
+    expect(page.locator(".side.active")).to_contain_text("fallback")
+    look(page, "standalone-outage")
+    page.go_back()
+
+
+def the_dialog_begins_with_the_loss_and_the_check(page):
+    page.get_by_role("button", name="Approve…").click()
+    dialog = page.get_by_role("dialog")
+    expect(region(page, "What would be lost")).to_contain_text("standby has every replicated write up to")
+    expect(region(page, "Check first")).to_contain_text("still reach primary")
+    for name in "What would be lost", "Check first":
+        expect(region(page, name)).to_be_in_viewport(ratio=1)
+    expect(dialog.get_by_role("listitem")).to_have_count(0)
+    for device in "desktop", "phone":
+        page.set_viewport_size(SIZES[device])
+        page.screenshot(path=SHOTS / f"standalone-approve-{device}.png", caret="initial")
+    check_accessibility(page)
+    submit(dialog, "Approve", "no application reaches it", "search")
+
+
+def the_result_and_the_history_name_who_approved(page):
+    result = region(page, "Result")
+    expect(result).to_contain_text("search is served by standby")
+    expect(result).to_contain_text("DONE")
+    expect(result).to_contain_text("approved by operator")
+    expect(result).to_be_in_viewport()
+    look(page, "standalone-result")
+    go_home(page)
+    rows = region(page, "History").get_by_role("row")
+    for text in "approved the failover of search: no application reaches it", "search moved to standby":
+        expect(rows.filter(has_text=text).filter(has_not_text="INCIDENT").get_by_role("cell").nth(2)).to_have_text("operator")
+    look(page, "standalone-moved")
+
+
+def force_comes_with_what_it_would_lose(page):
+    loss = "may lack every write that standby has accepted"
+    page.get_by_role("link", name="Gates").click()
+    expect(page.get_by_role("listitem").filter(has_text="--force catch-up")).to_contain_text(loss)
+    look(page, "standalone-force")
+    page.get_by_role("button", name="Switch back…").click()
+    expect(page.get_by_role("listitem").filter(has_text="Override catch-up once")).to_contain_text(loss)
+    page.screenshot(path=SHOTS / "standalone-switch-phone.png", caret="initial")
+
+
+def phone_story(page):
+    page.set_viewport_size(SIZES["phone"])
+    the_overview_shows_what_protects_the_service(page)
+    the_link_of_a_page_needs_a_sign_in_and_changes_nothing(page)
+    the_dialog_begins_with_the_loss_and_the_check(page)
+    the_result_and_the_history_name_who_approved(page)
+    force_comes_with_what_it_would_lose(page)
+
+
 def main():
     expect.set_options(timeout=LIMIT_SECONDS * 1000)
     with sync_playwright() as playwright:
@@ -337,7 +434,7 @@ def main():
         errors = []
         page.on("pageerror", lambda error: errors.append(error.stack))
         try:
-            {"pipeline": pipeline_story, "lab": lab_story}[sys.argv[4]](page)
+            {"pipeline": pipeline_story, "lab": lab_story, "phone": phone_story}[sys.argv[4]](page)
         except Exception:
             print(errors, page.locator("body").inner_text())
             raise

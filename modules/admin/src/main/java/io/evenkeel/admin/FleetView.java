@@ -74,6 +74,7 @@ public final class FleetView {
     private final InstantSource clock;
     private final Map<TopicSpec<?>, TopicTable<?>> tables = new ConcurrentHashMap<>();
     private final RecentChanges changes;
+    private final ProbedHealth probed;
     private final DecodedRows decoded = new DecodedRows();
 
     public FleetView(FleetConfig config, EventLog log, Supplier<PublishedPolicies> policies, InstantSource clock) {
@@ -83,6 +84,7 @@ public final class FleetView {
         this.policies = policies;
         this.clock = clock;
         changes = new RecentChanges(topics, log, clock);
+        probed = new ProbedHealth(topics, log);
     }
 
     public FleetConfig config() {
@@ -263,6 +265,15 @@ public final class FleetView {
     /** Returns up to 100 changes from the last hour, newest first. Changes from the last 2 s may be missing. */
     public List<Change> recentChanges() {
         return changes.list();
+    }
+
+    /**
+     * Returns the health that these clusters have reported to a probe within the last minute, by name.
+     *
+     * @param now on the broker's clock
+     */
+    public Map<String, ProbedHealth.Health> probedHealth(Set<String> clusters, Instant now) {
+        return probed.read(clusters, now);
     }
 
     /** Returns all policies that were ever published. */

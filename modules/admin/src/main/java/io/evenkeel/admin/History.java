@@ -1,5 +1,8 @@
 package io.evenkeel.admin;
 
+import java.util.LinkedHashMap;
+import io.evenkeel.admin.past.RecentLag;
+import io.evenkeel.admin.past.Approval;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
 import io.evenkeel.admin.past.LastMonth;
@@ -57,6 +60,11 @@ public final class History {
         return new LastMonth(topics, log);
     }
 
+    /** Returns a reader for the lag of the last hour. Keep the instance, because it caches what it has read. */
+    public RecentLag recentLag() {
+        return new RecentLag(topics, log);
+    }
+
     /** Returns the error message for an unknown incident. */
     public static String unknown(String incident) {
         return "there is no incident '" + incident + "'. 'evenkeel alerts' lists them in the column INCIDENT";
@@ -80,6 +88,36 @@ public final class History {
             records = byIncident.lastEntry().getValue();
         }
         return records.stream().flatMap(record -> record.event().stream()).toList();
+    }
+
+    /** Returns the approvals of the incident that these decisions belong to, oldest first. */
+    public List<Approval> approvals(List<Decision> decisions) {
+        if (decisions.isEmpty()) {
+            return List.of();
+        }
+        String incident = decisions.getFirst().incident();
+        return readSince(topics.oneTimeOrders(), incident, _ -> true).stream()
+                .flatMap(record -> record.event().flatMap(Approval::of).stream())
+                .filter(approval -> approval.incident().equals(incident))
+                .toList();
+    }
+
+    /**
+     * Returns the newest version of the alert with this key, and of the alerts in the latest notification about this
+     * incident. Firing alerts come first, the most urgent one at the top. An incident keeps the id of its first alert,
+     * so the link in a page about an outage may have the key of an older warning.
+     */
+    public List<Alert> groupedAlerts(String incident) {
+        var alerts = new LinkedHashMap<String, Alert>();
+        newest(topics.notifications(), incident)
+                .ifPresent(sent -> sent.alerts().forEach(alert -> alerts.put(alert.key(), alert)));
+        readSince(topics.alerts(), incident, key -> key.equals(incident) || alerts.containsKey(key))
+                .forEach(record -> record.event().ifPresent(alert -> alerts.put(alert.key(), alert)));
+        // The sort is stable, so alerts of one severity keep the order of the notification.
+        return alerts.values()
+                .stream()
+                .sorted(Comparator.comparing((Alert alert) -> !alert.fires()).thenComparing(Alert::severity))
+                .toList();
     }
 
     private boolean fires(String alert) {
@@ -134,11 +172,15 @@ public final class History {
         return newest;
     }
 
-    /** Returns the transitions, decisions, outcomes, alerts and notifications of a period, oldest first. */
+    /**
+     * Returns the transitions, decisions, outcomes, alerts, notifications and operator commands of a period, oldest
+     * first.
+     */
     public List<PastEvent> events(Instant from, Instant to) {
         var events = new ArrayList<PastEvent>();
         for (var topic : List.of(topics.nodeTransitions(), topics.clusterTransitions(), topics.decisions(),
-                topics.actionOutcomes(), topics.failoverTransitions(), topics.alerts(), topics.notifications())) {
+                topics.actionOutcomes(), topics.failoverTransitions(), topics.alerts(), topics.notifications(),
+                topics.oneTimeOrders())) {
             readPartitions(topic, from, to,
                     record -> record.event().ifPresent(event -> events.add(new PastEvent(record.appendedAt(), event))));
         }

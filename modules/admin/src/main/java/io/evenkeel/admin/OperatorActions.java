@@ -457,6 +457,11 @@ public final class OperatorActions {
                 attribution);
     }
 
+    /** Returns what an operator reviews before approving the action of this decision. */
+    public Preview previewApproval(ActionVerdict decision) {
+        return Preview.ofApproval(decision, fleet.decision());
+    }
+
     /** Returns the verdict that an approval would apply to. */
     public ActionVerdict newestVerdict(String incident, String service) {
         return newestVerdict(history.decisions(incident), incident, service);

@@ -1,5 +1,6 @@
 package io.evenkeel.admin;
 
+import io.evenkeel.admin.past.Approval;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
 import io.evenkeel.core.cluster.NodeId;
@@ -34,7 +35,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the list of recent changes from transitions, overrides, notes, policies and completed actions. Thread-safe.
+ * Builds the list of recent changes from transitions, overrides, notes, approvals, policies and completed actions.
+ * Thread-safe.
  */
 final class RecentChanges {
 
@@ -78,7 +80,7 @@ final class RecentChanges {
             List.of(topics.nodeTransitions(), topics.clusterTransitions(), topics.failoverTransitions(),
                     topics.decisions()).forEach(topic -> read(topic, this::describeEvent));
             read(topics.standingOrders(), RecentChanges::describeOrder);
-            read(topics.oneTimeOrders(), RecentChanges::describeNote);
+            read(topics.oneTimeOrders(), RecentChanges::describeCommand);
             read(topics.policies(), this::describePolicy);
             readAt = now;
         }
@@ -128,11 +130,11 @@ final class RecentChanges {
         return isRoutine ? Optional.empty() : Optional.of(node.node() + " became " + node.to());
     }
 
-    private static Optional<String> describeNote(LogRecord<OneTimeOrder> record) {
+    private static Optional<String> describeCommand(LogRecord<OneTimeOrder> record) {
         return record.event()
                 .flatMap(order -> order.instruction() instanceof Instruction.Note(var change)
                         ? Optional.of(order.by() + " " + change)
-                        : Optional.empty());
+                        : Approval.of(order).map(Approval::text));
     }
 
     private static Optional<String> describeOrder(LogRecord<StandingOrderRecord> record) {

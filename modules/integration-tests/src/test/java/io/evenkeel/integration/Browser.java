@@ -18,7 +18,7 @@ public final class Browser {
     private Browser() {}
 
     /**
-     * @param story {@code pipeline} or {@code lab}
+     * @param story {@code pipeline}, {@code lab} or {@code phone}
      * @param directory has the tokens
      * @param events what the script can ask for, by printing a line
      */

@@ -66,23 +66,25 @@ final class StandaloneSite implements AutoCloseable {
                       - name: search
                         primary: primary
                         standby: standby
-                        indices: [{name: shop, filledBy: replication, maxLag: 5m}]
+                        indices: [{name: '%11$s', filledBy: replication, maxLag: 5m}]
                         dns: {strategy: health-check, healthCheckId: %5$s, hostedZoneId: %6$s, recordName: %7$s, resolver: "%8$s"}
                     decision: {failOverAfter: 6s, standbyHealthyFor: 5s, failOverCoolDown: 0s}
                     actions: {lease: 12s, callTimeout: 4s}
                     alerts:
                       channels: {pager: {type: pagerduty, url: "%9$s", routingKey: {file: "%1$s/pager.key"}}}
                       route: {channels: [pager]}
+                      links: [{text: Dashboard, url: "http://127.0.0.1:%10$d/ui/#/incident/{incident}"}]
                     metrics: {port: 0}
                     agent: {metrics: {port: 0}}
                     writer: {metrics: {port: 0}}
-                    api: {port: 0}
+                    api: {port: %10$d}
                     """;
     private static final String FAST = "probe: {interval: 4s, timeout: 3500ms}, health: {minimumHealthy: 2s}";
 
     final LabProcesses processes = LabProcesses.over(Files.createTempDirectory("evenkeel-standalone-"));
     final AwsEndpoint aws = AwsEndpoint.start(AwsEndpointSettings.defaults(), new InstancesWithoutProcess());
     final Path directory = processes.directory().resolve("data");
+    final int apiPort = FreePorts.find();
     final ElasticsearchNode primary;
     final ElasticsearchNode standby;
 
@@ -94,6 +96,11 @@ final class StandaloneSite implements AutoCloseable {
     private int starts;
 
     StandaloneSite() throws IOException {
+        this("shop");
+    }
+
+    /** @param indices the pattern of the replicated indices, which must select {@code shop} */
+    StandaloneSite(String indices) throws IOException {
         processes.keepLogs();
         var distribution = ElasticsearchDistribution.unpack(processes.directory());
         int http = FreePorts.find(HOSTS);
@@ -109,8 +116,10 @@ final class StandaloneSite implements AutoCloseable {
                 .make(LabDnsStrategy.HEALTH_CHECK, receiver.snsEndpoint());
         healthCheck = made.healthCheckId();
         LabConfig.secret(processes.directory().resolve("pager.key"), LabPager.ROUTING_KEY);
-        Files.writeString(file, CONFIG.formatted(processes.directory(), primary.url(), standby.url(), FAST, healthCheck,
-                made.hostedZoneId(), LabPlan.DNS_NAME, "127.0.0.1:" + dns.address().getPort(), receiver.pagerUrl()));
+        Files.writeString(file,
+                CONFIG.formatted(processes.directory(), primary.url(), standby.url(), FAST, healthCheck,
+                        made.hostedZoneId(), LabPlan.DNS_NAME, "127.0.0.1:" + dns.address().getPort(),
+                        receiver.pagerUrl(), apiPort, indices));
         Stream.of(primary, standby).forEach(StandaloneSite::awaitStarted);
         Indices.call(primary.url(), "PUT", "/shop", "{\"settings\": {\"auto_expand_replicas\": \"0-1\"}}");
         Indices.call(primary.url(), "PUT", "/shop/_doc/first", "{}");
@@ -210,6 +219,18 @@ final class StandaloneSite implements AutoCloseable {
     void awaitPage(String text) {
         patiently().untilAsserted(
                 () -> assertThat(receiver.pager().pages()).anyMatch(page -> page.payload().toString().contains(text)));
+    }
+
+    /** Waits for a page with this text, and returns the newest link to an incident of the primary. */
+    String awaitLink(String text) {
+        awaitPage(text);
+        return receiver.pager()
+                .links()
+                .reversed()
+                .stream()
+                .filter(link -> link.contains("/ui/#/incident/primary"))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Waits until an alert has this line. */

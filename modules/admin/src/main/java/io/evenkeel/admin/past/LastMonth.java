@@ -56,7 +56,7 @@ public final class LastMonth {
      *
      * @param availability by service id, the measured time and the outage time of each of 30 UTC days, ending with
      *     today
-     * @param entries the incidents, traffic moves and drills, newest first, at most {@value #MAX_ENTRIES}
+     * @param entries the incidents, approvals, traffic moves and drills, newest first, at most {@value #MAX_ENTRIES}
      */
     public record Summary(Map<String, List<Day>> availability, List<PastEntry> entries) {}
 
@@ -86,7 +86,7 @@ public final class LastMonth {
                         this::uptime))
                 .toList();
         var entries = Stream
-                .of(moves(uptimes),
+                .of(movesAndApprovals(uptimes),
                         incidents.values().stream().map(incident -> incident.toEntry(during(incident, uptimes, now))),
                         drills.stream().filter(run -> run.status() != DrillRun.Status.REFUSED).map(PastEntry::of))
                 .flatMap(Function.identity())
@@ -123,17 +123,21 @@ public final class LastMonth {
         }).toList();
     }
 
-    private Stream<PastEntry> moves(List<ServiceUptime> services) {
+    private Stream<PastEntry> movesAndApprovals(List<ServiceUptime> services) {
         var orders = new HashMap<String, OneTimeOrder>();
+        var approvals = new ArrayList<Approval>();
         for (var order : readAll(topics.oneTimeOrders())) {
             if (order.instruction() instanceof Instruction.Switch move) {
                 orders.put(move.incident(), order);
             }
+            Approval.of(order).ifPresent(approvals::add);
         }
-        return services.stream()
+        var moves = services.stream()
                 .flatMap(service -> service.moves()
                         .stream()
-                        .map(move -> PastEntry.of(move, orders.get(move.incident()), service)));
+                        .map(move -> PastEntry.of(move, orders.get(move.incident()),
+                                service.findApproval(move, approvals), service)));
+        return Stream.concat(moves, approvals.stream().map(PastEntry::of));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.evenkeel.admin.past;
 
+import java.util.stream.Stream;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.IncidentId;
@@ -11,12 +12,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of the history: an incident, a failover, a switch or a drill.
+ * One entry of the history: an incident, an approval, a failover, a switch or a drill.
  *
  * @param subjects the affected clusters and services
  * @param endedAt null while it is ongoing, or if the end is unknown. For a failover or a switch, the time at which
  *     Route 53 had the change
- * @param by who acknowledged the incident, requested the switch or started the drill; null if no operator did
+ * @param by who acknowledged the incident, approved the action, requested the switch or started the drill; null if no
+ *     operator did
  * @param outageSeconds null if the outage was not measured
  * @param report the id of its report; null if it has none
  */
@@ -24,7 +26,7 @@ public record PastEntry(Kind kind, String title, List<String> subjects, Instant 
         @Nullable String by, @Nullable Long outageSeconds, @Nullable String report) {
 
     public enum Kind {
-        INCIDENT, FAILOVER, SWITCH, DRILL
+        INCIDENT, APPROVAL, FAILOVER, SWITCH, DRILL
     }
 
     static PastEntry of(DrillRun run) {
@@ -36,24 +38,39 @@ public record PastEntry(Kind kind, String title, List<String> subjects, Instant 
                 result.isPresent() ? run.id() : null);
     }
 
+    static PastEntry of(Approval approval) {
+        var owner = IncidentId.parse(approval.incident()).map(id -> id.owner().toString());
+        return new PastEntry(Kind.APPROVAL, approval.text(),
+                Stream.concat(Stream.of(approval.subject()), owner.stream()).toList(), approval.at(), approval.at(),
+                approval.by(), null, approval.incident());
+    }
+
     /**
      * Creates the history entry for a failover or a switchover, including the outage that preceded it.
      *
      * @param order the operator command that caused the move; null if there was none
+     * @param approval the approval that allowed the failover; null if there was none
      */
-    static PastEntry of(FailoverTransition move, @Nullable OneTimeOrder order, ServiceUptime uptime) {
+    static PastEntry of(FailoverTransition move, @Nullable OneTimeOrder order, @Nullable Approval approval,
+            ServiceUptime uptime) {
         var service = uptime.service();
         var incident = IncidentId.parse(String.valueOf(move.incident()))
                 .orElseGet(() -> new IncidentId(service.id().value(), move.at()));
         // The incident id of a failover names the failed cluster, whereas that of a switch names the service.
         boolean isFailover = order == null && !incident.subject().equals(service.id().value());
         String moved = service.id() + " moved to " + move.active();
-        String title = isFailover
-                ? "Evenkeel moved " + service.id() + " to " + move.active()
-                : moved + (order == null ? ", without Evenkeel" : ": " + order.reason());
+        String title =
+                isFailover ? "Evenkeel moved " + service.id() + " to " + move.active() : moved + ", without Evenkeel";
+        String by = null;
+        if (order != null) {
+            by = order.by().toString();
+            title = moved + ": " + order.reason();
+        } else if (approval != null) {
+            by = approval.by();
+            title = moved + ", approved by " + by;
+        }
         return new PastEntry(isFailover ? Kind.FAILOVER : Kind.SWITCH, title, service.names(), incident.openedAt(),
-                move.at(), order == null ? null : order.by().toString(),
-                outage(uptime.between(incident.openedAt(), move.at(), _ -> true)), move.incident());
+                move.at(), by, outage(uptime.between(incident.openedAt(), move.at(), _ -> true)), move.incident());
     }
 
     static @Nullable Long outage(Uptime.Total total) {

@@ -1,5 +1,9 @@
 package io.evenkeel.admin.past;
 
+import io.evenkeel.core.facts.ReplicationReading;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
@@ -19,6 +23,8 @@ final class ServiceUptime {
     private final Function<ClusterId, Uptime> clusters;
     private final NavigableMap<Instant, ClusterId> active = new TreeMap<>();
     private final List<FailoverTransition> moves = new ArrayList<>();
+    /** When the latest move of each incident began. */
+    private final Map<String, Instant> begun = new HashMap<>();
     private final ClusterId first;
 
     /** @param transitions the transitions of all services, oldest first. Kafka may have deleted some or all of them */
@@ -32,6 +38,9 @@ final class ServiceUptime {
         for (var transition : own) {
             if (transition.incident() != null && !transition.active().equals(before)) {
                 moves.add(transition);
+            }
+            if (transition.incident() != null && transition.isSwitching()) {
+                begun.put(transition.incident(), transition.at());
             }
             before = transition.active();
             active.put(transition.at(), before);
@@ -52,6 +61,29 @@ final class ServiceUptime {
 
     List<FailoverTransition> moves() {
         return moves;
+    }
+
+    /** Returns the last approval that was given for this move before it began, or null if there was none. */
+    @Nullable
+    Approval findApproval(FailoverTransition move, List<Approval> approvals) {
+        var decidedAt = begun.getOrDefault(move.incident(), move.at());
+        return approvals.reversed()
+                .stream()
+                .filter(each -> each.incident().equals(move.incident()) && each.subject().equals(service.id().value()))
+                .filter(each -> !each.at().isAfter(decidedAt))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * Returns whether the reading describes the cluster that was passive at this time. A cluster keeps its last report
+     * while it is active, so a report from before the latest move does not count.
+     */
+    boolean isReportOnPassive(ReplicationReading reading, Instant at) {
+        var latest = active.floorEntry(at);
+        var data = reading.data();
+        return !reading.cluster().equals(latest == null ? first : latest.getValue()) && (data == null
+                || moves.stream().noneMatch(move -> move.at().isAfter(data.checkedAt()) && !move.at().isAfter(at)));
     }
 
     /**

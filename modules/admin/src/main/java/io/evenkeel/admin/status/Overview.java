@@ -1,5 +1,10 @@
 package io.evenkeel.admin.status;
 
+import java.time.Duration;
+import io.evenkeel.core.data.KnownReplication;
+import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.core.facts.CopiedIndices;
+import io.evenkeel.admin.ProbedHealth;
 import io.evenkeel.core.data.Strictness;
 import io.evenkeel.admin.Change;
 import io.evenkeel.admin.FleetView;
@@ -80,17 +85,20 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
                     .about(service.with(List.of()), service.other(active), decision.asOf())
                     .judge(Strictness.IN_SYNC);
             var direct = service.direct();
-            String progress = decision.state()
-                    .comparisons()
-                    .replication(service, service.other(active))
-                    .flatMap(known -> known.findSync(decision.asOf()))
+            var replication = decision.state().comparisons().replication(service, service.other(active));
+            String progress = replication.flatMap(known -> known.findSync(decision.asOf()))
                     .map(SyncProgress::describe)
                     .orElse(null);
+            var listed = replication.flatMap(KnownReplication::findIndices).orElse(CopiedIndices.of(List.of()));
+            var worst = listed.worst().stream().map(index -> Index.of(index, decision.asOf())).toList();
             return new Service(row,
                     isArmed(decision, Action.FAIL_OVER, List.of(row.name(), row.active()),
                             List.of(row.name(), row.active(), row.other())),
                     writesBlocked,
-                    direct == null ? null : new Copied(direct.names(), data.allowsMove(), data.detail(), progress),
+                    direct == null
+                            ? null
+                            : new Copied(direct.names(), data.allowsMove(), data.detail(), progress,
+                                    !service.replicated().isEmpty(), worst, listed.total()),
                     queues.stream().filter(queue -> queue.service().equals(row.name())).toList());
         }
     }
@@ -99,12 +107,13 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
      * A cluster, with its nodes grouped by zone.
      *
      * @param searches null if searches are not measured
+     * @param health what a cluster without monitored nodes reports about itself; null if it has not done so recently
      * @param armed false while replacements are in dry run
      */
     public record Cluster(String name, ClusterState state, @Nullable SearchQuality searches,
-            @Nullable Allocation shards, boolean armed, List<Zone> zones) {
+            @Nullable Allocation shards, ProbedHealth.@Nullable Health health, boolean armed, List<Zone> zones) {
 
-        private static Cluster of(ClusterRow row, DecisionSnapshot decision) {
+        private static Cluster of(ClusterRow row, ProbedHealth.@Nullable Health health, DecisionSnapshot decision) {
             var zones = new ArrayList<Zone>();
             row.nodes()
                     .stream()
@@ -112,7 +121,8 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
                     .forEach((name, nodes) -> zones.add(Zone.of(name, nodes)));
             var names = List.of(row.name());
             return new Cluster(row.name(), row.state(), row.searches(), row.shards(),
-                    isArmed(decision, Action.REPLACE_INSTANCE, names, names), zones);
+                    row.state().isLost() ? null : health, isArmed(decision, Action.REPLACE_INSTANCE, names, names),
+                    zones);
         }
     }
 
@@ -120,8 +130,30 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
      * The state of the direct indices in the passive cluster, judged as {@link Strictness#IN_SYNC}.
      *
      * @param progress the rate and the remaining time of an initial sync or a rewind; null if none is measured
+     * @param replicated whether Evenkeel replicates any of these indices
+     * @param worst the replicated indices that are furthest behind, worst first
+     * @param total the number of replicated indices; 0 if the writer has not listed them
      */
-    public record Copied(List<String> indices, boolean caughtUp, String detail, @Nullable String progress) {}
+    public record Copied(List<String> indices, boolean caughtUp, String detail, @Nullable String progress,
+            boolean replicated, List<Index> worst, int total) {}
+
+    /**
+     * The copy of a replicated index. See {@link CopiedIndices.Index}.
+     *
+     * @param lagSeconds the copy has every write and delete that is older than this; null if that is unknown
+     */
+    public record Index(String name, long documents, long uncopied, @Nullable Long lagSeconds,
+            ReplicatedData.@Nullable Cause flaw) {
+
+        private static Index of(CopiedIndices.Index index, Instant now) {
+            var complete = index.completeAsOf();
+            return new Index(index.name(), index.documents(), index.uncopied(),
+                    complete == null
+                            ? null
+                            : Math.max(0, Math.ceilDiv(Duration.between(complete, now).toMillis(), 1_000)),
+                    index.flaw());
+        }
+    }
 
     /**
      * The nodes of a cluster in one zone.
@@ -156,11 +188,14 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
                 .map(BlockedAction::of)
                 .filter(action -> !action.gates().isEmpty())
                 .toList();
+        var withoutNodes = status.clusters().stream().filter(row -> row.nodes().isEmpty()).map(ClusterRow::name);
+        var health = fleet.probedHealth(withoutNodes.collect(Collectors.toSet()), decision.asOf());
         return new Overview(new Summary(status.headline(), status.age().asOf(), status.policy()), status.alerts(),
                 blocked, status.services().stream().map(row -> Service.of(row, decision, status.queues())).toList(),
                 status.inProgress(), status.orders(),
                 new AutomaticStops(decision.state(), decision.policies().decision(), decision.asOf()).all(),
-                status.clusters().stream().map(row -> Cluster.of(row, decision)).toList(), changes);
+                status.clusters().stream().map(row -> Cluster.of(row, health.get(row.name()), decision)).toList(),
+                changes);
     }
 
     private static boolean isArmed(DecisionSnapshot decision, Action action, List<String> armingNames,

@@ -1,5 +1,6 @@
 package io.evenkeel.cli.explain;
 
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.remedy.CommandLine;
@@ -25,6 +26,8 @@ public record GateTable(List<GateAnswer> gates) {
         table.print(out);
         gates.stream()
                 .filter(gate -> !gate.isYes() && !gate.remedies().isEmpty())
-                .forEach(gate -> out.println("  to pass " + gate.gate() + ": " + CommandLine.of(gate.remedies())));
+                .forEach(gate -> out.println("  to pass " + gate.gate()
+                        + (gate.gate() == GateName.CATCH_UP ? ", at the cost that its row names: " : ": ")
+                        + CommandLine.of(gate.remedies())));
     }
 }

@@ -1,5 +1,7 @@
 package io.evenkeel.cli.explain;
 
+import io.evenkeel.core.text.Printable;
+import io.evenkeel.admin.past.Approval;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
@@ -20,11 +22,11 @@ record IncidentReport(PrintWriter out, Instant now) {
     private static final int SHOWN = 12;
 
     /**
-     * Prints the latest decision, the latest gate results, and the earlier decisions.
+     * Prints the latest decision, the approvals, the latest gate results, and the earlier decisions.
      *
      * @param decisions the decisions of the incident, oldest first; must not be empty
      */
-    void print(List<Decision> decisions) {
+    void print(List<Decision> decisions, List<Approval> approvals) {
         var newest = decisions.getLast();
         out.println(newest.subject() + ": " + newest.label() + " " + newest.result() + " since " + newest.at() + ", "
                 + ReportTimes.relative(newest.at(), now));
@@ -35,6 +37,7 @@ record IncidentReport(PrintWriter out, Instant now) {
             case Stop stop -> line("finding", stop.cause().finding());
         }
         line("policy", newest.policyRevision());
+        approvals.forEach(approval -> line("approval", approval.at() + ", " + Printable.line(approval.text())));
         decisions.reversed()
                 .stream()
                 .flatMap(decision -> decision instanceof ActionVerdict verdict

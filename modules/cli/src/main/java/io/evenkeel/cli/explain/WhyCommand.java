@@ -150,7 +150,7 @@ public final class WhyCommand implements Callable<Integer> {
         }
         alerts.forEach(new AlertReport(out, new Remedy.ExplainIncident(incident), session.fleet().now())::print);
         if (!decisions.isEmpty()) {
-            new IncidentReport(out, session.fleet().now()).print(decisions);
+            new IncidentReport(out, session.fleet().now()).print(decisions, session.history().approvals(decisions));
         }
     }
 

@@ -140,9 +140,11 @@ final class OperationRunner {
         var changesAt = gate.nextCheckAt();
         return ": " + gate.detail() + "."
                 + (changesAt == null ? "" : " Try again " + ReportTimes.relative(changesAt, draft.draftedAt()) + ".")
-                + (draft.plan().canForce(gate.gate())
-                        ? " To override this gate once, add: --force " + gate.gate()
-                        : "");
+                + draft.plan()
+                        .describeRisk(gate.gate())
+                        .map(risk -> " You can override this gate once. " + risk + " To accept that, add: --force "
+                                + gate.gate())
+                        .orElse("");
     }
 
     private List<Decision> follow(History history, String incident) throws InterruptedException {

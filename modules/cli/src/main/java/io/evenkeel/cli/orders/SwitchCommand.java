@@ -47,7 +47,8 @@ public final class SwitchCommand implements Callable<Integer> {
     private boolean unblock;
 
     @Option(names = "--force", paramLabel = "GATE", split = ",",
-            description = "bypass this gate once; a hold of * cannot be bypassed")
+            description = "bypass this gate once, which can lose data. Run the command without it first, to see what is at "
+                    + "risk. A hold of * cannot be bypassed")
     private List<String> forced = new ArrayList<>();
 
     @Option(names = "--within", paramLabel = "DURATION", converter = OverrideDuration.class,

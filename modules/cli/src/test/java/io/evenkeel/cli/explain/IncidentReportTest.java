@@ -37,7 +37,8 @@ class IncidentReportTest {
                                                 .of(new GateAnswer(GateName.HOLD, Answer.YES, "none"),
                                                         new GateAnswer(GateName.REPLACE_AFTER, Answer.WAIT,
                                                                 "1 s of 60 s", T0.plusSeconds(59))),
-                                        T0.plusSeconds(59))));
+                                        T0.plusSeconds(59))),
+                        List.of());
         assertThat(text.toString().lines().map(line -> line.strip().replaceAll(" {2,}", " | "))).containsExactly(
                 "primary/d1: replace WAIT since 2026-11-22T10:00:00Z, 5.0 s ago",
                 "because | replace-after: 1 s of 60 s", "next check | 2026-11-22T10:00:59Z, in 54 s", "request | none",

@@ -2,6 +2,7 @@ package io.evenkeel.cli.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.admin.History;
 import io.evenkeel.actions.ActionHandlers;
 import io.evenkeel.actions.ClusterTasks;
 import io.evenkeel.actions.DnsStrategy;
@@ -185,6 +186,10 @@ final class InMemoryPipeline implements AutoCloseable {
     }
 
     /** As a new {@code serve} process has it. */
+    History history() {
+        return new History(TOPICS, log, this::now);
+    }
+
     LastMonth lastMonth() {
         return new LastMonth(TOPICS, log);
     }

@@ -1,5 +1,8 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.data.Strictness;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
@@ -130,11 +133,15 @@ public final class AlertState {
         return readiness(service).filter(Readiness::allowsSwitch).isPresent();
     }
 
-    /** Returns the command that switches the service. It forces the catch-up gate unless that gate is known to pass. */
-    Remedy switchDespiteData(ServiceId service, ClusterId to) {
-        return readiness(service).filter(gates -> !gates.refusesSwitch(GateName.CATCH_UP)).isPresent()
-                ? new Remedy.Switch(service, to)
-                : new Remedy.Switch(service, to, GateName.CATCH_UP);
+    /**
+     * Returns the end of a sentence that offers a switch: a colon and the command. Unless the catch-up gate is known to
+     * pass, the command forces it, and what that would lose comes first.
+     */
+    String offerSwitch(DecisionPolicy.Service service, ClusterId to, Instant now) {
+        return readiness(service.id()).filter(gates -> !gates.refusesSwitch(GateName.CATCH_UP)).isPresent()
+                ? ": " + CommandLine.of(new Remedy.Switch(service.id(), to))
+                : ", you must force the switch. " + comparisons.about(service, to, now).describeCost(Strictness.SWITCH)
+                        + ": " + CommandLine.of(new Remedy.Switch(service.id(), to, GateName.CATCH_UP));
     }
 
     /**

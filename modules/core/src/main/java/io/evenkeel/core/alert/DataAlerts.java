@@ -275,8 +275,8 @@ final class DataAlerts {
         if (lines.isEmpty()) {
             resolve(name, service.id(), describeReplication(service, inactive));
         } else if (hasLostData(service, active)) {
-            lines.add(1, inactive + " may have the only good copy. To use it: "
-                    + CommandLine.of(state.switchDespiteData(service.id(), inactive)));
+            lines.add(1, inactive + " may have the only good copy. To use it"
+                    + state.offerSwitch(service, inactive, step.now()));
             reportAfter(Duration.ZERO, name, Severity.PAGE, service.id(),
                     AlertText.of(active + " has lost data of service " + service.id() + ", so replication is stopped",
                             lines, check));

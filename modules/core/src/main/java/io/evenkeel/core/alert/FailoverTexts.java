@@ -143,15 +143,24 @@ record FailoverTexts(boolean isMoving, String sentence, String shortSentence, Li
             lasting.stream()
                     .skip(1)
                     .forEach(block -> lines.add("Also blocked by: " + phrase(block, use)
-                            + (block.remedies().isEmpty()
-                                    ? ""
-                                    : ". To clear it: " + CommandLine.of(block.remedies()))));
+                            + (block.remedies().isEmpty() ? "" : ". " + offer(block, use))));
+        }
+        if (first.gate() == GateName.CATCH_UP && !first.remedies().isEmpty()) {
+            // Lists of alerts show the next command without the lines, so --force would appear without its cost.
+            lines.add(offer(first, use));
+            return new FailoverTexts(false, sentence, lines, List.of(new Remedy.CheckFailover(use.service())));
         }
 
         return new FailoverTexts(false, sentence, lines,
                 first.remedies().isEmpty()
                         ? List.of(new Remedy.ExplainIncident(decision.incident()))
                         : first.remedies());
+    }
+
+    private static String offer(GateAnswer block, ServiceUse use) {
+        return (block.gate() == GateName.CATCH_UP
+                ? "To move traffic anyway, without the data that " + use.other() + " lacks: "
+                : "To clear it: ") + CommandLine.of(block.remedies());
     }
 
     /**

@@ -59,8 +59,8 @@ final class IndexAlerts {
                     Labels.of(name, Labels.CLUSTER, active.value()),
                     AlertText.of(title, new Remedy.CheckFailover(service.id()), outage.orElse(""),
                             "Searches fail or return incomplete results. Evenkeel does not move traffic for this",
-                            "Repair " + active + ". Or, if " + inactive + " has the data: "
-                                    + CommandLine.of(state.switchDespiteData(service.id(), inactive))));
+                            "Repair " + active + ". Or, if " + inactive + " has the data"
+                                    + state.offerSwitch(service, inactive, step.now())));
         }
     }
 

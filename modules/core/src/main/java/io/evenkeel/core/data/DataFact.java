@@ -7,6 +7,8 @@ import java.time.Duration;
  */
 sealed interface DataFact {
 
+    String UNKNOWN_LOSS = "may lack documents of any age";
+
     /** One line for operators, with the index and the numbers. */
     String detail();
 
@@ -34,8 +36,15 @@ sealed interface DataFact {
     /**
      * The cluster's data is not just an older version of its source's data, because it is being synced, restored or
      * rewound.
+     *
+     * @param cost what clients would notice if traffic moved anyway
      */
-    record OtherHistory(String detail) implements DataFact {}
+    record OtherHistory(String detail, String cost) implements DataFact {
+
+        OtherHistory(String detail) {
+            this(detail, UNKNOWN_LOSS);
+        }
+    }
 
     /** An index is not being kept in sync. Any data that clients would miss because of that is a separate fact. */
     record OutOfSync(String detail) implements DataFact {}

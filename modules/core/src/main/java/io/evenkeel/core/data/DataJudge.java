@@ -28,11 +28,39 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
 
     /** Returns what clients would notice if traffic moved although the verdict blocks that. */
     public String describeCost(Strictness strictness) {
-        return findFacts(strictness).stream()
+        String costs = findFacts(strictness).stream()
                 .filter(strictness::blocks)
                 .map(DataJudge::describeCost)
                 .distinct()
-                .collect(Collectors.joining(", and ", "With --force, " + cluster + " ", ""));
+                .collect(Collectors.joining(", and "));
+        return "With --force, " + cluster + " " + (costs.isEmpty() ? "may lack the newest writes" : costs);
+    }
+
+    /**
+     * Lists what a failover to this cluster would lose, for the operator who must approve it. The first line is the
+     * most important one. Never empty.
+     */
+    public List<String> describeLoss(Strictness strictness) {
+        var verdict = judge(strictness);
+        if (verdict instanceof DataVerdict.NotChecked) {
+            return List.of("Unknown: " + service.describeUnchecked(cluster).orElseThrow());
+        }
+        var lines = new ArrayList<String>();
+        describeCompleteness().ifPresent(complete -> lines
+                .add(complete + ". Any later writes to " + service.other(cluster) + " would be missing"));
+        if (!verdict.allowsMove()) {
+            lines.addFirst(
+                    cluster + " may lack too much data, so an approval alone moves no traffic: " + verdict.detail());
+        } else if (lines.isEmpty() || hasUnreplicatedIndices()) {
+            lines.add("The last check of the data found: " + verdict.detail());
+        }
+        lines.addAll(describeProblems());
+        return lines;
+    }
+
+    private boolean hasUnreplicatedIndices() {
+        var direct = service.direct();
+        return !service.queues().isEmpty() || (direct != null && direct.names().size() > service.replicated().size());
     }
 
     private static String describeCost(DataFact fact) {
@@ -42,8 +70,8 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
             case DataFact.Missing _,
                     DataFact.Differing _ -> "would serve searches without the right documents";
             case DataFact.BrokenSearches _ -> "would fail the searches that depend on this";
-            case DataFact.OtherHistory _,
-                    DataFact.Unknown _ -> "may lack documents of any age";
+            case DataFact.OtherHistory other -> other.cost();
+            case DataFact.Unknown _ -> DataFact.UNKNOWN_LOSS;
             case DataFact.OutOfSync _,
                     DataFact.NotCompared _ -> "may differ from the active cluster";
         };

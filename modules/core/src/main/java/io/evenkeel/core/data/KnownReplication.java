@@ -1,5 +1,6 @@
 package io.evenkeel.core.data;
 
+import io.evenkeel.core.facts.CopiedIndices;
 import java.util.Objects;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.TrafficMove;
@@ -106,6 +107,11 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
     /** The rate and the remaining time of an initial sync or a rewind. Empty if the writer has stopped reporting. */
     public Optional<SyncProgress> findSync(Instant now) {
         return data().filter(data -> data.checkedAt().plus(RATE_HOLDS_FOR).isAfter(now)).map(ReplicatedData::sync);
+    }
+
+    /** Returns the indices that are furthest behind, on the clock of the rules. Empty if no writer has listed them. */
+    public Optional<CopiedIndices> findIndices() {
+        return data().map(ReplicatedData::indices);
     }
 
     /**

@@ -91,7 +91,9 @@ record ReplicationFacts(Service service, KnownReplication known) {
         Function<String, DataFact> lacksAll = detail -> new DataFact.Missing(1, 1, detail);
         return switch (flaw.cause()) {
             case INITIAL_SYNC -> new DataFact.OtherHistory(copy + " is in its initial sync" + why(flaw.index()));
-            case NEEDS_REWIND -> new DataFact.OtherHistory(copy + " is not rewound yet" + why(flaw.index()));
+            case NEEDS_REWIND ->
+                new DataFact.OtherHistory(copy + " is not rewound yet" + why(flaw.index()), "may lack every write that "
+                        + service.other(known.reading().cluster()) + " has accepted since the traffic moved");
             case HISTORY_CHANGED -> new DataFact.OtherHistory(copy + " was restored, or has lost writes");
             case NOT_COPIED ->
                 lacksAll.apply(known.reading().cluster() + " has no copy of " + flaw.index() + ", which has documents");
@@ -167,17 +169,10 @@ record ReplicationFacts(Service service, KnownReplication known) {
      */
     private Optional<Instant> oldest(Function<Lag, Instant> asOf) {
         var data = known.reading().data();
-        if (data == null || data.flaws().stream().anyMatch(flaw -> !isUnused(flaw) && voidsLag(flaw))) {
+        if (data == null || data.flaws().stream().anyMatch(flaw -> !isUnused(flaw) && flaw.cause().voidsLag())) {
             return Optional.empty();
         }
         return data.lags().stream().filter(lag -> !isUnused(lag)).map(asOf).min(Comparator.naturalOrder());
-    }
-
-    private static boolean voidsLag(Flaw flaw) {
-        return switch (flaw.cause()) {
-            case INITIAL_SYNC, NEEDS_REWIND, NOT_COPIED, HISTORY_CHANGED, DELETED, UNKNOWN -> true;
-            case CLOSED, CLOSING, FOREIGN_WRITES, REJECTED, DIFFERS, REPLACEMENT -> false;
-        };
     }
 
     private boolean isUnused(Lag lag) {

@@ -133,7 +133,7 @@ final class GateEvaluator {
         // An incident that closes and reopens keeps its id but restarts its request count, so the request id also needs
         // the version.
         String id = fault.key() + "@" + fault.version() + "#" + (fault.requests().made() + 1);
-        String reason = "all " + answers.size() + " gates passed" + caveat(context);
+        String reason = "all " + answers.size() + " gates passed" + approver(fault) + caveat(context);
         var cause = new OperationCause.ByFault(fault.incident(), reason, fault.key(), fault.version());
         var state = step.state();
         state.put(fault.requested());
@@ -151,6 +151,14 @@ final class GateEvaluator {
 
         publish(context, Verdict.ACT, reason, answers, operation.id(), null);
 
+    }
+
+    private String approver(Fault fault) {
+        return step.state()
+                .approval(fault.incident(), fault.subject())
+                .filter(order -> order.activeAt(step.now()))
+                .map(order -> ", approved by " + order.by())
+                .orElse("");
     }
 
     private static String caveat(GateContext.Automatic context) {

@@ -98,6 +98,25 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
         return start.forceable().contains(gate) && !(gate == GateName.HOLD && isAllHeld);
     }
 
+    /**
+     * Returns one sentence that says what is at risk if an operator forces this gate. Every offer to force a gate must
+     * include it. Empty if the gate cannot be forced.
+     */
+    public Optional<String> describeRisk(GateName gate) {
+        if (!canForce(gate)) {
+            return Optional.empty();
+        }
+        return Optional.of(switch (gate) {
+            case CATCH_UP ->
+                "Evenkeel then neither blocks writes nor waits for the copy, so the newest writes may be lost too.";
+            case STANDBY -> "Searches and writes may then fail, because the new cluster may not work.";
+            case FOLLOWER -> "Writes then fail, because follower indices reject them.";
+            case HOLD -> "That may disrupt the work that the hold protects.";
+            default ->
+                "Evenkeel then acts on a state that may be outdated, so clients may reach a cluster that has failed.";
+        });
+    }
+
     /** Returns the first gate that does not pass. */
     public Optional<GateAnswer> blocking() {
         return gates.stream().filter(gate -> !gate.isYes()).findFirst();

@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param flaws the defects that lag does not explain, such as rejected documents; only the worst few per cause
  * @param progressAt when an initial sync or a rewind last made progress; null if none is running
  * @param sync the progress of that sync or rewind; null if none is running, or if its rate is not measured yet
+ * @param indices the indices that are furthest behind, for display; null if the writer has not listed them
  */
 public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws, @Nullable Instant progressAt,
-        @Nullable SyncProgress sync) {
+        @Nullable SyncProgress sync, @Nullable CopiedIndices indices) {
 
     /**
      * The lag of a group of shards, or of an alias that points to other indices than in the source.
@@ -126,6 +127,14 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
             return this == INITIAL_SYNC || this == NEEDS_REWIND || this == NOT_COPIED;
         }
 
+        /** Returns whether the copy is not an older version of its source, so that it has no meaningful lag. */
+        public boolean voidsLag() {
+            return switch (this) {
+                case INITIAL_SYNC, NEEDS_REWIND, NOT_COPIED, HISTORY_CHANGED, DELETED, UNKNOWN -> true;
+                case CLOSED, CLOSING, FOREIGN_WRITES, REJECTED, DIFFERS, REPLACEMENT -> false;
+            };
+        }
+
         /** Parses a stored cause. A cause that only a newer version knows becomes UNKNOWN, which blocks a failover. */
         public static Cause parse(String name) {
             return Stream.of(values()).filter(cause -> cause.name().equals(name)).findFirst().orElse(UNKNOWN);
@@ -165,9 +174,9 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
         flaws = List.copyOf(flaws);
     }
 
-    /** Creates a report without a measured sync rate. */
+    /** Creates a report without the parts that are only for display. */
     public ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws, @Nullable Instant progressAt) {
-        this(checkedAt, lags, flaws, progressAt, null);
+        this(checkedAt, lags, flaws, progressAt, null, null);
     }
 
     /** Returns the report for a cluster that cannot take over, however recent its data is. */
@@ -187,21 +196,27 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
     }
 
     public ReplicatedData withProgressAt(@Nullable Instant time) {
-        return new ReplicatedData(checkedAt, lags, flaws, time, sync);
+        return new ReplicatedData(checkedAt, lags, flaws, time, sync, indices);
     }
 
     public ReplicatedData withSync(@Nullable SyncProgress next) {
-        return new ReplicatedData(checkedAt, lags, flaws, progressAt, next);
+        return new ReplicatedData(checkedAt, lags, flaws, progressAt, next, indices);
+    }
+
+    public ReplicatedData withIndices(@Nullable CopiedIndices next) {
+        return new ReplicatedData(checkedAt, lags, flaws, progressAt, sync, next);
     }
 
     public ReplicatedData with(Flaw flaw) {
         var others = flaws.stream().filter(each -> !each.equals(flaw));
-        return new ReplicatedData(checkedAt, lags, Stream.concat(others, Stream.of(flaw)).toList(), progressAt, sync);
+        return new ReplicatedData(checkedAt, lags, Stream.concat(others, Stream.of(flaw)).toList(), progressAt, sync,
+                indices);
     }
 
     /** Converts the report to a clock that is ahead by this offset. */
     public ReplicatedData plus(Duration offset) {
         return new ReplicatedData(checkedAt.plus(offset), lags.stream().map(lag -> lag.plus(offset)).toList(), flaws,
-                progressAt == null ? null : progressAt.plus(offset), sync);
+                progressAt == null ? null : progressAt.plus(offset), sync,
+                indices == null ? null : indices.plus(offset));
     }
 }

@@ -336,6 +336,8 @@ class DataAlertsTest {
         assertThat(named(AlertName.REPLICATION_STOPPED).getLast().severity()).isEqualTo(Alert.Severity.PAGE);
         assertThat(named(AlertName.REPLICATION_STOPPED).getLast().lines().toString())
                 .contains("evenkeel switch search --to standby");
+        assertThat(named(AlertName.REPLICATION_STOPPED).getLast().lines()).filteredOn(line -> line.contains("--force"))
+                .allMatch(line -> line.contains("With --force, standby "));
     }
 
     private void readDefinitionsFor(int minutes, DefinitionReading reading) {

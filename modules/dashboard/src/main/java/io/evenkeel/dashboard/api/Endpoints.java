@@ -77,7 +77,7 @@ final class Endpoints {
         add("POST", "silences", new Endpoint(Permission.OPERATE, true, this::silence));
         add("DELETE", "silences", new Endpoint(Permission.OPERATE, false, this::endSilence));
         Stream.of(new FleetEndpoints(ports, feed).routes(),
-                new HistoryEndpoints(ports, ports.history().lastMonth()).routes(),
+                new HistoryEndpoints(ports, ports.history().lastMonth(), ports.history().recentLag()).routes(),
                 new OperatorEndpoints(ports.orders()).routes())
                 .flatMap(List::stream)
                 .forEach(route -> add(route.method(), route.path(), route.endpoint()));

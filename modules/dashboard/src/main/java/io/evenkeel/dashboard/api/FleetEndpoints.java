@@ -1,5 +1,7 @@
 package io.evenkeel.dashboard.api;
 
+import java.util.stream.Stream;
+import io.evenkeel.admin.past.Approval;
 import io.evenkeel.admin.status.ClusterDetail;
 import io.evenkeel.admin.status.Overview;
 import io.evenkeel.core.alert.Alert;
@@ -21,7 +23,7 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
 
     private static final Duration LOOK_AHEAD = Duration.ofMinutes(10);
 
-    record Incident(List<Alert> alerts, List<Decision> decisions) {}
+    record Incident(List<Alert> alerts, List<Decision> decisions, List<Approval> approvals) {}
 
     record Failover(boolean possible, List<GateAnswer> gates, List<String> problems, List<String> notChecked,
             List<String> notProtected) {}
@@ -67,7 +69,15 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
     }
 
     private ApiResponse incident(String id) {
-        var incident = new Incident(ports.history().alerts(id), ports.history().decisions(id));
+        var history = ports.history();
+        var alerts = history.groupedAlerts(id);
+        var decisions = Stream.concat(alerts.stream().limit(1).map(Alert::key), Stream.of(id))
+                .distinct()
+                .map(history::decisions)
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+        var incident = new Incident(alerts, decisions, history.approvals(decisions));
         return incident.alerts().isEmpty() && incident.decisions().isEmpty()
                 ? notFound("incident", id)
                 : ApiResponse.of(200, incident);

@@ -1,12 +1,16 @@
 package io.evenkeel.dashboard.api;
 
+import io.evenkeel.admin.past.RecentLag;
 import io.evenkeel.admin.past.LastMonth;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.dashboard.api.RequestInput.Keys;
 import java.util.List;
 
-/** The endpoints for the history of the last 30 days, the test searches of the last 24 hours, and reports. */
-record HistoryEndpoints(ApiPorts ports, LastMonth month) {
+/**
+ * The endpoints for the history of the last 30 days, the test searches of the last 24 hours, the lag of the last hour,
+ * and reports.
+ */
+record HistoryEndpoints(ApiPorts ports, LastMonth month, RecentLag lag) {
 
     /**
      * The Content-Security-Policy for reports. The HTML of a drill report comes from Kafka, so this policy ensures that
@@ -18,6 +22,7 @@ record HistoryEndpoints(ApiPorts ports, LastMonth month) {
     List<Route> routes() {
         return List.of(Route.get("history", Keys.of(), (_, _) -> history()),
                 Route.get("searches", Keys.of("cluster"), (_, given) -> searches(given.text("cluster"))),
+                Route.get("lag", Keys.of(), (_, _) -> ApiResponse.of(200, lag.read(ports.fleet().decision()))),
                 Route.get("report", Keys.of("id"), (_, given) -> report(given.text("id"))));
     }
 

@@ -32,7 +32,7 @@ record OperatorEndpoints(OperatorActions orders) {
         return List.of(act("POST", "holds", Keys.of("subject", "reason", "for"), this::hold),
                 act("DELETE", "holds", Keys.of("subject").withOptional("id", "reason"), this::release),
                 Route.get("approvals/preview", Keys.of("incident", "subject"),
-                        (_, given) -> ApiResponse.of(200, Preview.ofApproval(decision(given)))),
+                        (_, given) -> ApiResponse.of(200, orders.previewApproval(decision(given)))),
                 act("POST", "approvals", Keys.of("incident", "subject", "version", "reason").withOptional("for"),
                         this::approve),
                 Route.get("switches/preview", Keys.of("service", "to").withOptional("force"),
@@ -86,7 +86,7 @@ record OperatorEndpoints(OperatorActions orders) {
 
     private ApiResponse approve(ApiRequest call, ValidParameters given) throws InterruptedException {
         var decision = decision(given);
-        var conflict = findConflict(Preview.ofApproval(decision), given);
+        var conflict = findConflict(orders.previewApproval(decision), given);
         if (conflict.isPresent()) {
             return conflict.get();
         }

@@ -14,7 +14,7 @@ const command = (...words) => (parameters) => {
 /** A button that `starts` something is disabled while the data is stale. A button that stops something never is. */
 const button = (level, order) => may(level)
   ? html`<button class=${order.style ?? nothing} ?disabled=${order.starts && isStale()}
-      @click=${() => openDialog({ method: 'POST', ...order })}>${order.verb}…</button>`
+      @click=${() => openDialog({ method: 'POST', ...order })}>${order.label ?? order.verb}…</button>`
   : nothing;
 
 export const acknowledge = ({ incident, title }) => button('operate', {
@@ -55,9 +55,12 @@ export function release({ kind, subject, id, by, reason, releaseCommand }) {
   });
 }
 
-export const approve = ({ incident, subject, action }) => button('act', {
-  verb: 'Approve', title: `Approve: ${action} ${subject}`, style: 'primary', starts: true, confirm: subject,
-  text: 'Evenkeel acts once, if all other gates pass within 30 minutes.',
+/** If an incident has several actions to approve, each button names its subject. */
+export const approve = ({ incident, subject, action }, _, all) => button('act', {
+  verb: 'Approve', label: all.length > 1 ? `Approve ${subject}` : null, style: 'primary', starts: true, confirm: subject,
+  title: `Approve the ${action === 'failover' ? action : 'replacement'} of ${subject}`,
+  text: action === 'failover' ? '' : 'The instance is terminated, and the data on its disks is lost.',
+  note: 'Evenkeel acts once, if all other gates pass within 30 minutes.',
   path: 'approvals', parameters: { incident, subject },
   command: command('approve', incident, ...(action === 'failover' ? [subject] : [])), done: 'The action is approved.',
 });

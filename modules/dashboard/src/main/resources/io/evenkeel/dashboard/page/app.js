@@ -52,6 +52,7 @@ function navigate() {
     if (kind === 'cluster') follow('searches', 'searches', { cluster: name }, HISTORY_MS);
   }
   if (kind !== 'incident') follow('history', 'history', {}, HISTORY_MS);
+  if (kind === 'service' || view === overview) follow('lag', 'lag', {}, HISTORY_MS);
   update({ detail: {}, searches: {}, prediction: null, pinnedIncidents: null });
   document.querySelector('main')?.focus();
   scrollTo(0, 0);

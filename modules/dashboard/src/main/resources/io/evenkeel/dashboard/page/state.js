@@ -9,6 +9,7 @@ export const state = {
   detail: {}, // {value} or {error} of the open incident, cluster or service
   history: {}, // the same for the last 30 days
   searches: {}, // the same for the chart of the open cluster
+  lag: {}, // the same for the lag charts of all services
   prediction: null,
   pinnedIncidents: null, // the incidents that were listed when the pointer entered the list
   search: '',

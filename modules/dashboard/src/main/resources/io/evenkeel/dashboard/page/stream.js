@@ -30,7 +30,7 @@ export function connect() {
 export function forgetSession() {
   signOuts++;
   disconnect();
-  update({ user: null, parts: {}, detail: {}, history: {}, searches: {}, problem: '' });
+  update({ user: null, parts: {}, detail: {}, history: {}, searches: {}, lag: {}, problem: '' });
 }
 
 function on(name, listener) {

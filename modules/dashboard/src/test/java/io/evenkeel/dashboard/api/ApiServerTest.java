@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.core.notification.Notification;
+import java.util.TreeMap;
+import io.evenkeel.events.Topics;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.core.action.Author;
 import io.evenkeel.core.alert.Alert.Severity;
@@ -172,6 +175,21 @@ class ApiServerTest {
         world.resolved("storm/primary@1", "storm in primary");
         assertThat(client.post(ACKNOWLEDGE, body).body().path("title").asText()).isEqualTo("storm in primary");
         assertThat(world.log.oneTimeOrders()).hasSize(1);
+    }
+
+    @Test
+    void anIncidentThatBeganWithAWarningLeadsWithTheOutageThatHasJoinedIt() throws Exception {
+        var warning = World.alert("NodeDown", "primary/d1", Severity.WARN);
+        var outage = World.alert("ClusterFailed", "primary", Severity.PAGE);
+        List.of(warning, outage).forEach(world::fire);
+        world.log.publish(new Topics().notifications(),
+                new Notification(warning.key(), 2, 1, Notification.Kind.UPDATED, Severity.PAGE, List.of("pager"),
+                        new TreeMap<>(), outage.title(), List.of(warning, outage), 2, 0, null, List.of(), World.NOW,
+                        World.NOW));
+
+        var incident = client.get("/api/v1/incident?id=" + warning.key()).body();
+
+        assertThat(incident.path("alerts").findValuesAsText("key")).containsExactly(outage.key(), warning.key());
     }
 
     @Test

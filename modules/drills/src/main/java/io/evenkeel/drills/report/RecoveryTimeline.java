@@ -1,5 +1,7 @@
 package io.evenkeel.drills.report;
 
+import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.admin.past.Approval;
 import io.evenkeel.admin.PastEvent;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
@@ -160,6 +162,8 @@ public record RecoveryTimeline(List<Milestone> stages, int pages, int actions, L
             case Alert alert ->
                 Stream.of(alert.label(Labels.CLUSTER), alert.label(Labels.SERVICE)).map(Subject.Named::new);
             case Notification sent -> sent.alerts().stream().flatMap(RecoveryTimeline::subjects);
+            case OneTimeOrder order ->
+                Approval.of(order).map(given -> Subject.parse(given.subject()).withoutNode()).stream();
             default -> Stream.empty();
         };
     }
@@ -199,6 +203,8 @@ public record RecoveryTimeline(List<Milestone> stages, int pages, int actions, L
                 new Entry(after, "Traffic", move.service() + " is served by " + move.active());
             case Decision decision ->
                 new Entry(after, "Decision", decision.subject() + ": " + decision.result() + ", " + decision.reason());
+            case OneTimeOrder order ->
+                Approval.of(order).map(given -> new Entry(after, "Approval", given.text())).orElse(null);
             case ActionOutcome outcome when outcome.status().isEnd()
                     && outcome.status() != ActionOutcome.Status.POSTPONED ->
                 new Entry(after, "Action", outcome.status() + ": " + outcome.detail());

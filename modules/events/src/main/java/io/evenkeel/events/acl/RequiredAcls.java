@@ -77,7 +77,7 @@ public final class RequiredAcls {
                 topics.decisions(), topics.healthProgress(), topics.targets(), topics.nodeStates(),
                 topics.clusterStates(), topics.clusterHistory(), topics.nodeTransitions(), topics.clusterTransitions(),
                 topics.failoverTransitions(), topics.actionOutcomes(), topics.policies(), topics.decisionInputs(),
-                topics.drills(), topics.problems());
+                topics.drills(), topics.problems(), topics.probeResults());
         var changelogs = Stream.of("decision-decision-state-changelog", "alert-notification-state-changelog");
         return Stream.concat(events.map(TopicSpec::name), changelogs.map(topics.prefix()::concat)).toList();
     }

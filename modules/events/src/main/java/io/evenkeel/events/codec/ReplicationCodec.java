@@ -1,5 +1,7 @@
 package io.evenkeel.events.codec;
 
+import io.evenkeel.events.avro.CopiedIndex;
+import io.evenkeel.core.facts.CopiedIndices;
 import java.util.Arrays;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.time.Gaps;
@@ -39,7 +41,17 @@ final class ReplicationCodec {
                 sync == null
                         ? null
                         : new io.evenkeel.events.avro.SyncProgress(sync.percent(), sync.documentsPerSecond(),
-                                sync.remainingSeconds()));
+                                sync.remainingSeconds()),
+                data.indices() == null ? null : encode(data.indices()));
+    }
+
+    private static io.evenkeel.events.avro.CopiedIndices encode(CopiedIndices indices) {
+        var worst = indices.worst()
+                .stream()
+                .map(index -> new CopiedIndex(index.name(), index.documents(), index.uncopied(),
+                        AvroValues.microsOrNull(index.completeAsOf()),
+                        index.flaw() == null ? null : index.flaw().name()));
+        return new io.evenkeel.events.avro.CopiedIndices(worst.toList(), indices.total());
     }
 
     private static ReplicationLag encode(ReplicatedData.Lag lag) {
@@ -79,8 +91,18 @@ final class ReplicationCodec {
                 AvroValues.instantOrNull(avro.getProgressAtMicros()),
                 sync == null
                         ? null
-                        : new SyncProgress(sync.getPercent(), sync.getDocumentsPerSecond(),
-                                sync.getRemainingSeconds()));
+                        : new SyncProgress(sync.getPercent(), sync.getDocumentsPerSecond(), sync.getRemainingSeconds()),
+                avro.getIndices() == null ? null : decode(avro.getIndices()));
+    }
+
+    private static CopiedIndices decode(io.evenkeel.events.avro.CopiedIndices avro) {
+        var worst = avro.getWorst()
+                .stream()
+                .limit(CopiedIndices.LISTED)
+                .map(index -> new CopiedIndices.Index(AvroValues.cut(index.getName()), index.getDocuments(),
+                        index.getUncopied(), AvroValues.instantOrNull(index.getCompleteAsOfMicros()),
+                        index.getFlaw() == null ? null : ReplicatedData.Cause.parse(index.getFlaw())));
+        return new CopiedIndices(worst.toList(), avro.getTotal());
     }
 
     private static ReplicatedData.Lag decode(ReplicationLag avro) {

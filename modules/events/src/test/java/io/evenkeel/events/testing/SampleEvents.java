@@ -1,5 +1,6 @@
 package io.evenkeel.events.testing;
 
+import io.evenkeel.core.facts.CopiedIndices;
 import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
@@ -300,7 +301,11 @@ public final class SampleEvents {
                                                         new Gaps.Gap(T0, T0.plusSeconds(2))))),
                                         List.of(new ReplicatedData.Flaw(ReplicatedData.Cause.REJECTED, "shop-1", 2, 900,
                                                 false), new ReplicatedData.Flaw(ReplicatedData.Cause.CLOSED, "shop-2")),
-                                        T0, new SyncProgress(42, 12_000, 180L)),
+                                        T0, new SyncProgress(42, 12_000, 180L),
+                                        new CopiedIndices(List.of(
+                                                new CopiedIndices.Index("shop-1", 900, 40, T0,
+                                                        ReplicatedData.Cause.REJECTED),
+                                                new CopiedIndices.Index("shop-2", 0, 0, null, null)), 30)),
                                 T0),
                         ReplicationReading.failed(new ServiceId("search"), CLUSTER, "no answer", T0),
                         new DefinitionReading(new ServiceId("search"),

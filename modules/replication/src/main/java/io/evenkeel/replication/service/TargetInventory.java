@@ -1,5 +1,6 @@
 package io.evenkeel.replication.service;
 
+import io.evenkeel.core.facts.CopiedIndices;
 import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -131,15 +132,19 @@ final class TargetInventory {
         var replacing = replacements.update(source, copies, this::maxLag);
         boolean isKnown = lastPoll == null && source.seqNos().equals(earlier.memory().sourceSeqNos());
         var flaws = new ArrayList<Flaw>();
+        var listed = new ArrayList<CopiedIndices.Index>();
         source.indices().forEach((name, index) -> {
             var copy = findCopy(index, copies.get(name));
             boolean hasAlias = aliases.leadTo(name, copy);
             var tracked = indices.computeIfAbsent(name, _ -> new TrackedIndex(name, findKnown(index, copy)));
             tracked.update(index, source.at(), copy, now, isKnown);
             lags.addAll(tracked.lags(index.entry(), hasAlias));
-            Stream.of(tracked.findFlaw(index, copy), findDiffering(copy), Optional.ofNullable(replacing.get(name)))
+            var own = Stream
+                    .of(tracked.findFlaw(index, copy), findDiffering(copy), Optional.ofNullable(replacing.get(name)))
                     .flatMap(Optional::stream)
-                    .forEach(flaw -> flaws.add(flaw.withAlias(hasAlias)));
+                    .toList();
+            own.forEach(flaw -> flaws.add(flaw.withAlias(hasAlias)));
+            listed.add(tracked.summarize(index.entry(), copy, own.isEmpty() ? null : own.getFirst().cause()));
             if (tracked.hasSourceLostWrites()) {
                 noteSourceLoss(name);
             }
@@ -148,7 +153,8 @@ final class TargetInventory {
         lastPoll = source;
         noteProgress(copies.values(), now);
         return new ReplicatedData(now, ReportLimits.merge(lags.stream()),
-                ReportLimits.findWorst(flaws.stream(), this::findEntry), progressAt);
+                ReportLimits.findWorst(flaws.stream(), this::findEntry), progressAt)
+                .withIndices(CopiedIndices.of(listed));
     }
 
     /** Ignores the copy of an earlier index with the same name. */
@@ -243,8 +249,10 @@ final class TargetInventory {
             Stream.concat(found.stream(), findDiffering(copy).stream())
                     .forEach(flaw -> flaws.add(flaw.withAlias(hasAlias)));
         });
-        return new ReplicatedData(now, known.lags(), ReportLimits.findWorst(flaws.stream(), this::findEntry),
-                known.progressAt());
+        var worst = ReportLimits.findWorst(flaws.stream(), this::findEntry);
+        // The earlier list does not show a flaw that has appeared since.
+        return new ReplicatedData(now, known.lags(), worst, known.progressAt())
+                .withIndices(known.flaws().containsAll(worst) ? known.indices() : null);
     }
 
     /**

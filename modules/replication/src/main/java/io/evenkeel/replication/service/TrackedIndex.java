@@ -1,5 +1,8 @@
 package io.evenkeel.replication.service;
 
+import java.util.stream.Stream;
+import java.util.Comparator;
+import io.evenkeel.core.facts.CopiedIndices;
 import java.time.Duration;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
@@ -49,6 +52,16 @@ final class TrackedIndex {
         var all = shards.isEmpty() ? known.stream() : shards.values().stream().flatMap(shard -> shard.lags().stream());
         return all.map(lag -> lag.of(entry, Selection.label(name), hasAlias).with(uncopiedWrites, lag.activity()))
                 .toList();
+    }
+
+    /** Returns the entry of this index in the list that the dashboard shows. */
+    CopiedIndices.Index summarize(String entry, TargetCheck.@Nullable Copy copy, @Nullable Cause flaw) {
+        var completeAsOf = lags(entry, true).stream()
+                .flatMap(lag -> Stream.of(lag.writesAsOf(), lag.deletesAsOf()))
+                .min(Comparator.naturalOrder())
+                .filter(_ -> flaw == null || !flaw.voidsLag());
+        return new CopiedIndices.Index(Selection.label(name), copy == null ? 0 : copy.documents(), uncopiedWrites,
+                completeAsOf.orElse(null), flaw);
     }
 
     /** Returns whether the source has lost writes while the index was stopped, so that replication could not notice. */

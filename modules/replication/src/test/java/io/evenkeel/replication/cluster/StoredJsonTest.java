@@ -50,6 +50,8 @@ final class StoredJsonTest {
                      "verified": {"shop": {"histories": "d", "isOpen": true, "writes": 9, "documents": 8 MORE}} MORE},
                      "data": {"checkedAt": "2027-01-01T00:00:00Z", "progressAt": null,
                      "sync": {"percent": 42, "documentsPerSecond": 900, "remainingSeconds": 60 MORE},
+                     "indices": {"total": 1, "worst": [{"name": "shop", "documents": 9, "uncopied": 3,
+                     "completeAsOf": "2027-01-01T00:00:00Z", "flaw": "DIFFERS" MORE}] MORE},
                      "lags": [{"entry": "shop*", "name": "shop", "hasAlias": true, "writesAsOf": "2027-01-01T00:00:00Z",
                      "deletesAsOf": "2027-01-01T00:00:00Z", "uncopied": 3, "activity": {"lastWriteAt": null, "failedReads": null,
                      "pauses": [{"from": "2027-01-01T00:00:00Z", "to": "2027-01-01T00:00:01Z" MORE}] MORE} MORE}],

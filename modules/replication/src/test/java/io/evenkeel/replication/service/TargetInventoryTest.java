@@ -1,5 +1,6 @@
 package io.evenkeel.replication.service;
 
+import io.evenkeel.core.facts.CopiedIndices;
 import java.util.stream.Collectors;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DirectIndex;
@@ -224,6 +225,21 @@ final class TargetInventoryTest {
 
         assertThat(data).isEqualTo(new ReplicatedData(at(60),
                 List.of(Lag.completeAsOf("shop*", at(1)).of("shop*", "shop", true)), List.of(lost), null));
+    }
+
+    @Test
+    void theListOfIndicesHasTheLagOfACopyOnceItHasCaughtUpAndOutlivesTheWriter() {
+        poll(1, source(OPEN, 9), copy(4));
+        assertThat(data.indices().worst())
+                .containsExactly(new CopiedIndices.Index("shop", 0, 5, null, Cause.INITIAL_SYNC));
+
+        poll(2, source(OPEN, 9), copy(9));
+        poll(3, source(OPEN, 12), copy(9));
+        var behind = new CopiedIndices(List.of(new CopiedIndices.Index("shop", 0, 3, at(2), null)), 1);
+        assertThat(data.indices()).isEqualTo(behind);
+
+        restart();
+        assertThat(inventory.update(null, Map.of("shop", copy(9)), at(60)).indices()).isEqualTo(behind);
     }
 
     @Test

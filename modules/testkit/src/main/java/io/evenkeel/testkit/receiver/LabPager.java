@@ -29,6 +29,7 @@ public final class LabPager {
     private static final Set<String> SEVERITIES = Set.of("critical", "error", "warning", "info");
 
     private final List<Page> pages = new CopyOnWriteArrayList<>();
+    private final List<String> links = new CopyOnWriteArrayList<>();
     private final Set<String> open = ConcurrentHashMap.newKeySet();
 
     /**
@@ -57,6 +58,11 @@ public final class LabPager {
     /** All so far, in order. */
     public List<Page> pages() {
         return List.copyOf(pages);
+    }
+
+    /** The links of all pages so far, in order. */
+    public List<String> links() {
+        return List.copyOf(links);
     }
 
     void onEvent(HttpExchange exchange) throws IOException {
@@ -93,6 +99,7 @@ public final class LabPager {
         if (action.equals("resolve")) {
             open.remove(key);
         }
+        links.addAll(event.path("links").findValuesAsText("href"));
         pages.add(new Page(action, key, payload, action.equals("trigger") && open.add(key), Instant.now()));
         return "";
     }

@@ -9,6 +9,9 @@ import io.evenkeel.core.remedy.Remedy;
 /** Gates that check whether the cluster that would get the traffic has the data and accepts writes. */
 final class DataGates {
 
+    /** A gate's detail has a maximum length. This limit leaves room for the cost of {@code --force}. */
+    private static final int LONGEST_FINDING = 3_000;
+
     private DataGates() {}
 
     static GateAnswer catchUp(GateContext.Move move) {
@@ -17,7 +20,11 @@ final class DataGates {
         if (verdict.allowsMove()) {
             return GateAnswer.yes(GateName.CATCH_UP, verdict.detail());
         }
-        return GateAnswer.notYet(GateName.CATCH_UP, verdict.detail() + ". " + data.describeCost(strictness(move)))
+        String found = verdict.detail();
+        return GateAnswer
+                .notYet(GateName.CATCH_UP,
+                        found.substring(0, Math.min(found.length(), LONGEST_FINDING)) + ". "
+                                + data.describeCost(strictness(move)))
                 .endedBy(new Remedy.Switch(move.service().id(), move.to(), GateName.CATCH_UP));
     }
 

@@ -1,4 +1,4 @@
-import { html, svg } from '../lit.js';
+import { html, nothing, svg } from '../lit.js';
 import { now, state } from '../state.js';
 import { entriesOf } from './history.js';
 import { card, empty, loaded } from './widgets.js';
@@ -6,6 +6,11 @@ import { card, empty, loaded } from './widgets.js';
 const MINUTE_MS = 60_000;
 /** The periods of the chart. In a fixed 24-hour chart, the data of a new installation would fill only one pixel. */
 const PERIODS_MS = [20, 60, 360, 1_440].map((minutes) => minutes * MINUTE_MS);
+const SEARCHES = [
+  { title: 'Failed searches', key: 'failedPercent', unit: '%', least: 10 },
+  { title: 'Mean latency', key: 'latencyMillis', unit: 'ms', least: 20 },
+];
+const LAG = [{ title: 'Replication lag', key: 'lagSeconds', unit: 's', least: 30 }];
 const WIDTH = 1_000;
 const HEIGHT = 100;
 
@@ -36,18 +41,24 @@ function plot({ title, key, unit, least }, minutes, entries, x) {
     </figure>`;
 }
 
-function plots(cluster, minutes) {
-  if (!minutes.length) return empty('No test search was measured in the last 24 hours.');
-  const period = PERIODS_MS.find((each) => now() - each <= Date.parse(minutes[0].at)) ?? PERIODS_MS.at(-1);
+function plots(subject, minutes, series) {
+  const period = PERIODS_MS.find((each) => now() - each - MINUTE_MS <= Date.parse(minutes[0].at)) ?? PERIODS_MS.at(-1);
   const from = now() - period;
   const x = (at) => Math.round(10 * WIDTH * (at - from) / period) / 10;
-  const entries = entriesOf(cluster).filter(({ kind }) => kind !== 'DRILL');
+  const entries = entriesOf(subject).filter((entry) => entry.kind === 'INCIDENT' || isMove(entry));
   return html`
-    ${plot({ title: 'Failed searches', key: 'failedPercent', unit: '%', least: 10 }, minutes, entries, x)}
-    ${plot({ title: 'Mean latency', key: 'latencyMillis', unit: 'ms', least: 20 }, minutes, entries, x)}
+    ${series.map((each) => plot(each, minutes, entries, x))}
     <p class="row muted axis">${[0, 1, 2, 3].map((i) => html`<span>${hourAndMinute(from + period * i / 4)}</span>`)}
       <span>${hourAndMinute(now())} UTC</span></p>`;
 }
 
-export const searchChart = (cluster) => card('Test searches, up to 24 hours', loaded((minutes) => plots(cluster, minutes), state.searches),
-  html`<span class="legend muted"><i class="incident"></i>incident <i class="move"></i>traffic moved</span>`);
+const LEGEND = html`<span class="legend muted"><i class="incident"></i>incident <i class="move"></i>traffic moved</span>`;
+
+export const searchChart = (cluster) => card('Test searches, up to 24 hours', loaded((minutes) => (minutes.length
+  ? plots(cluster, minutes, SEARCHES)
+  : empty('No test search was measured in the last 24 hours.')), state.searches), LEGEND);
+
+/** The lag of the index that was furthest behind, for up to one hour. */
+export const lagChart = (service) => loaded(({ [service]: minutes }) => (minutes?.length
+  ? html`${plots(service, minutes, LAG)}<p class="axis">${LEGEND}</p>`
+  : nothing), state.lag);

@@ -4,7 +4,7 @@ import { html, nothing } from '../lit.js';
 import { state, update } from '../state.js';
 import { searchChart } from './chart.js';
 import { history } from './history.js';
-import { ago, badge, card, empty, folded, loaded, searchQuality, shardStatus, warning } from './widgets.js';
+import { ago, badge, card, empty, folded, loaded, ownHealth, searchQuality, warning } from './widgets.js';
 
 const OUTLOOKS_SHOWN = 4;
 
@@ -15,7 +15,6 @@ const nodeView = (node) => html`
   </li>`;
 
 function masters({ expected, up, needed }) {
-  if (!expected) return 'none known';
   if (up < needed) return `${up} of ${expected} up, but ${needed} needed`;
   return `${up} of ${expected} up, ${needed} needed. ${up > needed ? `${up - needed} more may fail` : 'No more may fail'}`;
 }
@@ -54,6 +53,7 @@ const whatIf = (subjects) => card('What if the next thing breaks?', html`
 
 export const cluster = (name) => loaded(({ status, votes }) => {
   const zones = [...new Set(status.nodes.map((node) => node.zone))].sort();
+  const health = ownHealth({ ...state.parts[`cluster/${name}`], shards: status.shards });
   return html`
     ${card('Cluster', html`
       <div class="row"><h3>${name} ${badge(status.state)}</h3><div class="buttons">${silence(name)}${hold(name)}</div></div>
@@ -61,8 +61,8 @@ export const cluster = (name) => loaded(({ status, votes }) => {
         <dt>Last change</dt><dd>${status.since && html`${ago(status.since)}:`} ${status.reason}</dd>
         <dt>Votes at that time</dt><dd>${votes.length ? votes.map((vote) => html`${vote.vantage} ${badge(vote.state)} `) : 'none'}</dd>
         <dt>Searches</dt><dd>${searchQuality(status.searches)}</dd>
-        <dt>Shards</dt><dd>${shardStatus(status.shards)}</dd>
-        <dt>Masters</dt><dd>${masters(status.voters)}</dd>
+        ${health && html`<dt>Health</dt><dd>${health}</dd>`}
+        ${status.voters.expected ? html`<dt>Masters</dt><dd>${masters(status.voters)}</dd>` : nothing}
       </dl>`)}
     ${searchChart(name)}
     <div class="by-zone">

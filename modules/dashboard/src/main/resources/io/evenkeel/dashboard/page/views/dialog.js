@@ -1,13 +1,17 @@
 import { call, poll } from '../api.js';
 import { html, nothing, render } from '../lit.js';
 import { isStale, state, update } from '../state.js';
-import { gates } from './gates.js';
-import { address, warning } from './widgets.js';
+import { foldedGates, openGates } from './gates.js';
+import { address, empty, warning } from './widgets.js';
 
 const NOTICE_MS = 5_000;
 
 /** Opens the dialog for a button of actions.js. With `confirm`, it shows a preview, and the user must type that name. */
 export const openDialog = (order) => new OrderDialog(order).open();
+
+const facts = (heading, lines) => (lines.length
+  ? html`<section class="callout warn facts" aria-label=${heading}><h3>${heading}</h3>${lines.map((line) => html`<p>${line}.</p>`)}</section>`
+  : nothing);
 
 class OrderDialog {
   element = document.createElement('dialog');
@@ -70,7 +74,7 @@ class OrderDialog {
 
   isReady() {
     const { confirm, starts } = this.order;
-    const confirmed = this.version && this.preview.allowed && this.field('confirm').value === confirm;
+    const confirmed = this.version && this.preview.allowed && this.field('confirm').value.trim() === confirm;
     return !this.sending && !(starts && isStale()) && (!confirm || confirmed);
   }
 
@@ -97,31 +101,36 @@ class OrderDialog {
 
   previewView() {
     if (!this.preview) return html`<p class="muted">Checking the gates…</p>`;
-    const { forceable, steps, warnings } = this.preview;
+    const { gates, forceable, risks, steps, warnings, losses, checks } = this.preview;
+    const isForced = ({ gate }) => this.forced.has(gate);
     const override = ({ gate, answer }) => forceable.includes(gate) && (answer !== 'YES' || this.forced.has(gate))
       ? html`<label class="check"><input type="checkbox" .checked=${this.forced.has(gate)}
-          @change=${() => this.toggleForce(gate)}> Override ${gate} once</label>`
+          @change=${() => this.toggleForce(gate)}> Override ${gate} once</label>
+          <p class="callout bad">${risks[gate]}</p>`
       : nothing;
     return html`
-      <div class="scroll" tabindex="0" role="group" aria-label="Gates">${gates(this.preview.gates, override)}</div>
-      ${steps.length ? html`<p><b>Steps:</b> ${steps.join(' → ')}</p>` : nothing}
-      ${warnings.map(warning)}`;
+      ${facts('What would be lost', losses)}${facts('Check first', checks)}
+      ${warnings.map(warning)}
+      <div role="group" aria-label="Gates">${steps.length ? openGates(gates, override, isForced) : foldedGates(gates)}</div>
+      ${steps.length ? html`<p><b>Steps:</b> ${steps.join(' → ')}</p>` : nothing}`;
   }
 
   draw = () => {
-    const { title, text, verb, method, confirm, reason = '', duration, command, starts, needsReason } = this.order;
+    const { title, text, note, verb, method, confirm, reason = '', duration, command, starts, needsReason } = this.order;
+    // A dialog with a preview focuses its title. Otherwise the keyboard of a phone would cover the preview.
     render(html`
       <form @submit=${this.submit} @input=${this.draw} autocomplete="off">
-        <h2 id="dialog-title">${title}</h2>
-        <p class="muted">${text}</p>
+        <h2 id="dialog-title" tabindex=${confirm ? -1 : nothing} ?autofocus=${confirm}>${title}</h2>
+        ${text ? empty(text) : nothing}
         ${confirm && this.previewView()}
+        ${note && empty(note)}
         ${this.changed && html`
           <p class="callout bad" role="alert"><b>The situation has changed.</b> Check the gates, and confirm again.</p>`}
         ${warning(starts && isStale() && 'The data is out of date, so you cannot send this command.')}
         <div class="fields">
           ${method === 'POST' || needsReason ? html`<label>Reason <input name="reason" required value=${reason}></label>` : nothing}
           ${duration && html`<label>Duration <input name="for" required value=${duration}></label>`}
-          ${confirm && html`<label>Type ${confirm} to confirm <input name="confirm" autocapitalize="off"></label>`}
+          ${confirm && html`<label>Type ${confirm} to confirm <input name="confirm" autocapitalize="off" autocorrect="off" spellcheck="false"></label>`}
         </div>
         <code>${command({ reason, for: duration, ...this.parameters() })}</code>
         ${warning(this.error || this.previewError)}

@@ -12,8 +12,9 @@ const COLORS = { good: '#3aa76d', warn: '#e0a023', bad: '#e5484d', busy: '#4c8df
 
 export const nodeStates = (zone) => [...Object.values(zone.notUp), ...Array(zone.up).fill('UP')];
 
+const join = (separator, ...parts) => parts.filter(Boolean).join(separator);
 const sum = (zones, number) => zones.reduce((total, zone) => total + number(zone), 0);
-const nodesUp = (zones) => !zones.length ? 'no nodes monitored' : `${sum(zones, (zone) => zone.up).toLocaleString('en')} of ${
+const nodesUp = (zones) => zones.length && `${sum(zones, (zone) => zone.up).toLocaleString('en')} of ${
   count(sum(zones, (zone) => zone.up + Object.keys(zone.notUp).length), 'node')} up`;
 
 /** Draws one dot per node, sorted by zone, so a lost zone appears as a band at the same height in every square. */
@@ -33,14 +34,15 @@ function paint(cluster) {
 
 function square(cluster, labelled) {
   if (!canvases.has(cluster)) canvases.set(cluster, paint(cluster));
-  const { name, state: health, shards, zones } = cluster;
-  const status = ['YELLOW', 'RED'].includes(shards?.status) ? ` · ${shards.status.toLowerCase()}` : '';
+  const { name, state: health, zones } = cluster;
+  const color = (cluster.shards ?? cluster.health)?.status;
+  const status = ['YELLOW', 'RED'].includes(color) && color.toLowerCase();
   const mark = health === 'HEALTHY' ? (status || zones.some((zone) => Object.keys(zone.notUp).length)) && 'warn' : tone(health);
   return html`
     <a class=${mark ? `marked ${mark}` : nothing} href=${address('cluster', name)}
-        title="${name}: ${health}, ${nodesUp(zones)}">
+        title="${name}: ${join(', ', health, nodesUp(zones))}">
       ${canvases.get(cluster)}
-      ${labelled ? html`<div><b>${name}</b><p class="muted">${health}${status} · ${nodesUp(zones)}</p></div>` : nothing}
+      ${labelled ? html`<div><b>${name}</b><p class="muted">${join(' · ', health, status, nodesUp(zones))}</p></div>` : nothing}
     </a>`;
 }
 
@@ -55,5 +57,5 @@ export function fleet() {
     ${found.length
       ? html`<div class="fleet ${labelled ? '' : 'dense'}">${found.map((each) => square(each, labelled))}</div>`
       : empty('No cluster has this name.')}`,
-  html`<span class="muted">${count(clusters.length, 'cluster')}, ${nodesUp(clusters.flatMap(({ zones }) => zones))}</span>`);
+  html`<span class="muted">${join(', ', count(clusters.length, 'cluster'), nodesUp(clusters.flatMap(({ zones }) => zones)))}</span>`);
 }

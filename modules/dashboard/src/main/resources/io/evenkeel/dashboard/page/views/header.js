@@ -51,7 +51,8 @@ const outage = () => html`
 function automation() {
   if (findHoldOfEverything()) return 'Automation is stopped.';
   const stops = state.parts.orders.filter(({ kind }) => kind === 'HOLD').length;
-  return [mode('Replacement', 'cluster'), mode('Failover', 'service'), stops && `limited by ${count(stops, 'hold')}`]
+  const hasNodes = all('cluster').some(({ zones }) => zones.length);
+  return [hasNodes && mode('Replacement', 'cluster'), mode('Failover', 'service'), stops && `limited by ${count(stops, 'hold')}`]
     .filter(Boolean).join(' · ');
 }
 

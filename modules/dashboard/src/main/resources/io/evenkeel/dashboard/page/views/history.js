@@ -37,7 +37,7 @@ export function availability(service) {
 }
 
 function author({ kind, by }) {
-  if (kind === 'FAILOVER') return 'Evenkeel';
+  if (kind === 'FAILOVER') return by ?? 'Evenkeel';
   return by && kind === 'INCIDENT' ? `acknowledged by ${by}` : by ?? '–';
 }
 
@@ -56,7 +56,7 @@ const cells = (entry) => [
 export const entriesOf = (subject) =>
   (state.history.value?.entries ?? []).filter(({ subjects }) => !subject || subjects.includes(subject));
 
-/** The incidents, failovers, switches and drills of a cluster, of a service, or of the whole fleet. */
+/** The incidents, approvals, failovers, switches and drills of a cluster, of a service, or of the whole fleet. */
 export function history(subject, limit = Infinity) {
   const entries = entriesOf(subject);
   const shown = entries.slice(0, limit);

@@ -1,8 +1,14 @@
+import { approve } from '../actions.js';
 import { html, nothing } from '../lit.js';
 import { state } from '../state.js';
-import { gates, passes } from './gates.js';
-import { acknowledgement, alertButtons, approvals } from './incidents.js';
-import { ago, badge, card, clock, count, empty, folded, link, loaded, report, tone } from './widgets.js';
+import { foldedGates } from './gates.js';
+import { acknowledgement, alertButtons, blockedActions } from './incidents.js';
+import { situation } from './services.js';
+import { ago, badge, card, clock, empty, folded, link, loaded, report, tone } from './widgets.js';
+
+const STEPS_SHOWN = 8;
+
+const resultOf = (decision) => decision.verdict ?? decision.status;
 
 function summary(alert) {
   const firing = state.parts.alerts?.find((each) => each.incident === alert.key);
@@ -15,30 +21,59 @@ function summary(alert) {
       </p>
       ${alert.lines.map((line) => html`<p>${line}</p>`)}
       ${alert.command && html`<code>${alert.command}</code>`}
-      <div class="buttons">${firing && html`${approvals(alert.key)}${alertButtons(firing)}`}</div>
+      <div class="buttons">${firing && alertButtons(firing)}</div>
     </li>`;
 }
 
-function step(decision) {
-  const result = decision.verdict ?? decision.status;
-  const answers = decision.gates ?? [];
-  const passed = answers.filter(passes);
+/** Returns the decision that says how it has ended. The recovery of a cluster after its failover is not the result. */
+function outcomeOf(decisions) {
+  const newest = decisions.at(-1);
+  return (newest.verdict === 'CLOSED' && decisions.findLast(({ status }) => status === 'DONE')) || newest;
+}
+
+function outcome(decisions, approvals) {
+  const { subject, reason, at } = outcomeOf(decisions);
+  const service = state.parts[`service/${subject}`];
+  const approval = approvals.findLast((each) => each.subject === subject);
   return html`
-    <li class=${tone(result)}>
-      <p class="muted">${clock(decision.at)} · ${decision.subject}</p>
-      <h3>${badge(result)} ${decision.reason}</h3>
-      ${gates(answers.filter((gate) => !passes(gate)))}
-      ${folded(`${count(passed.length, 'gate')} passed`, passed, gates)}
+    <li>
+      <h3>${badge(resultOf(outcomeOf(decisions)))} ${subject}: ${reason}</h3>
+      <p class="muted">${ago(at)}${approval && ` · approved by ${approval.by}`}</p>
+      ${service && html`<p>Now: ${link('service', subject, situation(service.status))}</p>`}
     </li>`;
+}
+
+function result({ alerts, decisions, approvals }) {
+  const waiting = new Set(alerts.filter(({ status }) => status !== 'RESOLVED')
+    .flatMap(({ key }) => blockedActions(key)).filter(({ approvable }) => approvable));
+  if (!decisions.length && !waiting.size) return nothing;
+  return card('Result', html`
+    <ul class="list">${[...Map.groupBy(decisions, ({ subject }) => subject).values()].map((own) => outcome(own, approvals))}</ul>
+    ${waiting.size ? html`<div class="buttons">${[...waiting].map(approve)}</div>` : nothing}`);
+}
+
+const step = (event) => html`
+  <li class=${tone(resultOf(event))}>
+    <p class="muted">${clock(event.at)} · ${event.subject}</p>
+    <p>${badge(resultOf(event))} ${event.reason}</p>
+    ${foldedGates(event.gates ?? [])}
+  </li>`;
+
+function timeline({ decisions, approvals }) {
+  const events = [...approvals.map((approval) => ({ ...approval, status: 'APPROVAL', reason: approval.text })), ...decisions]
+    .toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at)).toReversed();
+  const list = (items) => html`<ol class="timeline">${items.map(step)}</ol>`;
+  return html`${list(events.slice(0, STEPS_SHOWN))}${folded(`${events.length - STEPS_SHOWN} earlier`, events.slice(STEPS_SHOWN), list)}`;
 }
 
 export function incident(id) {
   if (state.detail.error?.status === 404) {
     return card('Timeline', empty('There is no record of this incident. A new command appears here when Evenkeel has processed it.'));
   }
-  return loaded(({ alerts, decisions }) => html`
-    ${alerts.length ? card('Incident', html`<ul class="list">${alerts.map(summary)}</ul>`) : nothing}
-    ${card('Timeline', decisions.length
-      ? html`<ol class="timeline">${decisions.map(step)}</ol>`
+  return loaded((found) => html`
+    ${result(found)}
+    ${found.alerts.length ? card('Incident', html`<ul class="list">${found.alerts.map(summary)}</ul>`) : nothing}
+    ${card('Timeline', found.decisions.length
+      ? timeline(found)
       : empty('Evenkeel has considered no action for this alert.'), report(id, 'button'))}`);
 }

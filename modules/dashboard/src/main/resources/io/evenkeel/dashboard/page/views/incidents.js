@@ -9,7 +9,7 @@ const subjectOf = (incident) => incident.slice(0, incident.lastIndexOf('@'));
 export const blockedActions = (incident) =>
   (state.parts.blocked ?? []).filter((action) => subjectOf(action.incident) === subjectOf(incident));
 
-export const approvals = (incident) => blockedActions(incident).filter((action) => action.approvable).map(approve);
+const approvals = (incident) => blockedActions(incident).filter((action) => action.approvable).map(approve);
 
 /** Returns the subject to silence. For a node alert this is only the node, so that its cluster can still page. */
 function silenced({ incident, cluster }) {

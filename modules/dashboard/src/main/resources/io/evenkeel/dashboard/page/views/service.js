@@ -1,6 +1,6 @@
 import { html } from '../lit.js';
 import { state } from '../state.js';
-import { gates } from './gates.js';
+import { openGates } from './gates.js';
 import { history } from './history.js';
 import { picture } from './services.js';
 import { card, empty, forecast, loaded, warning } from './widgets.js';
@@ -8,12 +8,12 @@ import { card, empty, forecast, loaded, warning } from './widgets.js';
 export function service(name) {
   const known = state.parts[`service/${name}`];
   return html`
-    ${known && card('Service', picture(known))}
+    ${known && card('Service', picture(known, Infinity))}
     ${loaded((check) => card('Would a failover work now?', html`
       ${check.problems.map(warning)}
       ${check.notProtected.map((text) => warning(`Not protected: ${text}`))}
       ${empty('These results assume that the active cluster has failed.')}
-      ${gates(check.gates)}
+      ${openGates(check.gates)}
       ${check.notChecked.map((text) => empty(`Not checked: ${text}`))}`, forecast(check.possible ? 'YES' : 'NO')))}
     ${history(name)}`;
 }

@@ -1,5 +1,5 @@
 import { call } from '../api.js';
-import { html } from '../lit.js';
+import { html, nothing } from '../lit.js';
 import { state, update } from '../state.js';
 import { connect, forgetSession } from '../stream.js';
 import { warning } from './widgets.js';
@@ -38,6 +38,7 @@ export const signIn = () => html`
   <main class="sign-in">
     <form class="card" @submit=${submit}>
       <h1 class="brand"><img src="icon.svg" alt="" width="32" height="32">Evenkeel</h1>
+      ${location.hash.startsWith('#/incident/') ? html`<p>Sign in to see the incident.</p>` : nothing}
       <p class="muted">Use your token from <code>api.tokens</code> in the configuration, or the file <code>dashboard.token</code> in the data directory of <code>evenkeel standalone</code>. With single sign-on, reload the page.</p>
       <label>Token <input name="token" type="password" autocomplete="current-password" required autofocus></label>
       ${warning(failure || state.problem)}

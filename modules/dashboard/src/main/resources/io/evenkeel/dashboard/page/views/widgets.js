@@ -8,11 +8,11 @@ const TONES = {
     'UNAVAILABLE', 'WAIT', 'AT_RISK', 'YELLOW', 'INCIDENT'],
   bad: ['PAGE', 'FAILED', 'OVERLOADED', 'QUORUM_LOST', 'DOWN', 'CONFIRMED_DOWN', 'NO', 'REFUSE', 'OVERDUE',
     'GIVEN_UP', 'IMPOSED', 'BLOCKED', 'RED', 'blocks'],
-  busy: ['ACT', 'IN_PROGRESS', 'JOINING', 'DRAINING', 'RUNNING', 'WAITING', 'FAILOVER', 'SWITCH', 'waits'],
+  busy: ['ACT', 'IN_PROGRESS', 'JOINING', 'DRAINING', 'RUNNING', 'WAITING', 'FAILOVER', 'SWITCH', 'APPROVAL', 'waits'],
 };
 
 export const tone = (word) => Object.keys(TONES).find((name) => TONES[name].includes(word)) ?? 'neutral';
-export const badge = (word, text = word.replace('_', ' ')) => html`<span class="badge ${tone(word)}">${text}</span>`;
+export const badge = (word, text = word.replaceAll('_', ' ')) => html`<span class="badge ${tone(word)}">${text}</span>`;
 /** A badge for what would happen now. It shows UNKNOWN while the data is stale. */
 export const forecast = (word, text) => (isStale() ? badge('UNKNOWN') : badge(word, text));
 export const address = (kind, name) => `#/${kind}/${encodeURIComponent(name)}`;
@@ -68,8 +68,9 @@ export function searchQuality(searches) {
   return finding === 'NONE' ? numbers : html`<b>${numbers}</b>${badNodes.length ? `; affected nodes: ${badNodes.join(', ')}` : ''}`;
 }
 
-export function shardStatus(shards) {
-  if (!shards) return 'not known';
-  const numbers = ['unassigned', 'initializing', 'relocating'].filter((key) => shards[key]).map((key) => `${shards[key]} ${key}`);
-  return html`${badge(shards.status)} ${numbers.join(', ') || 'all assigned'}`;
+/** The health that a cluster reports about itself, with its shards or its number of nodes. Null if it is unknown. */
+export function ownHealth({ shards, health }) {
+  if (!shards) return health ? html`${badge(health.status)} ${health.nodes ? count(health.nodes, 'node') : nothing}` : null;
+  const numbers = ['unassigned', 'initializing', 'relocating'].filter((key) => shards[key]).map((key) => `${count(shards[key], 'shard')} ${key}`);
+  return html`${badge(shards.status)} ${numbers.join(', ') || 'all shards assigned'}`;
 }

@@ -1,0 +1,58 @@
+package io.evenkeel.core.facts;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replicated indices that are furthest behind. The list is only for display, and no decision depends on it. Its
+ * length is limited, so that the report does not grow with the number of indices.
+ *
+ * @param worst at most {@value #LISTED} indices, worst first
+ * @param total the number of all selected indices
+ */
+public record CopiedIndices(List<Index> worst, int total) {
+
+    public static final int LISTED = 20;
+
+    private static final Comparator<Index> WORST_FIRST = Comparator.comparing((Index index) -> index.flaw() == null)
+            .thenComparing(Index::completeAsOf, Comparator.nullsFirst(Comparator.naturalOrder()))
+            .thenComparing(Index::uncopied, Comparator.reverseOrder())
+            .thenComparing(Index::documents, Comparator.reverseOrder())
+            .thenComparing(Index::name);
+
+    /**
+     * The copy of one index.
+     *
+     * @param documents the number of documents that replication has counted in the copy
+     * @param uncopied how many writes were still to be copied when the source was last polled
+     * @param completeAsOf the copy has all writes and deletes from before this time; null if no such time is known
+     * @param flaw a defect that the lag does not explain; null if the copy has none
+     */
+    public record Index(String name, long documents, long uncopied, @Nullable Instant completeAsOf,
+            ReplicatedData.@Nullable Cause flaw) {
+
+        public Index {
+            requireNonNull(name);
+        }
+    }
+
+    public CopiedIndices {
+        worst = List.copyOf(worst);
+    }
+
+    public static CopiedIndices of(List<Index> all) {
+        return new CopiedIndices(all.stream().sorted(WORST_FIRST).limit(LISTED).toList(), all.size());
+    }
+
+    CopiedIndices plus(Duration offset) {
+        return new CopiedIndices(worst.stream()
+                .map(index -> new Index(index.name(), index.documents(), index.uncopied(),
+                        index.completeAsOf() == null ? null : index.completeAsOf().plus(offset), index.flaw()))
+                .toList(), total);
+    }
+}
