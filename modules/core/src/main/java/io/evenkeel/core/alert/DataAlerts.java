@@ -16,7 +16,6 @@ import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.core.text.Plural;

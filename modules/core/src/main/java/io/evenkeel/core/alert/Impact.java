@@ -33,7 +33,8 @@ enum Impact {
         }
         // ClusterDegraded and FailoverIncomplete are pages only if searches may fail.
         if (AlertName.isOneOf(alert, CLUSTER_OVERLOADED, SEARCHES_FAILING, INDEX_UNAVAILABLE)
-                || (AlertName.isOneOf(alert, CLUSTER_DEGRADED, FAILOVER_INCOMPLETE) && alert.severity() == Alert.Severity.PAGE)) {
+                || (AlertName.isOneOf(alert, CLUSTER_DEGRADED, FAILOVER_INCOMPLETE)
+                        && alert.severity() == Alert.Severity.PAGE)) {
             return SEARCHES;
         }
         return AlertName.isOneOf(alert, CLUSTER_QUORUM_LOST, INDEX_READ_ONLY, WRITES_SPLIT, SEARCHES_SLOW)
