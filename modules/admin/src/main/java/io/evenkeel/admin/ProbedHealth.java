@@ -1,5 +1,6 @@
 package io.evenkeel.admin;
 
+import java.util.Objects;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.cluster.ClusterId;
@@ -30,7 +31,7 @@ public final class ProbedHealth {
     private final Topics topics;
     private final EventLog log;
     private final Map<String, Health> newest = new HashMap<>();
-    private Instant readAt = Instant.EPOCH;
+    private @Nullable Instant readAt;
 
     /**
      * What a cluster has reported to a probe.
@@ -50,8 +51,10 @@ public final class ProbedHealth {
      * @param now on the broker's clock
      */
     synchronized Map<String, Health> read(Set<String> clusters, Instant now) {
-        if (Duration.between(readAt, now).abs().compareTo(READ_INTERVAL) >= 0) {
-            var from = Collections.max(List.of(now.minus(VALID_FOR), Collections.min(List.of(readAt, now))));
+        var oldest = now.minus(VALID_FOR);
+        var last = Objects.requireNonNullElse(readAt, oldest);
+        if (Duration.between(last, now).abs().compareTo(READ_INTERVAL) >= 0) {
+            var from = Collections.max(List.of(oldest, Collections.min(List.of(last, now))));
             readAt = now;
             clusters.stream()
                     .map(name -> Partitioning.SPREAD.forCluster(new ClusterId(name)))

@@ -10,9 +10,12 @@ import picocli.CommandLine.ParseResult;
 /** Commands in texts that people read and paste. */
 public final class PrintedCommands {
 
-    /** Behind a prompt, a backtick, variables or {@code $(}; up to a comment, a pipe, the next command or the end. */
-    private static final Pattern COMMAND = Pattern
-            .compile("(?m)(?:^|[ `(])(?:\\./)?evenkeel +([a-z-][^`|<\\n]*?)(?= *(?:[`|<\\n)]| # | && | {3,}|$))");
+    /**
+     * Behind a prompt, a backtick, variables or {@code $(}; up to a comment, a pipe, the next command, the end of a
+     * string in JSON, or the end of the line.
+     */
+    private static final Pattern COMMAND = Pattern.compile(
+            "(?m)(?:^|[ `(])(?:\\./)?evenkeel +([a-z-][^`|<\\n]*?)(?= *(?:[`|<\\n)]| # | && | {3,}|\"]?,$|$))");
     private static final Pattern WORD = Pattern.compile("'[^']*'|\"[^\"]*\"|[^ '\"]+");
 
     private PrintedCommands() {}

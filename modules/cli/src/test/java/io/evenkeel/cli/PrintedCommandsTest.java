@@ -137,6 +137,7 @@ class PrintedCommandsTest {
                 case "release" -> assertThat(parsed.hasMatchedOption("--id") && (!subject.equals("*")
                         || parsed.hasMatchedOption("--by") || parsed.hasMatchedOption("--disarm"))).isTrue();
                 case "unsilence" -> assertThat(parsed.hasMatchedOption("--id")).isTrue();
+                case "send-test" -> assertThat(subject).isNotEmpty();
                 case "alerts", "doctor" -> assertThat(subject).isEmpty();
                 default -> throw new AssertionError("unexpected command");
             }

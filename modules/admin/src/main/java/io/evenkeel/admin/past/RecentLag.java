@@ -1,5 +1,6 @@
 package io.evenkeel.admin.past;
 
+import org.jspecify.annotations.Nullable;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.data.Comparisons;
@@ -34,7 +35,7 @@ public final class RecentLag {
     private final EventLog log;
     private final Comparisons replayed = new Comparisons(new Tables());
     private final Map<String, NavigableMap<Instant, Long>> minutes = new HashMap<>();
-    private Instant readUpTo = Instant.EPOCH;
+    private @Nullable Instant readUpTo;
 
     /** The highest replication lag of a service within one minute. */
     public record Minute(Instant at, long lagSeconds) {}
@@ -60,7 +61,7 @@ public final class RecentLag {
                 .forEach(service -> services.put(service.id().value(), service));
         var from = decision.asOf().minus(PERIOD);
         if (!services.isEmpty()) {
-            follow(services, decision, Collections.max(List.of(from, readUpTo)));
+            follow(services, decision, readUpTo == null || readUpTo.isBefore(from) ? from : readUpTo);
         }
         minutes.keySet().retainAll(services.keySet());
         var result = new TreeMap<String, List<Minute>>();
@@ -78,7 +79,7 @@ public final class RecentLag {
         var uptimes = new HashMap<String, ServiceUptime>();
         services.forEach((name, service) -> uptimes.put(name,
                 new ServiceUptime(service, decision.state().activeOrPrimary(service), moves, _ -> new Uptime())));
-        for (var start = from; start.isBefore(decision.asOf()); start = readUpTo) {
+        for (var start = from; start.isBefore(decision.asOf()); start = start.plus(STEP)) {
             var end = Collections.min(List.of(start.plus(STEP), decision.asOf()));
             log.readPeriod(topics.decisionInputs(), 0, start, end, (record, _) -> {
                 var uptime = uptimes.get(record.key());

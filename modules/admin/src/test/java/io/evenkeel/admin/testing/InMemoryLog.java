@@ -1,5 +1,10 @@
 package io.evenkeel.admin.testing;
 
+import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.events.Tick.PolicyPointer;
+import java.util.TreeMap;
 import io.evenkeel.admin.FleetConfig;
 import io.evenkeel.admin.FleetView;
 import io.evenkeel.admin.log.EventLog;
@@ -59,7 +64,7 @@ public final class InMemoryLog implements EventLog, OperatorLog {
     public FleetView view(String... clusters) {
         var config = new FleetConfig(topics, Stream.of(clusters).map(ClusterId::new).toList(), List.of(),
                 NotificationPolicy.oneRoute());
-        return new FleetView(config, this, InMemoryLog::noPolicies, clock);
+        return new FleetView(config, this, DefaultPolicies::new, clock);
     }
 
     public synchronized void setReadable(boolean readable) {
@@ -180,7 +185,22 @@ public final class InMemoryLog implements EventLog, OperatorLog {
                 .orElseThrow(() -> new ReadFailedException(group + " has not read " + topic + " yet"));
     }
 
-    private static PublishedPolicies noPolicies() {
-        throw new UnsupportedOperationException("only a real broker has policies");
+    /** The defaults, with no service. Only a real broker has other policies. */
+    private static final class DefaultPolicies implements PublishedPolicies {
+        @Override
+        public PolicySet initial() {
+            return new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(),
+                    DecisionPolicy.defaults("r1", List.of()));
+        }
+
+        @Override
+        public Optional<PolicySet> find(PolicyPointer pointer) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<PolicyPointer> newest() {
+            return Optional.empty();
+        }
     }
 }

@@ -150,7 +150,7 @@ final class ClockJumpsTest {
 
         assertThat(sentTo("pager")).anyMatch(sent -> sent.title().contains(PAGE));
         assertThat(sentTo("watchdog")).isNotEmpty().isEqualTo(heartbeats);
-        assertThat(pipeline.call(1, "can-failover").replaceAll("\\s+", " ")).contains("have not been evaluated yet");
+        assertThat(pipeline.call(1, "can-failover").replaceAll("\\s+", " ")).contains("brokers differ");
     }
 
     @Test

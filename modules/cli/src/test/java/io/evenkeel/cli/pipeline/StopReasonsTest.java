@@ -63,7 +63,7 @@ final class StopReasonsTest {
         var reasons = new ArrayList<Reason>();
         Stream.of(StandingOrder.Kind.values()).flatMap(kind -> reasons(kind, subject, action)).forEach(reasons::add);
         reasons.add(new Reason("dry run", () -> policy("armed: true", "armed: false")));
-        reasons.add(new Reason("the file /", () -> {
+        reasons.add(new Reason("HOLD file", () -> {
             var file = Files.createFile(pipeline.holdFile());
             until(fleet -> !fleet.obstacles().isEmpty());
             return () -> Files.delete(file);

@@ -86,7 +86,7 @@ public final class RunProblems {
                     "The file is deleted, or its process has stopped");
         }
         return ProblemReported.firing(AlertName.HOLD_FILE, host, Severity.PAGE,
-                "the file " + file + " on " + host + " stops all actions",
+                "the HOLD file " + file + " on " + host + " stops all actions",
                 List.of("To let Evenkeel act again, delete it on that host"), null);
     }
 

@@ -1,5 +1,6 @@
 package io.evenkeel.core.facts;
 
+import io.evenkeel.core.facts.ReplicatedData.Cause;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
@@ -34,7 +35,7 @@ public record CopiedIndices(List<Index> worst, int total) {
      * @param flaw a defect that the lag does not explain; null if the copy has none
      */
     public record Index(String name, long documents, long uncopied, @Nullable Instant completeAsOf,
-            ReplicatedData.@Nullable Cause flaw) {
+            @Nullable Cause flaw) {
 
         public Index {
             requireNonNull(name);

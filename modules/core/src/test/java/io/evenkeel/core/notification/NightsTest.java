@@ -172,7 +172,7 @@ class NightsTest {
         isStable(NightWorld.PRIMARY);
         world.at("20:30:00").onAlert(alerts::add).clientsReach(NightWorld.PRIMARY);
 
-        assertThat(alerts).filteredOn(alert -> !alert.fires())
+        assertThat(alerts).filteredOn(alert -> !alert.fires() && !alert.subject().endsWith("/progress"))
                 .extracting(Alert::title)
                 .containsExactly("search runs on primary again");
     }

@@ -99,6 +99,7 @@ class OperatorEndpointsTest {
     }
 
     private void decide(long version, GateAnswer gate) {
+        world.log.commit(new Topics().decisionGroup(), World.NOW);
         world.log.publish(new Topics().decisions(),
                 new ActionVerdict(INCIDENT, "primary/d1", Action.REPLACE_INSTANCE,
                         gate.isYes() ? Verdict.ACT : gate.verdict(), gate.detail(), List.of(gate), World.NOW, version,

@@ -76,9 +76,8 @@ public final class StartWatch implements AutoCloseable {
 
     /** Begins to follow the start. Call this first, because any later step may hang or crash. */
     public static StartWatch begin(EvenkeelConfig config, Path configFile) {
-        var watch =
-                new StartWatch(StartFile.path(config), DirectPager.of(config, configFile),
-                        Host.name(), config.standalone().isPresent(), InstantSource.system());
+        var watch = new StartWatch(StartFile.path(config), DirectPager.of(config, configFile), Host.name(),
+                config.standalone().isPresent(), InstantSource.system());
         watch.check();
         // Reading the pipeline has its own thread, so that a read which hangs does not delay the page.
         watch.repeat(watch::readPipeline);

@@ -306,7 +306,7 @@ class AlertsConfigTest {
                           eventChannels: [a, metric, pager]
                         """,
                 "evenkeel.yaml:11:5: alerts.route.channels: is missing",
-                "evenkeel.yaml:11:14: alerts.route.groupBy: label must be one of name, severity, cluster, service, zone, node, vantage, channel, part, drill, was 'clutser'",
+                "evenkeel.yaml:11:14: alerts.route.groupBy: label must be one of name, severity, cluster, service, zone, node, vantage, channel, part, drill, impact, was 'clutser'",
                 "alerts.route.routes[0].channels: must list channels of this file (a, beat, metric, pager), was 'b'",
                 "alerts.route.routes[0].match: must have a condition",
                 "alerts.route.routes[1].channels: must not list a channel for heartbeats only, was 'metric'",
