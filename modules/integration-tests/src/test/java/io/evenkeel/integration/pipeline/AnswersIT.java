@@ -94,13 +94,13 @@ final class AnswersIT {
             call(0, "arm search failover --reason r");
             var page = await().atMost(LIMIT).until(() -> {
                 agent.reportCluster("primary", false);
-                return alert("search is down").filter(alert -> alert.title().contains("the file /"));
+                return alert("search is down").filter(alert -> alert.title().contains("HOLD file"));
             }, Optional::isPresent).orElseThrow();
 
-            eventually(() -> assertThat(call(1, "status")).contains("the file /"));
-            eventually(() -> assertThat(call(1, "can-failover")).contains("the file /"));
-            eventually(() -> assertThat(call(1, "doctor", withoutServices)).contains("the file /"));
-            assertThat(call(0, "approve " + page.key() + " --reason r")).contains("the file /");
+            eventually(() -> assertThat(call(1, "status")).contains("HOLD file"));
+            eventually(() -> assertThat(call(1, "can-failover")).contains("HOLD file"));
+            eventually(() -> assertThat(call(1, "doctor", withoutServices)).contains("HOLD file"));
+            assertThat(call(0, "approve " + page.key() + " --reason r")).contains("HOLD file");
             assertThat(shared.bench().aws().journal().calls("UpdateHealthCheck")).isEmpty();
         } finally {
             agent.reportCluster("primary", true);
