@@ -58,8 +58,8 @@ python=$HOME/.cache/evenkeel/browser
 for version in 8.19.3 9.6.2; do
   python=$HOME/.cache/evenkeel/client-${version%%.*}
   [ -x "$python/bin/pip" ] || python3 -m venv "$python"
-  "$python/bin/pip" install -q -e './modules/client-python[async,kafka,test]' "elasticsearch==$version" opensearch-py==3.2.0 \
-    -r deploy/examples/search-service/requirements.txt
+  "$python/bin/pip" install -q -e './modules/client-python[async,aws,kafka,opensearch,test]' "elasticsearch==$version" \
+    opensearch-py==3.2.0 botocore==1.45.8 -r deploy/examples/search-service/requirements.txt
 done
 
 # The class path of a Spring Boot application with our Java client, for each major version of Boot.

@@ -9,6 +9,7 @@ import pytest
 from fake_service import LIMIT, FakeService
 
 import evenkeel_client
+from evenkeel_client import opensearch
 
 
 @pytest.fixture
@@ -27,6 +28,12 @@ def loop():
     return loop
 
 
+def parse(request):
+    """Takes a request as in faults.csv and fallback.csv."""
+    method, path, *pit = request.split()
+    return method, path, {"pit": {"id": "a"}} if pit else {} if method.startswith("P") else None
+
+
 class Client:
     """Lets one test drive the blocking and the async client."""
 
@@ -35,8 +42,7 @@ class Client:
         self.submit = submit
 
     def send(self, request, **options):
-        method, path, *pit = request.split()
-        body = {"pit": {"id": "a"}} if pit else {} if method.startswith("P") else None
+        method, path, body = parse(request)
         client = self.official.options(**options)
         return self.submit(
             lambda: client.perform_request(method, path, body=body, headers={"content-type": "application/json"})
@@ -52,16 +58,31 @@ class Client:
         self.submit(self.official.close).result(LIMIT)
 
 
+class OpenSearchClient(Client):
+    def send(self, request, **options):
+        method, path, body = parse(request)
+        return self.submit(lambda: self.official.transport.perform_request(method, path, options, body))
+
+    def search(self, size=1, **options):
+        return self.submit(lambda: self.official.search(index="products", size=size, **options)).result(LIMIT)
+
+    def pinned(self):
+        return OpenSearchClient(opensearch.pinned(self.official), self.submit)
+
+
 @pytest.fixture(params=["blocking", "async"])
 def connect(request, service, loop):
+    """A test with ``every_client`` also gets the two clients for OpenSearch."""
+    module, driver = (opensearch, OpenSearchClient) if "opensearch" in request.param else (evenkeel_client, Client)
+
     def connect(url=f"http://{service.host}", **options):
         options = {"url": f"{url}:{service.port}", "deadline": 2 * LIMIT, "resolver": service.resolve} | options
-        if request.param == "blocking":
-            client = Client(evenkeel_client.connect(**options), threads.submit)
-        else:
-            client = Client(
-                evenkeel_client.connect_async(**options), lambda call: asyncio.run_coroutine_threadsafe(call(), loop)
+        if "async" in request.param:
+            client = driver(
+                module.connect_async(**options), lambda call: asyncio.run_coroutine_threadsafe(call(), loop)
             )
+        else:
+            client = driver(module.connect(**options), threads.submit)
         return clients.enter_context(closing(client))
 
     with ThreadPoolExecutor(50) as threads, ExitStack() as clients:

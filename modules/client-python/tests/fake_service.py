@@ -8,6 +8,8 @@ import time
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
+import pytest
+
 LIMIT = 60
 PRIMARY, STANDBY, DEAD = "127.0.56.1", "127.0.56.2", "127.0.56.3"
 PARTIAL = {
@@ -15,6 +17,17 @@ PARTIAL = {
     "timed-out": {"timed_out": True},
     "failed-item": {"responses": [{}, {"error": {"type": "fault"}, "status": 503}]},
 }
+BLOCKED = {
+    "status": 403,
+    "error": {
+        "type": "cluster_block_exception",
+        "reason": "index [products] blocked by: [FORBIDDEN/8/index write (api)];",
+    },
+}
+
+every_client = pytest.mark.parametrize(
+    "connect", ["blocking", "async", "opensearch-blocking", "opensearch-async"], indirect=True
+)
 
 
 def wait_until(condition):
@@ -100,6 +113,11 @@ class Handler(BaseHTTPRequestHandler):
             case "200-close":
                 self.answer("200")
                 self.close_connection = True
+            case "blocked" | "half" if "/_bulk" in self.path:
+                first = {"status": 201} if step == "half" else BLOCKED
+                self.answer("200", errors=True, items=[{"index": first}, {"delete": BLOCKED}])
+            case "blocked":
+                self.answer("403", error=BLOCKED["error"])
             case _ if step in PARTIAL:
                 self.answer("200", **PARTIAL[step])
             case _:

@@ -1,13 +1,14 @@
 import re
 from pathlib import Path
 
+import opensearchpy
 import pytest
 from elasticsearch import ApiError, ConnectionError, ConnectionTimeout
-from fake_service import DEAD, LIMIT, STANDBY, wait_until
+from fake_service import DEAD, LIMIT, STANDBY, every_client, wait_until
 from prometheus_client import REGISTRY, generate_latest
 
 import evenkeel_client
-from evenkeel_client import NotSentError, source_of
+from evenkeel_client import NotSentError, WriteBlockedError, source_of
 from evenkeel_client.queued import QueuedWrites
 
 ROOT = Path(__file__).parents[3]
@@ -19,19 +20,30 @@ def table(name):
 
 
 def describe(call):
-    try:
-        response = call.result(LIMIT)
-        return "fallback" if source_of(response).is_fallback else str(response.meta.status)
-    except ApiError as error:
-        return str(error.status_code)
-    except ConnectionTimeout:
-        return "timeout"
-    except NotSentError:
-        return "not-sent"
-    except ConnectionError:
-        return "no-answer"
+    if error := call.exception(LIMIT):
+        return describe_error(error)
+    return "fallback" if source_of(call.result()).is_fallback else "200"
 
 
+def describe_error(error):
+    match error:
+        case opensearchpy.ConnectionError():
+            assert isinstance(error, opensearchpy.ConnectionTimeout) == isinstance(error.info, ConnectionTimeout)
+            return describe_error(error.info)
+        case ApiError() | opensearchpy.TransportError():
+            return str(error.status_code)
+        case WriteBlockedError():
+            return "partly-blocked" if error.partial_results else "blocked"
+        case ConnectionTimeout():
+            return "timeout"
+        case NotSentError():
+            return "not-sent"
+        case ConnectionError():
+            return "no-answer"
+    raise error
+
+
+@every_client
 @pytest.mark.parametrize("fault, sent, received, retries, result", table("faults.csv"))
 def test_follows_the_table(service, connect, fault, sent, received, retries, result):
     client = connect()
@@ -50,6 +62,7 @@ def test_follows_the_table(service, connect, fault, sent, received, retries, res
     assert REGISTRY.get_sample_value("evenkeel_client_retries_total", {"host": service.host}) == int(retries)
 
 
+@every_client
 @pytest.mark.parametrize("active, other, mark, sent, moved, result", table("fallback.csv"))
 def test_follows_the_table_of_fallbacks(service, connect, active, other, mark, sent, moved, result):
     if active == "dead":

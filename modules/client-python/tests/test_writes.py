@@ -1,7 +1,7 @@
 import gzip
 
 import pytest
-from fake_service import DEAD, LIMIT, wait_until
+from fake_service import DEAD, LIMIT, every_client, wait_until
 
 from evenkeel_client import _clock, may_have_been_applied
 
@@ -29,6 +29,7 @@ def test_only_a_read_uses_a_connection_that_was_idle_for_long(service, connect, 
     assert (service.primary.client == first) == is_reused
 
 
+@every_client
 @pytest.mark.parametrize(
     "fault, sent, is_in_doubt, text",
     [
@@ -39,6 +40,7 @@ def test_only_a_read_uses_a_connection_that_was_idle_for_long(service, connect, 
         ("429+600", "PUT /_bulk", False, "429"),
         ("409", "PUT /products/_doc/1", False, "409"),
         ("409", "POST /products/_update_by_query", True, "409"),
+        ("half", "PUT /_bulk", True, "others may have been applied"),
     ],
 )
 def test_each_error_says_whether_the_write_may_have_been_applied(service, connect, fault, sent, is_in_doubt, text):

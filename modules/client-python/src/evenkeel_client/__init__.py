@@ -14,7 +14,7 @@ from elasticsearch.dsl.serializer import serializer as _dsl_serializer
 from ._blocking import BlockingPool
 from ._cache import StaleAnswers
 from ._dns import Resolver, default_resolver
-from ._errors import ClusterSwitchedError, NotSentError, may_have_been_applied
+from ._errors import ClusterSwitchedError, NotSentError, WriteBlockedError, may_have_been_applied
 from ._service import ServicePerProcess
 from ._settings import Cluster, Endpoint, Settings
 from ._side import PoolFactory
@@ -28,6 +28,7 @@ __all__ = [
     "Resolver",
     "Source",
     "StaleAnswers",
+    "WriteBlockedError",
     "connect",
     "connect_async",
     "may_have_been_applied",

@@ -9,9 +9,10 @@ from elastic_transport import TransportError
 
 from ._cache import cache_key
 from ._clock import clock
-from ._errors import ClusterSwitchedError, NotSentError
+from ._errors import ClusterSwitchedError, NotSentError, WriteBlockedError
 from ._pool import Attempt
 from ._rules.answers import Verdict, with_foreign_terms
+from ._rules.blocks import find_block
 from ._rules.health import State
 from ._rules.requests import Outcome, Request, RequestKind, Response, is_failure, refuse_partial
 from ._service import Service
@@ -21,6 +22,8 @@ from ._source import Meta, Source
 # Calls poll while they wait for DNS or for the first check of the fallback alias, because polling works the same with
 # threads, greenlets and tasks.
 _POLL_INTERVAL = 0.005
+# The time between two attempts of a blocked write. The client looks up DNS at the same interval.
+_BLOCKED_PAUSE = 0.5
 
 
 @dataclass
@@ -75,16 +78,23 @@ class Call:
         return outcome
 
     async def _attempt_until_done(self) -> Outcome:
-        switches, tries = self._active.switches, 0
+        switches, tries, blocked = self._active.switches, 0, None
         while True:
             active = await self._await_active_side()
             if switches != self._active.switches:
+                if blocked and self._request.is_conditional:
+                    # In the other cluster, the same sequence number can belong to a newer version of the document.
+                    return blocked
                 # The new cluster has not seen this call.
                 switches, tries, self._first_error = self._active.switches, 0, None
             if not (address := await self._choose(active)):
                 return self._first_error or NotSentError(f"{active.endpoint.url.host} does not respond to probes")
             is_fallback = address.side is not active
             attempt, outcome = await self._send(address, is_fallback=is_fallback)
+            if error := find_block(self._request, outcome):
+                if not await self._pause_while_blocked(blocked := error):
+                    return blocked
+                continue
             if is_fallback and isinstance(outcome, Response) and self._request.judge(outcome) is Verdict.COMPLETE:
                 address.side.mark.on_contact(clock())
                 is_document = self._request.returns_source
@@ -233,6 +243,17 @@ class Call:
         if pause is not None:
             await self._sleep(pause)
         return pause is not None
+
+    async def _pause_while_blocked(self, error: WriteBlockedError) -> bool:
+        """Returns whether to repeat a blocked write.
+
+        The retry budget does not apply, because a block rejects all writes at once. The last attempt leaves time for
+        its response, so that the caller learns for certain that nothing was applied.
+        """
+        if error.partial_results is not None or self._time_left() < 2 * _BLOCKED_PAUSE:
+            return False
+        await self._sleep(_BLOCKED_PAUSE)
+        return True
 
     def _time_left(self) -> float:
         return self._deadline - time.monotonic()

@@ -97,9 +97,12 @@ class Pool(ABC):
 
     def _encode(self, request: Request) -> tuple[str, dict[str, str], bytes | None]:
         target, headers = self._endpoint.url.path_prefix + request.target, self._endpoint.headers | request.headers
-        if request.body and self._endpoint.compress:
-            return target, headers | {"content-encoding": "gzip"}, gzip.compress(request.body)
-        return target, headers, request.body or None
+        body = request.body or None
+        if body and self._endpoint.compress:
+            headers, body = headers | {"content-encoding": "gzip"}, gzip.compress(body)
+        if self._endpoint.signer and "authorization" not in request.headers:
+            target, headers = self._endpoint.signer.sign(request.method, target, headers, body)
+        return target, headers, body
 
     def _response(self, attempt: Attempt, status: int, headers: Iterable[tuple[str, str]], body: bytes) -> Response:
         merged: dict[str, str] = {}

@@ -4,6 +4,7 @@ import uuid
 import warnings
 from collections.abc import Mapping
 from dataclasses import KW_ONLY, dataclass, field
+from typing import TYPE_CHECKING
 
 import certifi
 from elastic_transport import HttpHeaders, NodeConfig, SecurityWarning
@@ -11,6 +12,9 @@ from elastic_transport.client_utils import basic_auth_to_header, url_to_node_con
 
 from ._cache import StaleAnswers
 from ._dns import Resolver
+
+if TYPE_CHECKING:
+    from ._signing import Signer
 
 _DEFAULT_PORTS = {"http": 80, "https": 443}
 
@@ -26,10 +30,15 @@ class Cluster:
     basic_auth: str | tuple[str, str] | None = field(default=None, repr=False)
     ca_certs: str | os.PathLike[str] | None = None
     ssl_context: ssl.SSLContext | None = None
+    aws_region: str | None = None
+    """The Region of a domain of Amazon OpenSearch Service, such as ``us-east-1``. If it is set, requests to this
+    cluster are signed with the default credentials of botocore. Needs the extra ``aws``."""
 
     def __post_init__(self) -> None:
         if self.api_key and self.basic_auth:
             raise ValueError("a cluster takes api_key or basic_auth, not both")
+        if self.aws_region and (self.api_key or self.basic_auth):
+            raise ValueError("a cluster with aws_region signs its requests, so it takes no api_key or basic_auth")
         if self.ca_certs and self.ssl_context:
             raise ValueError("a cluster takes ca_certs or ssl_context, not both")
         if (self.ca_certs or self.ssl_context) and not self.url.startswith("https:"):
@@ -67,6 +76,11 @@ class Endpoint:
         ca_certs = cluster.ca_certs or shared.ca_certs or certifi.where()
         given_tls = cluster.ssl_context or (None if cluster.ca_certs else shared.ssl_context)
         self.tls = (given_tls or _create_tls(shared, ca_certs)) if url.scheme == "https" else None
+        self.signer: Signer | None = None
+        if cluster.aws_region:
+            from . import _signing
+
+            self.signer = _signing.Signer(cluster.aws_region)
 
 
 def _create_tls(shared: NodeConfig, ca_certs: str | os.PathLike[str]) -> ssl.SSLContext:

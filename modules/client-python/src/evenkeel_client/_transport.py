@@ -41,6 +41,13 @@ class _Node(BaseNode):
         # The official transport reads this property twice for each call.
         self.base_url = super().base_url
 
+    def pinned(self) -> "_Node":
+        """Returns a node that shares the connections of this one, and stays on the cluster that is active now."""
+        node, service = copy.copy(self), self.services.running()
+        is_known = service and service.active.is_fresh() and service.active.side
+        node.pin = self.pin or Pin(service.active.switches if service and is_known else None)
+        return node
+
     def _call(
         self, method: str, target: str, body: bytes | None, headers: HttpHeaders | None, timeout: Any, sleep: Any
     ) -> Call:
@@ -155,13 +162,13 @@ def pinned(client: Client) -> Client:
     After a switch, each of its calls raises :class:`ClusterSwitchedError`. It neither falls back nor serves stale
     results. It shares the connections of ``client``, and does not need to be closed.
     """
-    nodes = client.transport.node_pool
+    nodes = getattr(client.transport, "node_pool", None)
     if not isinstance(nodes, OneNode) or not isinstance(nodes.node, _Node):
-        raise TypeError("pinned needs a client from connect() or connect_async()")
-    node = copy.copy(nodes.node)
-    service = node.services.running()
-    is_known = service and service.active.is_fresh() and service.active.side
-    node.pin = node.pin or Pin(service.active.switches if service and is_known else None)
+        raise TypeError(
+            "pinned needs a client from connect() or connect_async(). "
+            "For OpenSearch, use evenkeel_client.opensearch.pinned"
+        )
+    node = nodes.node.pinned()
     job = client.options()
     job._transport = copy.copy(client.transport)
     job._transport.node_pool = nodes = copy.copy(nodes)

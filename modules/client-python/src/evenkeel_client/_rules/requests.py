@@ -127,6 +127,11 @@ class Request(NamedTuple):
         """Whether the response is a bare document, which can contain any field name."""
         return "/_source/" in self.target.partition("?")[0]
 
+    @property
+    def is_conditional(self) -> bool:
+        """Whether the write depends on a sequence number, which has a meaning only in the cluster it was read in."""
+        return "if_seq_no=" in self.target or b'"if_seq_no"' in (self.body or b"")
+
     def judge(self, outcome: Outcome) -> Verdict:
         """Classifies the outcome of this request. A 404 is a valid result, except for a search."""
         if not isinstance(outcome, Response):

@@ -26,6 +26,11 @@ final class Call {
     private record Attempt(Exchange exchange, ClusterConnection side, Address address, int switches, boolean isFallback,
             Instant startedAt) {}
 
+    private record Blocked(Failure failure, int switches) {}
+
+    /** The time between two attempts of a blocked write. The client looks up DNS at the same interval. */
+    private static final Duration BLOCKED_PAUSE = Duration.ofMillis(500);
+
     private final Dispatcher client;
     private final PreparedRequest request;
     private final RequestKind kind;
@@ -39,6 +44,8 @@ final class Call {
     private volatile boolean mayFallBack;
     /** The error to return if the fallback fails too. Null if the search fell back only because of a failed probe. */
     private volatile @Nullable Outcome firstError;
+    /** The last attempt that a write block has rejected as a whole, or null if there was none. */
+    private volatile @Nullable Blocked blocked;
     private int attempts;
     private int failures;
 
@@ -125,10 +132,14 @@ final class Call {
         boolean mustWait = mustWaitForDns();
         var roles = roles();
         var reason = abortReason;
+        var rejected = blocked;
         if (reason != null) {
             result.complete(new Failure(new NotSentException(reason.toString(), reason)));
         } else if (pinnedAt.orElse(roles.switches()) != roles.switches()) {
             finish(new Failure(new ClusterSwitchedException()));
+        } else if (rejected != null && rejected.switches() != roles.switches() && request.isConditional()) {
+            // In the other cluster, the same sequence number can belong to a newer version of the document.
+            finish(rejected.failure());
         } else if (mustWait) {
             client.schedule(this::start, Dispatcher.TICK);
         } else {
@@ -225,6 +236,11 @@ final class Call {
                     .onCall(outcome.hasStatus(401) ? Contact.UNAVAILABLE : outcome.contact(),
                             kind == RequestKind.SEARCH, client.clock.instant());
         }
+        var block = kind == RequestKind.DOCUMENT_WRITE ? WriteBlock.of(request, outcome) : WriteBlock.NONE;
+        if (block != WriteBlock.NONE) {
+            runStep(() -> afterBlock(attempt, block, (BufferedResponse) outcome));
+            return;
+        }
         if (!kind.isRead() && outcome instanceof BufferedResponse answer && answer.statusCode() / 100 == 2) {
             attempt.address().health().onWriteSucceeded();
         }
@@ -245,6 +261,23 @@ final class Call {
                 afterActive(attempt, outcome);
             }
         });
+    }
+
+    /**
+     * Repeats a blocked write until traffic has moved or the block is gone. The retry budget does not apply, because a
+     * block rejects all writes at once. The last attempt leaves time for its response, so that the caller learns for
+     * certain that nothing was applied.
+     */
+    private void afterBlock(Attempt attempt, WriteBlock block, BufferedResponse response) {
+        var failure = new Failure(new WriteBlockedException(block, response));
+        if (block == WriteBlock.PART || abortReason != null
+                || timeLeft().compareTo(BLOCKED_PAUSE.multipliedBy(2)) < 0) {
+            finish(failure);
+            return;
+        }
+        blocked = new Blocked(failure, attempt.switches());
+        current = null;
+        retry(BLOCKED_PAUSE);
     }
 
     private void afterActive(Attempt attempt, Outcome outcome) {

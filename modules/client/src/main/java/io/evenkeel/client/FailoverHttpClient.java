@@ -87,7 +87,8 @@ record FailoverHttpClient(Dispatcher dispatcher, OptionalInt pinnedAt) implement
         var error = outcome instanceof BufferedResponse answer
                 ? new TransportException(answer, answer.excerpt(), endpoint)
                 : ((Outcome.Failure) outcome).error();
-        throw kind.isRead() || outcome.isNotSent() ? error : new MaybeAppliedException(error);
+        boolean isResultKnown = outcome.isNotSent() || error instanceof WriteBlockedException;
+        throw kind.isRead() || isResultKnown ? error : new MaybeAppliedException(error);
     }
 
     private static void reportWarnings(BufferedResponse answer, String endpoint, TransportOptions options)

@@ -49,6 +49,14 @@ record PreparedRequest(String method, String path, SortedMap<String, String> par
                 || (body != null && TIMEOUT.matcher(new String(body, ISO_8859_1)).find());
     }
 
+    /**
+     * Returns whether the write depends on a sequence number, which has a meaning only in the cluster it was read in.
+     */
+    boolean isConditional() {
+        return parameters.containsKey("if_seq_no")
+                || (body != null && new String(body, ISO_8859_1).contains("\"if_seq_no\""));
+    }
+
     /** Returns whether the request has its own credentials, instead of using those of the cluster. */
     boolean hasCredentials() {
         return headers.stream().anyMatch(header -> header.getKey().equalsIgnoreCase("Authorization"));

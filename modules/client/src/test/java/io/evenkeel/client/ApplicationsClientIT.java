@@ -1,5 +1,8 @@
 package io.evenkeel.client;
 
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import co.elastic.clients.elasticsearch.core.bulk.BulkResponseItem;
+import co.elastic.clients.elasticsearch.core.bulk.BulkOperation;
 import static io.evenkeel.client.TwoClusters.python;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -100,6 +103,53 @@ final class ApplicationsClientIT {
                 """);
 
         assertThat(clusters.countOnStandby("shop")).isEqualTo(600);
+    }
+
+    /** The delete signal of django-elasticsearch-dsl ignores the errors of single items. */
+    @Test
+    void djangoLosesNoDeleteToAWriteBlock() throws Exception {
+        clusters.run(Map.of("DJANGO_SETTINGS_MODULE", "shop.settings"), python(9), "-c", """
+                import sys, threading, django, pytest
+                from django.conf import settings
+                from django.core.management import call_command
+                from evenkeel_client import WriteBlockedError
+                sys.path.append("modules/client-python/tests")
+                settings.ELASTICSEARCH_DSL["default"] |= {"hosts": "%s", "deadline": 8}
+                django.setup()
+                from elasticsearch.dsl import connections
+                from shop.models import Product
+                call_command("migrate", run_syncdb=True)
+                call_command("search_index", "--rebuild", "-f")
+                product, client = Product.objects.create(name="rope"), connections.get_connection()
+                block = lambda value: client.indices.put_settings(index="shop", settings={"index.blocks.write": value})
+
+                block(True)
+                with pytest.raises(WriteBlockedError):
+                    Product.objects.get().delete()
+                threading.Timer(1, block, [False]).start()
+                product.delete()
+                assert client.count(index="shop")["count"] == 0
+                """.formatted(clusters.url));
+    }
+
+    @Test
+    void theJavaClientTellsABlockedBulkRequestFromAPartlyBlockedOne() throws Exception {
+        put(clusters.standby.url() + "/blocked", "{\"settings\":{\"index.blocks.write\":true}}");
+        var blocked = BulkOperation.of(it -> it.delete(one -> one.index("blocked").id("1")));
+        var open = BulkOperation.of(it -> it.index(one -> one.index("open").document(Map.of())));
+        try (var client = FailoverClient.builder(clusters.standby.url().toString()).build()) {
+            assertThatExceptionOfType(WriteBlockedException.class)
+                    .isThrownBy(() -> client.bulk(bulk -> bulk.operations(blocked, open)))
+                    .satisfies(error -> assertThat(error.partialResults().orElseThrow().items())
+                            .map(BulkResponseItem::status)
+                            .containsExactly(403, 201));
+            assertThatExceptionOfType(WriteBlockedException.class)
+                    .isThrownBy(() -> client.bulk(bulk -> bulk.operations(blocked)))
+                    .satisfies(error -> assertThat(error.partialResults()).isEmpty());
+            assertThatExceptionOfType(WriteBlockedException.class)
+                    .isThrownBy(() -> client.index(index -> index.index("blocked").document(Map.of())));
+        }
+        assertThat(clusters.countOnStandby("open")).isOne();
     }
 
     @Test

@@ -175,8 +175,20 @@ final class FaultServer implements AutoCloseable {
                 release.await();
                 out.write(response(request, "200"));
             }
+            case "blocked", "half" -> out.write(blocked(request, step));
             default -> out.write(response(request, step));
         }
+    }
+
+    private static byte[] blocked(String request, String step) {
+        String error = "'status':403,'error':{'type':'cluster_block_exception',"
+                + "'reason':'index [products] blocked by: [FORBIDDEN/8/index write (api)];'}";
+        if (!request.contains("/_bulk")) {
+            return encode("403", "", "{" + error + "}");
+        }
+        String item = "{'index':{'_index':'products','_id':'%d',%s}}";
+        return encode("200", "", "{'errors':true,'took':0,'items':[%s,%s]}"
+                .formatted(item.formatted(1, step.equals("half") ? "'status':201" : error), item.formatted(2, error)));
     }
 
     private byte[] response(String request, String step) {
@@ -191,9 +203,12 @@ final class FaultServer implements AutoCloseable {
             body = "{'took':%d,'responses':[%s]}".formatted(took, body);
         }
         String retryAfter = step.contains("+") ? "Retry-After: " + step.substring(4) + "\r\n" : "";
+        return encode(status, retryAfter, body);
+    }
+
+    private static byte[] encode(String status, String headers, String body) {
         return ("HTTP/1.1 " + status + " -\r\nX-Elastic-Product: Elasticsearch\r\nContent-Type: application/json\r\n"
-                + retryAfter + "Content-Length: " + body.length() + "\r\n\r\n" + body.replace("'", "\""))
-                .getBytes(UTF_8);
+                + headers + "Content-Length: " + body.length() + "\r\n\r\n" + body.replace("'", "\"")).getBytes(UTF_8);
     }
 
     @Override

@@ -87,6 +87,7 @@ final class FaultsTest {
                     ? "fallback"
                     : String.valueOf(response.statusCode());
             case NotSentException _ -> "not-sent";
+            case WriteBlockedException blocked -> blocked.partialResults().isEmpty() ? "blocked" : "partly-blocked";
             case MaybeAppliedException write -> describe(response, write.getCause());
             case TransportException refused -> String.valueOf(refused.statusCode());
             case InterruptedIOException _ -> "timeout";
