@@ -60,24 +60,45 @@ final class ProtectGuideClientIT {
             """;
     private static final String DJANGO = """
             import django, django.conf
-            django.conf.settings.configure(INSTALLED_APPS=INSTALLED_APPS, ELASTICSEARCH_DSL=ELASTICSEARCH_DSL)
+            django.conf.settings.configure(INSTALLED_APPS=INSTALLED_APPS, ELASTICSEARCH_DSL=ELASTICSEARCH_DSL,
+                DATABASES={"default": {"ENGINE": "django.db.backends.sqlite3", "NAME": ":memory:"}})
             django.setup()
             from elasticsearch.dsl import Search
             from evenkeel_client import source_of
             found = Search(index="shop-items").query("match", name="anchor").execute()
             print(len(found), "hits from", source_of(found).cluster)
             """;
-    /** Prints each write that is acknowledged. */
+    /** Saves and deletes rows, and prints each change that has raised no error. */
     private static final String WRITES = """
-            import itertools, time, elasticsearch, elasticsearch.dsl
-            for number in itertools.count():
+            import itertools, time
+            from django.db import connection, models
+            from django_elasticsearch_dsl import Document
+            from django_elasticsearch_dsl.registries import registry
+            from evenkeel_client import WriteBlockedError
+            class Item(models.Model):
+                class Meta: app_label = "evenkeel"
+            @registry.register_document
+            class ItemDocument(Document):
+                class Index: name = "shop-items"
+                class Django: model, fields = Item, ["id"]
+            with connection.schema_editor() as editor:
+                editor.create_model(Item)
+            rows = [Item.objects.create(id=number) for number in range(1000, 1020)]
+            for number in itertools.count(2000, 2):
                 try:
-                    elasticsearch.dsl.connections.get_connection().index(
-                        index="shop-items", id=f"new-{number}", document={"name": "new"})
-                    print(f"new-{number}", flush=True)
-                except elasticsearch.AuthorizationException:
+                    Item.objects.create(id=number)
+                    print("saved", number, flush=True)
+                    rows.append(Item.objects.create(id=number + 1))
+                except WriteBlockedError:
                     pass
-                time.sleep(1)
+                try:
+                    if rows:
+                        deleted = rows[-1].id
+                        rows.pop().delete()
+                        print("deleted", deleted, flush=True)
+                except WriteBlockedError:
+                    pass
+                time.sleep(0.5)
             """;
 
     @AutoClose
@@ -128,10 +149,8 @@ final class ProtectGuideClientIT {
         if (writing != null) {
             assertThat(writing.isAlive()).as(Files.readString(writing.log())).isTrue();
             writing.kill9();
-            assertThat(Files.readAllLines(writing.log())).filteredOn(line -> line.startsWith("new-"))
-                    .as("the application's writes during the drill")
-                    .isNotEmpty()
-                    .allSatisfy(id -> Indices.call(clusters.primary().url(), "GET", "/shop-items/_doc/" + id, ""));
+            assertAllChanges(writing, "saved", 200);
+            assertAllChanges(writing, "deleted", 404);
         }
         moveToThreeHosts();
         assertThat(uuidOfTheCopy()).isEqualTo(copy);
@@ -143,6 +162,14 @@ final class ProtectGuideClientIT {
             clusters.primary().kill9();
             assertThat(search()).contains("1 hits from standby");
         }
+    }
+
+    private void assertAllChanges(ChildProcess application, String kind, int status) throws IOException {
+        assertThat(Files.readAllLines(application.log())).filteredOn(line -> line.startsWith(kind + " "))
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(Indices.send(clusters.primary().url(), "GET",
+                        "/shop-items/_doc/" + line.substring(kind.length() + 1), "").statusCode()).as(line)
+                        .isEqualTo(status));
     }
 
     private static List<MatchResult> readBlocks(String page) throws IOException {
@@ -221,8 +248,10 @@ final class ProtectGuideClientIT {
                 """
                         {"index_patterns": ["shop-*", "evenkeel-drill"], "template": {"settings": {"auto_expand_replicas": "0-1"}}}""");
         if (node.engine().isOpenSearch()) {
+            Indices.call(node.url(), "PUT", clusters.rolePath("shop"),
+                    "{\"index_permissions\": [{\"index_patterns\": [\"shop-*\"], \"allowed_actions\": [\"crud\"]}]}");
             Indices.call(node.url(), "PUT", clusters.userPath("shop"),
-                    "{\"password\": \"" + APPLICATION_PASSWORD + "\"}");
+                    "{\"password\": \"" + APPLICATION_PASSWORD + "\", \"opendistro_security_roles\": [\"shop\"]}");
         } else {
             Indices.call(node.url(), "PUT", clusters.rolePath("shop"),
                     "{\"indices\": [{\"names\": [\"shop-*\"], \"privileges\": [\"all\"]}]}");
@@ -263,6 +292,11 @@ final class ProtectGuideClientIT {
                 runAndStartServices(text.replace("us-east-1a", zone));
             }
             return "";
+        }
+        if (text.contains("evenkeel doctor") && text.contains("--user shop")) {
+            String printed = run("export EVENKEEL_PASSWORD=$SEARCH_PASSWORD; unset EVENKEEL_STANDBY_PASSWORD; " + text);
+            assertThat(printed).containsPattern("(?m)^(ok|skip) +application").doesNotContain("give its credentials");
+            return printed;
         }
         if (text.contains("evenkeel doctor")) {
             // The page asks for some minutes of patience.

@@ -1,5 +1,9 @@
 package io.evenkeel.cli.platform;
 
+import io.evenkeel.cli.AuthOptions;
+import picocli.CommandLine.ParameterException;
+import org.jspecify.annotations.Nullable;
+import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.server.doctor.Doctor;
@@ -17,13 +21,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 @Command(name = "doctor", header = "Check the whole installation, and suggest fixes", description = """
-        Runs all checks in parallel, and prints a fix for each problem that it finds. It changes nothing.""",
+        Runs all checks in parallel, and prints a fix for each problem that it finds. It changes nothing. \
+        With the credentials of an application, it also checks that both clusters of its service would serve it.""",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:nothing failed", " 1:a check failed, or could not run because a component did not respond",
                 " 2:wrong command line or configuration"},
         footer = """
                 evenkeel doctor
-                evenkeel doctor --before   before the first start""")
+                evenkeel doctor --before      before the first start
+                evenkeel doctor --user shop   also with the credentials of an application""")
 public final class DoctorCommand implements Callable<Integer> {
 
     @Mixin
@@ -36,13 +42,22 @@ public final class DoctorCommand implements Callable<Integer> {
             description = "time limit for all checks together; default: ${DEFAULT-VALUE}")
     private Duration timeout = Duration.ZERO;
 
+    @Mixin
+    private AuthOptions auth = new AuthOptions();
+    @Option(names = "--service", paramLabel = "NAME",
+            description = "the service that the application uses; needed only if there are several")
+    private @Nullable String service;
+
     @Spec
     private CommandSpec spec;
 
     @Override
     public Integer call() throws Exception {
+        var read = config.read();
+        var doctor =
+                new Doctor(read, before, timeout, auth.isGiven() || service != null ? findApplication(read) : null);
         long start = System.nanoTime();
-        var results = new Doctor(config.read(), before, timeout).check();
+        var results = doctor.check();
         var seconds = (System.nanoTime() - start) / 1e9;
         if (output.isJson()) {
             output.printJson(results);
@@ -50,6 +65,21 @@ public final class DoctorCommand implements Callable<Integer> {
             print(results, seconds);
         }
         return count(results, Level.FAILED) + count(results, Level.UNKNOWN) > 0 ? 1 : 0;
+    }
+
+    private Doctor.Application findApplication(EvenkeelConfig read) {
+        var matching =
+                read.services().stream().filter(each -> service == null || each.id().value().equals(service)).toList();
+        if (matching.size() != 1) {
+            throw new ParameterException(spec.commandLine(), "name the application's service with --service. "
+                    + config.file() + " has: " + read.services().stream().map(EvenkeelConfig.Service::id).toList());
+        }
+        var used = matching.getFirst();
+        var clusters = read.clusters().stream().filter(cluster -> used.uses(cluster.id())).toList();
+        var credentials = auth.credentials(clusters, cluster -> cluster.id().equals(used.standby()));
+        // Prompt for passwords now, and not on the threads of the checks.
+        var byCluster = clusters.stream().collect(Collectors.toMap(EvenkeelConfig.Cluster::id, credentials));
+        return new Doctor.Application(used, byCluster);
     }
 
     private void print(Map<String, List<Finding>> results, double seconds) {

@@ -1,5 +1,9 @@
 package io.evenkeel.integration.pipeline;
 
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.testkit.process.ChildCommand;
+import java.util.concurrent.TimeUnit;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.BOTH;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
@@ -234,6 +238,60 @@ final class ManagedDomainClientIT {
                 new ClusterAccess(List.of(URI.create(standby.url())), auth, TlsTrust.context(Credentials.NONE)))) {
             assertThat(client.send("POST", path, "{\"stats\": [\"größe\"]}").status()).isEqualTo(200);
         }
+    }
+
+    @Test
+    void thePythonClientSignsForEachRegionThroughAFallbackAndASwitch() throws Exception {
+        shop.call(STANDBY, "PUT", "/@", "{'aliases': {'evenkeel-readable-" + shop.name + "': {}}}");
+        var command = List.of(System.getProperty("user.home") + "/.cache/evenkeel/client-9/bin/python",
+                Path.of("src/test/python/signing_application.py").toAbsolutePath().toString(), primary.url(),
+                standby.url(), shop.name, String.valueOf(primary.proxy().pid()));
+        var variables = Map.of("AWS_ACCESS_KEY_ID", Role.RUN.name(), "AWS_SECRET_ACCESS_KEY", "test", "PYTHONPATH",
+                Path.of("../client-python/src").toAbsolutePath().toString());
+        var application = clusters.processes()
+                .start(new ChildCommand("application", command, variables, domains.directory,
+                        domains.directory.resolve("application.log")));
+        try {
+            int exitCode = application.onExit().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            assertThat(exitCode).as(Files.readString(application.log())).isZero();
+        } finally {
+            primary.proxy().resume();
+        }
+    }
+
+    @Test
+    void doctorFindsThatASignatureForOneRegionIsRejectedInTheOther() throws Exception {
+        shop.call(STANDBY, "PUT", "/@", MAPPING);
+        var config = ConfigFile.parse("doctor.yaml", """
+                kafka: {bootstrapServers: "127.0.0.1:1"}
+                schemaRegistry: {url: "http://127.0.0.1:1"}
+                vantages: [{name: a, zone: a}]
+                clusters:
+                %s
+                services:
+                  - {name: search, primary: primary, standby: standby, indices: [{name: %s, filledBy: replication}],
+                     dns: {strategy: health-check, healthCheckId: none, checkRecords: false}}
+                writer: {clusters: {primary: {sigv4: {region: us-east-1}}, standby: {sigv4: {region: us-west-2}}}}
+                """.formatted(item(PRIMARY, primary) + item(STANDBY, standby), shop.name));
+
+        assertThat(checkApplication(config, primary.region())).satisfiesExactly(
+                warning -> assertThat(warning).startsWith("WARNING").contains("cannot follow a failover to us-west-2"),
+                failure -> assertThat(failure).startsWith("FAILED standby rejects the application's credentials"));
+        assertThat(checkApplication(config, standby.region())).hasSize(2)
+                .last(STRING)
+                .startsWith("SKIPPED the application's write privileges are not checked");
+    }
+
+    private List<String> checkApplication(EvenkeelConfig config, String standbyRegion) throws InterruptedException {
+        var application = new Doctor.Application(config.services().getFirst(),
+                Map.of(PRIMARY, new Credentials(new SigV4Credentials(primary.region()), null), STANDBY,
+                        new Credentials(new SigV4Credentials(standbyRegion), null)));
+        return new Doctor(config, true, Duration.ofSeconds(20), application).check()
+                .get("application")
+                .stream()
+                .filter(finding -> finding.level() != Level.OK)
+                .map(finding -> finding.level() + " " + finding.text())
+                .toList();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.evenkeel.integration.platform;
 
+import io.evenkeel.elasticsearch.testing.TestJson;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.actions.FallbackAlias;
@@ -119,6 +121,71 @@ final class SecuredDoctorFaultIT {
             Indices.call(node.url(), "DELETE", "/evenkeel-canary/_alias/evenkeel-readable-search", "");
             assertThat(admin.read()).hasFieldOrPropertyWithValue("present", false);
         }
+    }
+
+    /** One node plays both clusters, and each of two API keys stands for the application in one of them. */
+    @Test
+    void aStandbyThatWouldRejectTheApplicationIsFoundWithoutAWrite() throws IOException {
+        for (String index : List.of("cart-1", "cart-2")) {
+            Indices.call(node.url(), "PUT", "/" + index + "/_doc/1?refresh=true", "{}");
+        }
+        var full = createKey("cart-*,evenkeel-readable-*", "read,write");
+        String writes = countWrites();
+
+        assertThat(checkApplication(full, full)).allMatch(finding -> finding.startsWith("OK"));
+        assertThat(checkApplication(full, Files.writeString(processes.directory().resolve("unknown"), "aWQ6a2V5")))
+                .singleElement(STRING)
+                .startsWith("FAILED standby rejects the application's credentials");
+        assertThat(checkApplication(full, createKey("cart-*,evenkeel-readable-*", "read")))
+                .filteredOn(finding -> !finding.startsWith("OK"))
+                .singleElement(STRING)
+                .contains("FAILED", "delete on cart-1", "in primary, but not in standby");
+        assertThat(checkApplication(full, createKey("cart-1", "read,write"))).contains(
+                "FAILED the application can search cart-2 in primary, but not in standby",
+                "WARNING standby: the application may not read the fallback alias, so no search falls back");
+        assertThat(checkApplication(full, createKey("other", "read")))
+                .contains("FAILED the application can search cart-*, cart-1, cart-2 in primary, but not in standby");
+        assertThat(countWrites()).isEqualTo(writes);
+        Indices.call(node.url(), "DELETE", "/cart-1,cart-2", "");
+    }
+
+    private String countWrites() {
+        return Indices.call(node.url(), "GET", "/cart-*/_stats/indexing?filter_path=_all.total.indexing.*_total", "");
+    }
+
+    private Path createKey(String names, String privileges) throws IOException {
+        var key = TestJson.tree(Indices.call(node.url(), "POST", "/_security/api_key",
+                """
+                        {"name": "shop", "role_descriptors": {"shop": {"indices": [{"names": ["%s"], "privileges": ["%s"]}]}}}"""
+                        .formatted(names.replace(",", "\",\""), privileges.replace(",", "\",\""))));
+        return Files.writeString(Files.createTempFile(processes.directory(), "key", ""), key.path("encoded").asText());
+    }
+
+    private List<String> checkApplication(Path primaryKey, Path standbyKey) throws IOException {
+        var config = Files.writeString(processes.directory().resolve("application.yaml"), """
+                kafka: {bootstrapServers: "127.0.0.1:1"}
+                schemaRegistry: {url: "http://127.0.0.1:1"}
+                vantages: [{name: a, zone: a}]
+                clusters:
+                  - {id: primary, endpoint: "%s", caCertificate: %s}
+                  - {id: standby, endpoint: "%1$s/", caCertificate: %2$s}
+                services:
+                  - name: search
+                    primary: primary
+                    standby: standby
+                    dns: {strategy: health-check, healthCheckId: h, checkRecords: false}
+                    indices: [{name: cart-*, filledBy: replication}]
+                """.formatted(node.url(), distribution.certificate()));
+        var printed = new StringWriter();
+        Evenkeel.commandLine()
+                .setOut(new PrintWriter(printed, true))
+                .execute("doctor", "--before", "--timeout", "9s", "--output", "json", "--config", config.toString(),
+                        "--api-key-file", primaryKey.toString(), "--standby-api-key-file", standbyKey.toString());
+        return TestJson.tree(printed.toString())
+                .required("application")
+                .valueStream()
+                .map(finding -> finding.path("level").asText() + " " + finding.path("text").asText())
+                .toList();
     }
 
     private FallbackAlias mark(ClusterRole role) throws IOException {

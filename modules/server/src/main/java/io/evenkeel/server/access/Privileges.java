@@ -32,7 +32,7 @@ public record Privileges(Set<String> onCluster, Set<Map.Entry<String, String>> o
     /** Privileges on a list of indices. The field names match the Elasticsearch API. */
     public record OnIndices(List<String> names, List<String> privileges) {}
 
-    static Privileges of(Collection<String> onCluster, Collection<String> names, Collection<String> onIndices) {
+    public static Privileges of(Collection<String> onCluster, Collection<String> names, Collection<String> onIndices) {
         return new Privileges(new LinkedHashSet<>(onCluster),
                 setOf(names.stream().flatMap(name -> onIndices.stream().map(each -> Map.entry(name, each)))));
     }

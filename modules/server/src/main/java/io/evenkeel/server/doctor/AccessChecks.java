@@ -42,7 +42,7 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
      * The maximum number of index names per {@code _has_privileges} request. The names are sent in the URL, and
      * Elasticsearch accepts URLs of up to 4 KiB.
      */
-    private static final int NAMES_IN_A_URL = 10;
+    static final int NAMES_IN_A_URL = 10;
     static final String PREPARE = "evenkeel prepare --yes --user ADMINISTRATOR";
     private static final String HAS_PRIVILEGES = "/_security/user/_has_privileges";
 
@@ -98,8 +98,7 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
         try (var http = new ProbeHttp(cluster.credentials(auth), 1)) {
             var findings = new ArrayList<Finding>();
             for (var part : needed.split(NAMES_IN_A_URL)) {
-                var answer = http.get(url, HAS_PRIVILEGES + "?source_content_type=application/json&source="
-                        + URLEncoder.encode(part.asQuestion(), UTF_8), timeout);
+                var answer = askForPrivileges(http, url, part, timeout);
                 if (!(answer instanceof ProbeResponse.Response(var status, var body) && status == 200)) {
                     return List.of(unanswered(who, auth, answer));
                 }
@@ -114,6 +113,12 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
             // An unreadable secret is not a failure, because it may exist only on the hosts that use it.
             return List.of(Finding.skipped(who + " is not checked: " + unreadable.getMessage()));
         }
+    }
+
+    /** Asks whether the user has these privileges. Only Elasticsearch with security has this API. */
+    static ProbeResponse askForPrivileges(ProbeHttp http, String url, Privileges privileges, Duration timeout) {
+        return http.get(url, HAS_PRIVILEGES + "?source_content_type=application/json&source="
+                + URLEncoder.encode(privileges.asQuestion(), UTF_8), timeout);
     }
 
     private static Finding unanswered(String who, RequestCredentials auth, ProbeResponse answer) {

@@ -1,5 +1,8 @@
 package io.evenkeel.server.doctor;
 
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.probe.http.Credentials;
+import org.jspecify.annotations.Nullable;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -27,10 +30,19 @@ import java.util.concurrent.TimeoutException;
  *
  * @param isBeforeStart whether to skip the checks that need running processes
  * @param timeout the time limit for all checks together
+ * @param application the application to check; null if the operator has given no credentials of one
  */
-public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration timeout) {
+public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration timeout,
+        @Nullable Application application) {
 
     private static final String KAFKA = "kafka";
+
+    /** An application, with the service that it uses and its credentials for each cluster. */
+    public record Application(EvenkeelConfig.Service service, Map<ClusterId, Credentials> credentials) {}
+
+    public Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration timeout) {
+        this(config, isBeforeStart, timeout, null);
+    }
 
     /** Runs all checks in parallel, and returns their findings by group, in report order. */
     public Map<String, List<Finding>> check() throws InterruptedException {
@@ -51,7 +63,8 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
         var pipeline = new PipelineChecks(config, topics, kafka);
         // Give each request to a cluster or to AWS less than half of the total time limit (4 s by default), so that its
         // timeout can still be reported.
-        var outside = new ClusterChecks(config, timeout.multipliedBy(4).dividedBy(9));
+        var requestTimeout = timeout.multipliedBy(4).dividedBy(9);
+        var outside = new ClusterChecks(config, requestTimeout);
         var groups = new LinkedHashMap<String, Callable<List<Finding>>>();
         groups.put("configuration", () -> Finding.of(SecretCheck.ofApi(config.api())));
         boolean hasKafka =
@@ -80,6 +93,7 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
             var coverage = new CoverageChecks(config);
             groups.put("protection", coverage::gaps);
             groups.put("indices", checksProcesses ? () -> coverage.whileRunning(kafka) : coverage::beforeStart);
+            groups.put("application", () -> new ApplicationChecks(config, requestTimeout).check(application));
         }
         if (!WriterSetup.replicated(config).isEmpty()) {
             groups.put("replication", new ReplicationChecks(config)::apis);
