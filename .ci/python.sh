@@ -9,5 +9,8 @@ client=${HOME:?}/.cache/evenkeel/client
 "$client-9/bin/ruff" check --config pyproject.toml . ../../deploy/{examples/search-service,terraform,terraform/stack}
 "$client-9/bin/mypy"
 "$HOME/.cache/evenkeel/python/bin/python" -B -m unittest discover -s ../../deploy/terraform/tests
-# The tests mostly wait, so both versions run at the same time.
-printf '%s\n' 8 9 | xargs -P 2 -I VERSION env "$client-VERSION/bin/pytest" -q -p no:cacheprovider
+# The tests mostly wait, so both versions run at the same time. They share the two clients for OpenSearch between them.
+"$client-8/bin/pytest" -q -p no:cacheprovider -k 'not opensearch-async' &
+code=0
+"$client-9/bin/pytest" -q -p no:cacheprovider -k 'not opensearch-blocking' || code=$?
+wait $! && exit $code
