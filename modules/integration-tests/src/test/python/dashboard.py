@@ -367,6 +367,7 @@ def the_link_of_a_page_needs_a_sign_in_and_changes_nothing(page):
     expect(page.get_by_role("main")).to_contain_text("Sign in to see the incident")
     look(page, "standalone-sign-in")
     sign_in(page, token("ann"))
+    expect(region(page, "Result")).to_contain_text("it waits for your approval")
     expect(region(page, "Result").get_by_role("button", name="Approve…")).to_be_in_viewport()
     expect(page).to_have_url(link)
     assert changes == [f"{URL}/api/v1/session"], changes

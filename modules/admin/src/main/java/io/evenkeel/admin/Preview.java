@@ -84,7 +84,7 @@ public record Preview(String version, boolean allowed, List<GateAnswer> gates, L
 
     private static String describeCheck(ClusterId from, ClusterId to, boolean hasFailed) {
         return "Do your applications still reach " + from + "? " + (hasFailed
-                ? "On one of their hosts, curl must get no HTTP response from it. If it responds, do not approve: "
+                ? "On one of their hosts, request its URL with curl. If Elasticsearch responds, do not approve: "
                         + "it may still accept writes that " + to + " does not have"
                 : "It has not failed completely, so it may still accept writes that " + to + " does not have");
     }

@@ -1,5 +1,7 @@
 package io.evenkeel.cli.explain;
 
+import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.text.Printable;
 import io.evenkeel.admin.past.Approval;
 import io.evenkeel.cli.TextTable;
@@ -31,6 +33,10 @@ record IncidentReport(PrintWriter out, Instant now) {
         out.println(newest.subject() + ": " + newest.label() + " " + newest.result() + " since " + newest.at() + ", "
                 + ReportTimes.relative(newest.at(), now));
         line("because", newest.reason());
+        if (newest instanceof ActionVerdict verdict && verdict.verdict() == Verdict.WAIT && !verdict.isDecidedBy(GateName.APPROVAL)
+                && verdict.gates().stream().anyMatch(gate -> gate.gate() == GateName.APPROVAL && !gate.isYes())) {
+            line("and", "a person must approve it");
+        }
         switch (newest) {
             case ActionVerdict verdict -> details(verdict);
             case OperationProgress progress -> line("request", progress.requestId());

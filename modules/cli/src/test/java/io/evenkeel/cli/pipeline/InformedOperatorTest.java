@@ -105,6 +105,17 @@ final class InformedOperatorTest {
     }
 
     @Test
+    void whyNamesTheMissingApprovalDuringTheDelayAndThePageThenNamesItsAuthor() {
+        String incident = killPrimary();
+        assertThat(pipeline.call(0, "why " + incident)).contains("a person must approve it");
+
+        pipeline.call(0, "approve " + incident + " --reason unreachable --by ann");
+
+        pipeline.passUntil(() -> assertThat(pipeline.fleet().alerts()).flatMap(Alert::lines)
+                .contains("Approval: by ann (not verified): unreachable"));
+    }
+
+    @Test
     void thePreviewOfAnApprovalSaysWhatIsLostAndWhatToCheck() {
         var waiting = (ActionVerdict) pipeline.history().decisions(killPrimary()).getLast();
 

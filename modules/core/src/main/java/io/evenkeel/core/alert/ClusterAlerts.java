@@ -88,7 +88,7 @@ final class ClusterAlerts {
         switch (decision.verdict()) {
             case ACT, DRY_RUN, WAIT, REFUSE -> {
                 var known = state.decisions().get(key);
-                state.decisions().put(key, KnownDecision.of(decision, known == null ? null : known.attempt()));
+                state.decisions().put(key, KnownDecision.of(decision, known));
             }
             case CLOSED -> state.decisions().remove(key);
 

@@ -92,6 +92,9 @@ record FailoverTexts(boolean isMoving, String sentence, String shortSentence, Li
         if (decision.attempt() != null) {
             lines.add(decision.attempt());
         }
+        if (decision.approval() != null) {
+            lines.add("Approval: " + decision.approval());
+        }
         if (decision.verdict() == Verdict.ACT) {
             return new FailoverTexts(true, "Evenkeel moves its traffic to " + use.other() + " now", lines, List.of());
         }
@@ -133,7 +136,8 @@ record FailoverTexts(boolean isMoving, String sentence, String shortSentence, Li
                             + " Route 53 health checks, Route 53 moves traffic");
         } else if (first.gate() == GateName.APPROVAL) {
             lines.add("Before you approve, check that applications cannot reach the cluster either:"
-                    + " on one of their hosts, curl must get no HTTP response from it");
+                    + " on one of their hosts, 'curl -km 5 URL' must get no response from Elasticsearch");
+            lines.add("If you approve, the writes that have not reached " + use.other() + " yet are missing there");
         } else if (KnownDecision.isOrder(first) && lasting.size() == 1) {
             lines.add("If you release the " + first.gate() + ", Evenkeel waits for the failover delay,"
                     + " and moves traffic to " + use.other());

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param blocks the gates that did not pass
  * @param attempt a description of the latest attempt for the operator, or null if there was none
+ * @param approval who has approved the action and why, as the gate reports it; null if it has waited for no approval
  * @param at when DECISION reached the verdict
  */
-public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> blocks, @Nullable String attempt,
-        Instant at) {
+public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> blocks, @Nullable String attempt, @Nullable String approval, Instant at) {
 
     /** The gates that block until an operator resets the circuit breaker or the hold ends. */
     private static final Set<GateName> ORDERS = Set.of(GateName.BRAKE, GateName.HOLD);
@@ -31,18 +31,31 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
         blocks = List.copyOf(blocks);
     }
 
-    static KnownDecision of(ActionVerdict decision, @Nullable String attempt) {
+    /** @param previous the decision that this one replaces, or null */
+    static KnownDecision of(ActionVerdict decision, @Nullable KnownDecision previous) {
         var blocks = decision.gates().stream().filter(gate -> !gate.isYes()).toList();
         boolean isUnexplained = blocks.isEmpty() && decision.verdict() != Verdict.ACT;
         return new KnownDecision(decision.incident(), decision.verdict(),
                 isUnexplained
                         ? List.of(new GateAnswer(GateName.UNKNOWN, GateAnswer.Answer.NO, decision.reason()))
                         : blocks,
-                attempt, decision.at());
+                previous == null ? null : previous.attempt, previous == null ? null : previous.findApproval(decision),
+                decision.at());
+    }
+
+    /** The gate {@code approval} also passes if none is needed, so only its change from blocking shows an approval. */
+    private @Nullable String findApproval(ActionVerdict next) {
+        boolean hasWaited = blocks.stream().anyMatch(block -> block.gate() == GateName.APPROVAL);
+        for (var gate : next.gates()) {
+            if (gate.gate() == GateName.APPROVAL && gate.isYes()) {
+                return hasWaited ? gate.detail() : approval;
+            }
+        }
+        return null;
     }
 
     KnownDecision attempted(String detail) {
-        return new KnownDecision(incident, verdict, blocks, detail, at);
+        return new KnownDecision(incident, verdict, blocks, detail, approval, at);
     }
 
     /** Returns whether the state of the cluster is a reason to move traffic. */
@@ -81,7 +94,7 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
         var block = new GateAnswer(GateName.UNKNOWN, GateAnswer.Answer.NO, reason);
         // The file also stops each attempt, so the attempts gate blocks from time to time. That is not a second reason.
         var others = lasting().stream().filter(each -> each.gate() != GateName.ATTEMPTS);
-        return new KnownDecision(incident, Verdict.WAIT, Stream.concat(others, Stream.of(block)).toList(), attempt, at);
+        return new KnownDecision(incident, Verdict.WAIT, Stream.concat(others, Stream.of(block)).toList(), attempt, approval, at);
     }
 
     /**

@@ -158,7 +158,7 @@ final class NodeAlerts {
             case ACT, DRY_RUN, WAIT, REFUSE -> {
                 if (state.nodes().contains(subject)) {
                     var known = state.decisions().get(subject);
-                    state.decisions().put(subject, KnownDecision.of(decision, known == null ? null : known.attempt()));
+                    state.decisions().put(subject, KnownDecision.of(decision, known));
                 }
             }
             case CLOSED -> state.decisions().remove(subject);

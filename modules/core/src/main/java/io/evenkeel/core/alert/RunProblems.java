@@ -252,7 +252,7 @@ public final class RunProblems {
      */
     public static ProblemReported emptyDirectory(String host) {
         return ProblemReported.firing(AlertName.RECORDS_LOST, "data-directory", Severity.WARN,
-                "Evenkeel on " + host + " has started with an empty data directory, and is in dry run",
+                "Evenkeel on " + host + " is new, or has lost its data directory. It is in dry run",
                 List.of("This is normal at the first start",
                         "If it has run before, its holds, its arming and its history are lost. Set them again"),
                 new Remedy.Diagnose());

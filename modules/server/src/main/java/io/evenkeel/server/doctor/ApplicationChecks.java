@@ -259,8 +259,8 @@ record ApplicationChecks(EvenkeelConfig config, Duration timeout) {
             }
             if (response.status() == 401 || AwsRefusal.in(response.status(), Json.tree(response.body())).isPresent()) {
                 throw new CheckEndedException(Finding.failed(
-                        cluster.id() + " rejects the application's credentials: " + Elasticsearch.problem(response),
-                        "create the application's user in " + cluster.id() + ", because Evenkeel copies no users. "
+                        cluster.id() + " rejects the application's credentials: " + AwsRefusal.in(response.status(), Json.tree(response.body())).orElse("HTTP 401"),
+                        "check the password or the key, and that its user exists in " + cluster.id() + ", because Evenkeel copies no users. "
                                 + "If the clusters have different credentials, add --standby-user, "
                                 + "--standby-api-key-file or --standby-sigv4"));
             }

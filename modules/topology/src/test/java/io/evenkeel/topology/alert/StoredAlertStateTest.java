@@ -23,7 +23,7 @@ class StoredAlertStateTest {
                         Instant.EPOCH.plusSeconds(60))
                         .endedBy(List.of(new Remedy.Release(StandingOrder.Kind.HOLD, new Subject.Named("search"), null),
                                 new Remedy.Arm(Subject.everything(), null)))),
-                "the last attempt failed", Instant.EPOCH);
+                "the last attempt failed", "by ann: it is dead", Instant.EPOCH);
         assertThat(StateJson.read(KnownDecision.class, StateJson.write(known))).isEqualTo(known);
     }
 }

@@ -125,12 +125,13 @@ class OrderDialog {
         ${confirm && this.previewView()}
         ${note && empty(note)}
         ${this.changed && html`
-          <p class="callout bad" role="alert"><b>The situation has changed.</b> Check the gates, and confirm again.</p>`}
+          <p class="callout bad" role="alert"><b>The situation has changed.</b>
+            ${this.preview?.allowed ? 'Check the gates, and confirm again.' : 'This is not possible now.'}</p>`}
         ${warning(starts && isStale() && 'The data is out of date, so you cannot send this command.')}
         <div class="fields">
           ${method === 'POST' || needsReason ? html`<label>Reason <input name="reason" required value=${reason}></label>` : nothing}
           ${duration && html`<label>Duration <input name="for" required value=${duration}></label>`}
-          ${confirm && html`<label>Type ${confirm} to confirm <input name="confirm" autocapitalize="off" autocorrect="off" spellcheck="false"></label>`}
+          ${confirm && html`<label><span>Type <b>${confirm}</b> to confirm</span> <input name="confirm" autocapitalize="off" autocorrect="off" spellcheck="false"></label>`}
         </div>
         <code>${command({ reason, for: duration, ...this.parameters() })}</code>
         ${warning(this.error || this.previewError)}

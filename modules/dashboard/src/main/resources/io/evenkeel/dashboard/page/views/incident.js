@@ -1,7 +1,7 @@
 import { approve } from '../actions.js';
 import { html, nothing } from '../lit.js';
 import { state } from '../state.js';
-import { foldedGates } from './gates.js';
+import { foldedGates, passes } from './gates.js';
 import { acknowledgement, alertButtons, blockedActions } from './incidents.js';
 import { situation } from './services.js';
 import { ago, badge, card, clock, empty, folded, link, loaded, report, tone } from './widgets.js';
@@ -31,13 +31,21 @@ function outcomeOf(decisions) {
   return (newest.verdict === 'CLOSED' && decisions.findLast(({ status }) => status === 'DONE')) || newest;
 }
 
+/** The reason of a decision names only its first gate. That may be a delay, although nothing happens without a person. */
+function reasonOf({ verdict, reason, gates = [] }) {
+  const waiting = gates.filter((gate) => !passes(gate));
+  const needsApproval = verdict === 'WAIT' && waiting.some(({ gate }) => gate === 'approval')
+    && waiting.every(({ gate, effect }) => gate === 'approval' || effect === 'waits');
+  return needsApproval ? 'it waits for your approval' : reason;
+}
+
 function outcome(decisions, approvals) {
-  const { subject, reason, at } = outcomeOf(decisions);
+  const { subject, at } = outcomeOf(decisions);
   const service = state.parts[`service/${subject}`];
   const approval = approvals.findLast((each) => each.subject === subject);
   return html`
     <li>
-      <h3>${badge(resultOf(outcomeOf(decisions)))} ${subject}: ${reason}</h3>
+      <h3>${badge(resultOf(outcomeOf(decisions)))} ${subject}: ${reasonOf(outcomeOf(decisions))}</h3>
       <p class="muted">${ago(at)}${approval && ` · approved by ${approval.by}`}</p>
       ${service && html`<p>Now: ${link('service', subject, situation(service.status))}</p>`}
     </li>`;
