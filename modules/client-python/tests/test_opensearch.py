@@ -1,5 +1,7 @@
 """What only the adapter for opensearch-py does, and signing. ManagedDomainClientIT checks the signatures."""
 
+import json
+
 import opensearchpy
 import pytest
 from botocore.exceptions import NoCredentialsError
@@ -74,3 +76,26 @@ def test_a_write_is_not_sent_if_the_aws_credentials_have_expired(service, connec
     assert isinstance(error, NotSentError)
     assert "AWS credentials" in str(error)
     assert not service.primary.requests
+
+
+def test_a_write_is_not_sent_if_a_credential_process_prints_no_json(service, connect, domains, monkeypatch, tmp_path):
+    output, config = tmp_path / "output", tmp_path / "config"
+    expired = {"Version": 1, "AccessKeyId": "a", "SecretAccessKey": "b", "Expiration": "2020-01-01T00:00:00Z"}
+    output.write_text(json.dumps(expired))
+    config.write_text(f"[default]\ncredential_process = cat {output}")
+    monkeypatch.setenv("AWS_CONFIG_FILE", str(config))
+    monkeypatch.delenv("AWS_ACCESS_KEY_ID")
+    client = connect(service="search", clusters=domains)
+    output.write_text("Please sign in")
+
+    assert isinstance(client.send("PUT /_bulk").exception(LIMIT), NotSentError)
+
+
+def test_a_session_token_with_a_line_break_is_in_no_error(service, connect, domains, monkeypatch, caplog):
+    monkeypatch.setenv("AWS_SESSION_TOKEN", "secret-token\n")
+
+    error = connect(service="search", clusters=domains).send("PUT /_bulk").exception(LIMIT)
+
+    assert "secret-token" not in f"{error} {caplog.text}"
+    assert isinstance(error, NotSentError)
+    assert "line break" in str(error)

@@ -8,7 +8,7 @@ from urllib.parse import parse_qsl, quote, urlencode
 import botocore.session
 from botocore.auth import SigV4Auth
 from botocore.awsrequest import AWSRequest
-from botocore.exceptions import BotoCoreError, ClientError, NoCredentialsError
+from botocore.exceptions import NoCredentialsError
 
 
 class Signer:
@@ -32,11 +32,18 @@ class Signer:
         target = f"{path}?{query}" if query else path
         signed = {"host": headers["host"], "x-amz-content-sha256": hashlib.sha256(body or b"").hexdigest()}
         request = AWSRequest(method, f"https://{headers['host']}{target}", signed)
-        try:
-            SigV4Auth(self._load().get_frozen_credentials(), "es", self._region).add_auth(request)
-        except (BotoCoreError, ClientError, RuntimeError) as error:
-            raise OSError(f"failed to get the AWS credentials that sign the request: {error}") from error
+        SigV4Auth(self._current(), "es", self._region).add_auth(request)
         return target, headers | {name.lower(): value for name, value in request.headers.items()}
+
+    def _current(self) -> Any:
+        try:
+            credentials = self._load().get_frozen_credentials()
+        except Exception as error:  # botocore also passes on the errors of its providers, such as invalid JSON.
+            raise OSError(f"failed to get the AWS credentials that sign the request: {error}") from error
+        # Otherwise the HTTP library would reject the header, and quote the token in its error.
+        if any("\n" in part or "\r" in part for part in (credentials.access_key, credentials.token or "")):
+            raise OSError("the AWS credentials have a line break. If they were read from a file, strip them")
+        return credentials
 
     def _load(self) -> Any:
         if (credentials := self._credentials.get(os.getpid())) is None:
