@@ -35,7 +35,7 @@ final class EventBridgeChannel implements Channel {
     private final EventBridgeClient eventBridge;
     private final String bus;
     private final List<AutoCloseable> owned;
-    private boolean checked;
+    private boolean mayDescribe = true;
 
     /** @param owned the SDK and HTTP clients, which are closed with the channel, in this order */
     EventBridgeChannel(EventBridgeClient eventBridge, String bus, List<AutoCloseable> owned) {
@@ -61,13 +61,12 @@ final class EventBridgeChannel implements Channel {
 
     /**
      * Throws if the event bus does not exist. PutEvents would report success for a missing bus and drop the events
-     * (aws-cli#9186).
+     * (aws-cli#9186). A bus can be deleted at any time, so each notification needs this check.
      */
     private void requireBus() {
-        if (!checked) {
+        if (mayDescribe) {
             try {
                 eventBridge.describeEventBus(request -> request.name(bus));
-                checked = true;
             } catch (ResourceNotFoundException missing) {
                 throw missing;
             } catch (SdkException e) {
@@ -75,8 +74,8 @@ final class EventBridgeChannel implements Channel {
                         .addKeyValue("bus", bus)
                         .addKeyValue("error", AwsFailures.detail(String.valueOf(e.getMessage())))
                         .log("failed to check that the event bus exists");
-                checked = e instanceof AwsServiceException response
-                        && AwsFailures.code(response).startsWith("AccessDenied");
+                mayDescribe = !(e instanceof AwsServiceException response
+                        && AwsFailures.code(response).startsWith("AccessDenied"));
             }
         }
     }

@@ -273,6 +273,16 @@ class AwsChannelsTest {
     }
 
     @Test
+    void aBusThatIsDeletedLaterIsFound() {
+        var describe = new AtomicReference<>(Answer.of(200, "{}"));
+        try (var server = describing(describe::get); var channel = bus(server.url(""))) {
+            assertThat(channel.send(FIRING)).isInstanceOf(Accepted.class);
+            describe.set(AwsServer.jsonError(400, "ResourceNotFoundException", "no bus"));
+            assertThat(channel.send(FIRING)).isInstanceOf(Rejected.class);
+        }
+    }
+
+    @Test
     void aRoleThatMayNotDescribeTheBusCanStillWriteToIt() {
         try (var server = describing(() -> AwsServer.jsonError(400, "AccessDeniedException", "no"));
                 var channel = bus(server.url(""))) {
