@@ -65,16 +65,14 @@ record FailoverTexts(boolean isMoving, String sentence, String shortSentence, Li
         }
         var moving = uses.stream().filter(use -> plans.apply(use).isMoving()).toList();
         var staying = uses.stream().filter(use -> !moving.contains(use)).toList();
-        return new FailoverTexts(staying.isEmpty(), summary(moving, staying), lines, first.next());
-    }
-
-    private static String summary(List<ServiceUse> moving, List<ServiceUse> staying) {
-        if (staying.isEmpty()) {
-            return "Traffic moves for each of them";
+        if (moving.isEmpty() || staying.isEmpty()) {
+            return new FailoverTexts(staying.isEmpty(),
+                    staying.isEmpty() ? "Traffic moves for each of them" : "Traffic is NOT moved", lines, first.next());
         }
-        return moving.isEmpty()
-                ? "Traffic is NOT moved"
-                : "Traffic moves for " + Titles.services(moving) + ", but NOT for " + Titles.services(staying);
+        // The services that need an operator come first, because a title that is too long loses its end.
+        String stays = "Traffic is NOT moved for " + Titles.services(staying);
+        return new FailoverTexts(false, stays + ", but moves for " + Titles.services(moving), stays, lines,
+                first.next());
     }
 
     /** Returns the first service whose traffic does not move, or the first of all if they all move. */

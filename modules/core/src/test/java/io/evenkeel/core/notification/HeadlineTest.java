@@ -15,6 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import io.evenkeel.core.alert.RunProblems;
 import org.junit.jupiter.api.Test;
 import java.util.TreeMap;
+import io.evenkeel.core.alert.Titles;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static io.evenkeel.core.notification.NightWorld.PRIMARY;
 import static io.evenkeel.core.notification.NightWorld.STANDBY;
@@ -80,12 +82,25 @@ class HeadlineTest {
         var world = new NightWorld(List.of("ads", "shop")).hold("shop", false, "22:00", "rebuild");
 
         dies(world, PRIMARY).at("20:00:15");
-        assertThat(title(world)).isEqualTo("ads, shop are down. Traffic moves for ads, but NOT for shop");
+        assertThat(title(world)).isEqualTo("ads, shop are down. Traffic is NOT moved for shop, but moves for ads");
         assertThat(last(world).alerts().getFirst().command()).startsWith("evenkeel release shop");
 
         world.at("20:02:00").succeeds().at("20:03:00");
         assertThat(title(world)).startsWith("shop is down. Traffic is NOT moved");
         assertThat(last(world).alerts().getFirst().lines()).contains("Traffic has moved for ads");
+    }
+
+    /** A drill and the subject of SNS each put a prefix before the title, which then loses its end. */
+    @ParameterizedTest
+    @ValueSource(strings = {"ads shop", "products reviews", "catalog-de1 catalog-fr1", "orders reviews catalog"})
+    void theTitleKeepsThatTrafficIsNotMovedAlsoIfSearchesCanFallBack(String services) {
+        var names = List.of(services.split(" "));
+        var world = new NightWorld(names).hold(names.getLast(), false, "22:00", "rebuild").searchesCanFallBack();
+
+        dies(world, PRIMARY).at("20:00:15");
+
+        assertThat(title(world)).contains("searches can fall back").containsPattern("NOT .*for " + names.getLast());
+        assertThat(Titles.fit("[page update] " + title(world))).contains("NOT");
     }
 
     @Test
@@ -95,7 +110,7 @@ class HeadlineTest {
         dies(world, PRIMARY).at("20:00:15");
 
         assertThat(title(world))
-                .isEqualTo("10 services are down. Traffic moves for 9 services, but NOT for catalog-search-9");
+                .isEqualTo("10 services are down. Traffic is NOT moved for catalog-search-9, but moves for 9 services");
         assertThat(String.join("\n", last(world).alerts().getFirst().lines())).contains(TEN)
                 .contains("primary is FAILED");
     }

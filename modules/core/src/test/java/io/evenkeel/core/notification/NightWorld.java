@@ -16,6 +16,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.DecisionInput;
@@ -212,6 +213,14 @@ final class NightWorld {
                         new StandingOrder.Terms(ORDER, Subject.parse(subject), Author.verified("ann"), reason, now,
                                 new Expiry.At(MIDNIGHT.plusSeconds(LocalTime.parse(until).toSecondOfDay()))),
                         silencing)));
+        return this;
+    }
+
+    /** The standby has the fallback alias of each service. */
+    NightWorld searchesCanFallBack() {
+        policy.services()
+                .forEach(service -> read(
+                        new DecisionInput.MarkRead(new MarkReading(service.id(), STANDBY, true, null))));
         return this;
     }
 
