@@ -64,7 +64,7 @@ final class NotificationReader implements AutoCloseable {
     private long retryAtNanos = System.nanoTime();
     /** Null while another process owns the partition. */
     private @Nullable ChannelQueue queue;
-    /** The receipts of earlier processes, by the id of their notification; null until the first record arrives. */
+    /** The receipts of earlier processes, by their incident; null until the first record arrives. */
     private @Nullable Map<String, List<Delivery>> earlier;
     private boolean hasRecalled;
     private long committed = -1;
@@ -142,15 +142,16 @@ final class NotificationReader implements AutoCloseable {
         }
         var appendedAt = Instant.ofEpochMilli(record.timestamp());
         if (earlier == null) {
-            earlier = receipts.since(appendedAt)
-                    .stream()
-                    .collect(Collectors.groupingBy(each -> Notification.id(each.incident(), each.sequence())));
+            earlier = receipts.since(appendedAt).stream().collect(Collectors.groupingBy(Delivery::incident));
         }
-        if (notification.channels().contains(parts.name())) {
-            if (notification.kind() == Notification.Kind.RESOLVED && !hasRecalled) {
-                recall(queue, appendedAt);
-            }
-            queue.add(record.offset(), notification, earlier.getOrDefault(notification.id(), List.of()));
+        boolean isResolution = notification.kind() == Notification.Kind.RESOLVED;
+        if (isResolution && !hasRecalled) {
+            recall(queue, appendedAt);
+        }
+        // If the routes have changed during an incident, its resolution no longer names every channel that shows it.
+        if (notification.channels().contains(parts.name())
+                || (isResolution && queue.hasIncident(notification.incident()))) {
+            queue.add(record.offset(), notification, earlier.getOrDefault(notification.incident(), List.of()));
         }
     }
 

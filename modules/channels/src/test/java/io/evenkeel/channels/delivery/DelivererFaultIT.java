@@ -202,26 +202,49 @@ final class DelivererFaultIT {
         }
     }
 
+    private Deliverer withBackup() {
+        return deliverer(Map.of("pager",
+                new ConfiguredChannel(new DeliveryPolicy(Optional.of("mail"), Duration.ofHours(1), RateLimit.DEFAULT),
+                        () -> pager),
+                "mail", new ConfiguredChannel(DeliveryPolicy.DEFAULT, () -> mail)));
+    }
+
+    private void resolve(String incident, String channel) throws Exception {
+        parts.send(topics.notifications(), new Notification(incident, 2, Kind.RESOLVED, Severity.PAGE, List.of(channel),
+                new TreeMap<>(), incident, List.of(), 0, 1, null, List.of(), Instant.now(), Instant.now()));
+    }
+
     @Test
     void afterARestartTheBackupIsSentTheResolutionOfWhatItHasDelivered() throws Exception {
         pager.answers(_ -> new Receipt.Rejected("Invalid routing key"));
-        var channels = Map.of("pager",
-                new ConfiguredChannel(new DeliveryPolicy(Optional.of("mail"), Duration.ofHours(1), RateLimit.DEFAULT),
-                        () -> pager),
-                "mail", new ConfiguredChannel(DeliveryPolicy.DEFAULT, () -> mail));
-        try (var _ = deliverer(channels)) {
+        try (var _ = withBackup()) {
             write("a", 1, "pager");
             awaitOutcomes("pager a#1 HANDED_OVER");
         }
         pager.answers(FakeChannel::taken);
+        resolve("a", "pager");
 
-        try (var _ = deliverer(channels)) {
-            parts.send(topics.notifications(), new Notification("a", 2, Kind.RESOLVED, Severity.PAGE, List.of("pager"),
-                    new TreeMap<>(), "a", List.of(), 0, 1, null, List.of(), Instant.now(), Instant.now()));
+        try (var _ = withBackup()) {
             awaitOutcomes("pager a#1 HANDED_OVER", "pager a#2 DELIVERED", "pager a#2 DELIVERED");
         }
 
         assertThat(mail.sent()).containsExactly("a#1", "a#2");
+    }
+
+    /** An operator who adds a route, or changes its channels, sends the rest of an incident to other channels. */
+    @Test
+    void aChannelThatHasLeftTheRouteOfAnIncidentIsStillSentItsResolution() throws Exception {
+        write("a", 1, "pager");
+        try (var _ = usual()) {
+            awaitOutcomes("pager a#1 DELIVERED");
+        }
+        write("other", 1, "chat");
+        resolve("other", "chat");
+        resolve("a", "chat");
+
+        try (var _ = usual()) {
+            awaitOutcomes("pager a#1 DELIVERED", "pager a#2 DELIVERED");
+        }
     }
 
     @Test

@@ -39,6 +39,11 @@ public record Delivery(String incident, int sequence, String channel, String via
         this(incident, sequence, channel, via, outcome, attempt, receipt, detail, Rejections.NONE, at);
     }
 
+    /** Returns whether a backup has delivered the notification, while its own channel was rejecting notifications. */
+    public boolean isHandedOverAfterRejection() {
+        return outcome == Outcome.HANDED_OVER && rejections != Rejections.NONE;
+    }
+
     public enum Outcome {
         /** The receiver accepted the notification. */
         DELIVERED,

@@ -77,13 +77,17 @@ public final class ChannelQueue {
     /**
      * Adds a notification, unless an earlier process has finished it.
      *
-     * @param earlier the receipts that earlier processes have published for this notification
+     * @param earlier the receipts that earlier processes have published for the incident of this notification
      */
     public void add(long offset, Notification notification, List<Delivery> earlier) {
         var queued = new QueuedNotification(offset, notification);
-        for (var receipt : earlier) {
+        boolean isNewest = earlier.stream().noneMatch(receipt -> receipt.sequence() > notification.sequence());
+        for (var receipt : earlier.stream().filter(each -> each.sequence() == notification.sequence()).toList()) {
             if (queued.isResolution() && receipt.outcome().isAccepted()) {
                 queued.accepted(receipt.via(), receipt.at());
+            } else if (queued.wakes() && isNewest && receipt.isHandedOverAfterRejection()) {
+                queued.accepted(receipt.via(), receipt.at());
+                queued.refused(own(), receipt.detail(), true, receipt.at());
             } else if (receipt.outcome().isEnd()) {
                 return;
             }
@@ -96,6 +100,12 @@ public final class ChannelQueue {
         earlier.stream()
                 .filter(receipt -> receipt.outcome().isAccepted())
                 .forEach(receipt -> open.opened(receipt.incident(), receipt.via()));
+    }
+
+    /** Returns whether the channel or a backup may show the incident, or is still to be sent a notification of it. */
+    public boolean hasIncident(String incident) {
+        return channels.stream().anyMatch(channel -> open.isOpen(incident, channel))
+                || queue.stream().anyMatch(each -> each.incident().equals(incident));
     }
 
     public boolean isFull() {

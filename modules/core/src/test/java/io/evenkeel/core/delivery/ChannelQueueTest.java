@@ -276,6 +276,41 @@ class ChannelQueueTest {
                 .endsWith(Delivery.Rejections.SOME, Delivery.Rejections.PAGES, Delivery.Rejections.NONE);
     }
 
+    /** Starts a new process, which consumes the page again and knows only the receipts. */
+    private void restartWith(Notification page) {
+        queue = queue(RateLimit.DEFAULT, "mail");
+        queue.add(0, page, List.copyOf(deliveries));
+        sent.clear();
+    }
+
+    /** An operator who corrects a key usually restarts the process. */
+    @Test
+    void aPageThatOnlyTheBackupHasAcceptedReachesThePagerAfterARestart() {
+        queue = queue(RateLimit.DEFAULT, "mail");
+        admit(page("a", 1));
+        send(REJECTED, TAKEN);
+
+        restartWith(page("a", 1));
+        sendFor(Duration.ofMinutes(1), TAKEN, TAKEN);
+        assertThat(sent).containsExactly("pager a#1");
+
+        restartWith(page("a", 1));
+        assertThat(queue.oldest()).isEmpty();
+    }
+
+    @Test
+    void aRestartDoesNotRepeatThePageOfAResolvedIncident() {
+        queue = queue(RateLimit.DEFAULT, "mail");
+        admit(page("a", 1));
+        send(REJECTED, TAKEN);
+        admit(resolved("a", 2));
+        send(REJECTED, TAKEN);
+
+        restartWith(page("a", 1));
+
+        assertThat(queue.oldest()).isEmpty();
+    }
+
     @Test
     void aRejectedEventDoesNotHoldBackTheNextOneOfItsAlert() {
         admit(Notifications.of("event/a", 1, Kind.EVENT, Severity.PAGE, T0));
