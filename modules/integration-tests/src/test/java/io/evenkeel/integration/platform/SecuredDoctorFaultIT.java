@@ -145,6 +145,9 @@ final class SecuredDoctorFaultIT {
                 "WARNING standby: the application may not read the fallback alias, so no search falls back");
         assertThat(checkApplication(full, createKey("other", "read")))
                 .contains("FAILED the application can search cart-*, cart-1, cart-2 in primary, but not in standby");
+        // A log shipper may only append, and may not search.
+        assertThat(checkApplication(createKey("cart-*", "create_doc"), createKey("other", "create_doc"))).contains(
+                "FAILED the application can use the privilege create_doc on cart-* in primary, but not in standby");
         assertThat(countWrites()).isEqualTo(writes);
         Indices.call(node.url(), "DELETE", "/cart-1,cart-2", "");
     }

@@ -220,11 +220,21 @@ record ApplicationChecks(EvenkeelConfig config, Duration timeout) {
                 return null;
             }
             var result = Json.tree(response.body());
-            if (response.status() != 200 || result.at("/_shards/failed").asInt() > 0) {
-                throw new CheckEndedException(Finding.unknown(cluster.id() + ": a search of " + pattern + " fails: "
-                        + (response.status() == 200 ? "some shards have failed" : Elasticsearch.problem(response))));
+            if (response.status() != 200) {
+                throw searchFails(pattern, Elasticsearch.problem(response));
+            }
+            if (!result.has("hits")) {
+                throw searchFails(pattern, "the response has no search results. It may come from a proxy");
+            }
+            if (result.at("/_shards/failed").asInt() > 0) {
+                throw searchFails(pattern, "some shards have failed");
             }
             return result;
+        }
+
+        private CheckEndedException searchFails(String pattern, String reason) {
+            return new CheckEndedException(
+                    Finding.unknown(cluster.id() + ": a search of " + pattern + " fails: " + reason));
         }
 
         /** Returns the granted privileges, such as "delete on products". */
