@@ -30,6 +30,19 @@ assert len(list(helpers.scan(client, index=f"{INDEX},{INDEX}*", size=7))) == 30
 assert client.get(index=INDEX, id="größe 7/a")["_source"] == {"price": 7}
 assert client.count(index=INDEX, q="+price:[1 TO 3] -price:2")["count"] == 2
 
+
+async def use_characters_that_libraries_encode_differently():
+    """Each has broken a signature in another client: opensearch-py#833 and #982, opensearch-net#104."""
+    async with connect(opensearch.connect_async, http_compress=True) as other:
+        for name in ("cool_bot!-f9@localhost", "urn:test:1", "a+b c", "100%2F", "a//b", "~*,;=&?#", "\U0001f600"):
+            await other.index(index=INDEX, id=name, routing=name, body={"price": 99})
+            assert client.delete(index=INDEX, id=name, routing=name)["_id"] == name
+        assert await other.cat.indices(index=INDEX, format="json", h="index,health")
+        await other.index(index=INDEX, id="large", body={"text": os.urandom(1_000_000).hex()})
+
+
+asyncio.run(use_characters_that_libraries_encode_differently())
+
 os.kill(int(PROXY), signal.SIGSTOP)
 assert source_of(client.search(index=INDEX)) == ("standby", True, None)
 os.kill(int(PROXY), signal.SIGCONT)
@@ -37,6 +50,13 @@ os.kill(int(PROXY), signal.SIGCONT)
 client.indices.put_settings(index=INDEX, body={"index.blocks.write": True})
 with pytest.raises(WriteBlockedError):
     client.delete(index=INDEX, id="größe 7/a", request_timeout=5)
+# A cluster with a full disk has a second block, and names both in its error.
+client.indices.put_settings(index=INDEX, body={"index.blocks.read_only_allow_delete": True})
+with pytest.raises(WriteBlockedError):
+    helpers.bulk(client, [{"_index": INDEX, "price": 1}], raise_on_error=False, request_timeout=3)
+client.indices.put_settings(index=INDEX, body={"index.blocks.read_only_allow_delete": None})
+with pytest.raises(AuthorizationException):
+    client.delete_by_query(index=INDEX, body={"query": {"match_all": {}}})
 threading.Timer(2, lambda: dns.__setitem__(0, urlsplit(STANDBY).hostname)).start()
 assert helpers.bulk(client, [{"_index": INDEX, "_id": "moved", "price": 1}], raise_on_error=False) == (1, [])
 

@@ -83,6 +83,9 @@ class DeliveryContractTest {
                                 "{\"status\":\"invalid event\",\"errors\":[\"Length of 'routing_key'\"]}"),
                         Provider.PAGERDUTY.says(413, ""), Provider.PAGERDUTY.says(200, "<html>Sign in</html>"),
                         Provider.SLACK.says(400, "invalid_payload"), Provider.SLACK.says(400, "user_not_found"),
+                        Provider.SLACK.says(404, "no_service"),
+                        Provider.SLACK.says(400, "{\"success\":false,\"error\":\"error-running-script\"}"),
+                        Provider.PAGERDUTY.says(400, "Event object format is unrecognized: JSON parse error"),
                         Provider.SLACK.says(404, "channel_not_found"), Provider.SLACK.says(410, "channel_is_archived"),
                         Provider.SLACK.says(200, "{\"ok\":false,\"error\":\"workflow_not_published\"}"),
                         Provider.SLACK.says(200, "<html>Sign in</html>"), Provider.WEBHOOK.says(302, ""),
@@ -106,6 +109,7 @@ class DeliveryContractTest {
     static Stream<Response> temporaryFailures() {
         return Stream.of(Provider.PAGERDUTY.says(429, ""), Provider.PAGERDUTY.says(500, ""),
                 Provider.SLACK.says(429, "rate_limited"), Provider.SLACK.says(500, "rollup_error"),
+                Provider.SLACK.says(429, "{\"retry_after\":1,\"ok\":false,\"error\":\"rate_limited\"}"),
                 Provider.WEBHOOK.says(408, ""), Provider.WEBHOOK.says(503, ""),
                 Provider.SNS.says(AwsServer.error(400, "KMSThrottling", "slow")),
                 Provider.SNS.says(AwsServer.error(500, "InternalError", "oops")),
@@ -118,8 +122,11 @@ class DeliveryContractTest {
                 Stream.of(Provider.values()).map(provider -> new Response(provider, "success", provider::accept)));
     }
 
+    /** The last two are from Rocket.Chat and Zulip (prometheus/alertmanager#3546, zulip/zulip#31875). */
     static Stream<Response> unknownSuccesses() {
-        return Stream.of(Provider.SLACK.says(200, "1"), Provider.SLACK.says(204, ""));
+        return Stream.of(Provider.SLACK.says(200, "1"), Provider.SLACK.says(204, ""),
+                Provider.SLACK.says(200, "{\"success\":true}"),
+                Provider.SLACK.says(200, "{\"result\":\"success\",\"msg\":\"\"}"));
     }
 
     @BeforeAll

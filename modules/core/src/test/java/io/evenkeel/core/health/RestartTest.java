@@ -98,6 +98,19 @@ class RestartTest {
         assertThat(state()).isEqualTo(DOWN);
     }
 
+    /** Kubernetes doubles the pause before a restart, up to five minutes. The flap score then decays too much. */
+    @Test
+    void aCrashLoopWithGrowingPausesIsReportedAtEachLongPause() {
+        int start = 0;
+        for (int pause : new int[]{1, 1, 2, 3, 6, 10, 10, 10, 10, 10}) {
+            process("e" + ++start);
+            probe("++" + "-".repeat(pause));
+            if (pause >= 3) {
+                assertThat(state()).as("after start %d", start).isIn(DOWN, FLAPPING);
+            }
+        }
+    }
+
     @Test
     void restartsThatNoProbeHasSeenAreFlaps() {
         restartOften();
