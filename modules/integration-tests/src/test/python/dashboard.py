@@ -316,7 +316,7 @@ def lab_story(page):
     expect(region(page, "Last hour").get_by_text("primary/master-3 became").first).to_contain_text("became UP")
     for verb, active in ("Switch", "standby"), ("Switch back", "primary"):
         order(services, verb, "planned maintenance", "search")
-        expect(region(page, "Timeline")).to_contain_text(f"clients reach {active}")
+        expect(region(page, "Timeline")).to_contain_text(f"new connections reach {active}")
         go_home(page)
         expect(services).to_contain_text(f"search is served by {active}")
         expect(services).not_to_contain_text("READY")

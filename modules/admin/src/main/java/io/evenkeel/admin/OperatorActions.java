@@ -323,9 +323,10 @@ public final class OperatorActions {
                 .toList();
     }
 
-    public OperationDraft draftUnblock(String service, Attribution attribution) {
+    public OperationDraft draftUnblock(String service, List<String> forced, Attribution attribution) {
+        var gates = gates(forced, Instruction.Unblock.FORCEABLE);
         String name = subjects.checkService(service);
-        return draft(fleet.decision(), new Instruction.Unblock(newIncident(name), name), attribution);
+        return draft(fleet.decision(), new Instruction.Unblock(newIncident(name), name, gates), attribution);
     }
 
     /**

@@ -131,9 +131,9 @@ public final class DrillRunner {
                 clients.all().forEach(DrillClient::close);
             }
             if (status != DrillRun.Status.PASSED && measurement.hasFault() && target.scope() != DrillRun.Scope.NODE) {
-                reasons.addAll(moves.describeRest(record.run()));
+                reasons.addAll(moves.describeRest(record.run(), now));
             }
-            var report = measurement.report(status, reasons, stages.reached());
+            var report = measurement.report(status, reasons, moves.notes(), stages.reached());
             store(run -> run.withStatus(Objects.requireNonNull(report.verdict()))
                     .withResult(measurement.result(report)));
             return report;
@@ -310,10 +310,11 @@ public final class DrillRunner {
 
     /** Removes the write block, which also blocks replication. */
     private void unblock() throws InterruptedException {
-        if (site.service().direct() != null) {
+        var direct = site.service().direct();
+        if (direct != null) {
             waitAfterMove("applications have seen the move",
                     Collections.min(List.of(DNS_CACHED_FOR, site.staleDnsWindow())));
-            moves.unblock();
+            moves.unblock(direct);
         }
     }
 

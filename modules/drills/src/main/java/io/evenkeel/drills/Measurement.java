@@ -90,14 +90,14 @@ final class Measurement {
      *
      * @param status PASSED if the drill ran to completion. The objectives then decide the verdict
      */
-    Report report(DrillRun.Status status, List<String> problems, List<StageRunner.Reached> stages) {
+    Report report(DrillRun.Status status, List<String> problems, List<String> notes, List<StageRunner.Reached> stages) {
         String title = "Drill " + drill.name() + " on " + run.service();
         String description = drill.description() + " Target: " + run.target() + ". Started by " + run.by() + "."
                 + site.unmeasured().map(" "::concat).orElse("")
                 + (site.isLab() ? " This is the lab, where AWS is simulated." : "");
         if (!hasFault()) {
             return new Report(run.id(), title, description, run.startedAt(), Duration.ZERO, status, problems, List.of(),
-                    List.of(), RecoveryTimeline.NONE);
+                    List.of(), RecoveryTimeline.NONE, notes);
         }
         var reasons = new ArrayList<>(problems);
         var course = RecoveryTimeline.NONE;
@@ -129,7 +129,7 @@ final class Measurement {
                 .toList();
         return new Report(run.id(), title, description, fault().at(), sinceFault().truncatedTo(ChronoUnit.MILLIS),
                 status == DrillRun.Status.PASSED && !reasons.isEmpty() ? DrillRun.Status.FAILED : status, reasons,
-                objectives, figures, course.with(served().stream().toList(), steps));
+                objectives, figures, course.with(served().stream().toList(), steps), notes);
     }
 
     /** Returns the result that is stored for the dashboard. */

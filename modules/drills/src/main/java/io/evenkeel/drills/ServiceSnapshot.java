@@ -95,6 +95,10 @@ record ServiceSnapshot(DataAge age, Optional<ClusterId> active, List<ClusterRow>
                         + " nodes up");
     }
 
+    boolean fires(AlertName name) {
+        return alerts.stream().anyMatch(alert -> alert.label(Labels.NAME).equals(name.label()));
+    }
+
     Optional<String> incident() {
         return alerts.stream().findFirst().map(alert -> "an alert fires: " + alert.title());
     }

@@ -1,5 +1,13 @@
 package io.evenkeel.drills;
 
+import io.evenkeel.core.decision.policy.DirectIndices;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.admin.BlockedPeriod;
+import java.util.Map;
+import java.util.stream.Stream;
+import io.evenkeel.core.alert.AlertName;
+import java.util.LinkedHashMap;
+import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.actions.CallFailure;
 import io.evenkeel.actions.TrafficSwitch;
 import io.evenkeel.admin.OperationDraft;
@@ -36,6 +44,9 @@ final class TrafficMoves {
     /** The time of the last AWS call that bypassed Evenkeel; null before the first call. */
     private @Nullable Instant calledAt;
     private boolean wasRefusedForLag;
+    private final List<String> notes = new ArrayList<>();
+    /** The decisions about the last switch, and then about the removal of its write block, by incident. */
+    private final Map<String, List<Decision>> sinceSwitch = new LinkedHashMap<>();
 
     /** @param watch throws if the drill must abort */
     TrafficMoves(DrillGates gates, Waiter waiter, Runnable watch) {
@@ -46,12 +57,41 @@ final class TrafficMoves {
     }
 
     void switchTo(ClusterId to) throws InterruptedException {
+        blockedPeriod().map(BlockedPeriod::describe).ifPresent(notes::add);
+        sinceSwitch.clear();
         operate("switched to " + to, () -> gates.draftSwitch(to));
     }
 
-    void unblock() throws InterruptedException {
-        operate("the write block is removed",
-                () -> gates.session().orders().draftUnblock(service.id().value(), gates.attribution()));
+    /**
+     * Removes the write block. An application that has just moved still counts as a recent writer, so this waits until
+     * the agents can have seen a quiet period.
+     *
+     * @throws StageFailure if applications then still try to write. The block stays
+     */
+    void unblock(DirectIndices direct) throws InterruptedException {
+        var givenUpAt = draftUnblock().draftedAt().plus(direct.quietPeriod()).plus(direct.maxAge());
+        var done = operate("the write block is removed", () -> {
+            var draft = draftUnblock();
+            var gate = draft.plan().blocking().orElse(null);
+            if (gate != null && gate.gate() == GateName.WRITE_ATTEMPTS && draft.draftedAt().isAfter(givenUpAt)) {
+                throw new StageFailure("the drill has left the write block in place: " + gate.detail());
+            }
+            return draft;
+        });
+        done.plan().gates().stream().filter(GateAnswer::isSkipped).forEach(gate -> notes.add(gate.detail() + "."));
+    }
+
+    private OperationDraft draftUnblock() {
+        return gates.session().orders().draftUnblock(service.id().value(), List.of(), gates.attribution());
+    }
+
+    private Optional<BlockedPeriod> blockedPeriod() {
+        return BlockedPeriod.of(sinceSwitch.values().stream().flatMap(List::stream).toList());
+    }
+
+    /** Returns when writes were rejected, and what could not be checked before a write block was removed. */
+    List<String> notes() {
+        return Stream.concat(notes.stream(), blockedPeriod().map(BlockedPeriod::describe).stream()).toList();
     }
 
     /**
@@ -80,15 +120,27 @@ final class TrafficMoves {
         };
     }
 
-    /** Returns what the operator must know if the drill ends before traffic is back. */
-    List<String> describeRest(DrillRun run) {
+    /** Returns what the operator must do, in this order, if the drill ends early. */
+    List<String> describeRest(DrillRun run, ServiceSnapshot last) {
         var lines = new ArrayList<String>();
         Optional.ofNullable(ordered)
                 .flatMap(OperationDraft::stopCommand)
                 .ifPresent(stop -> lines
                         .add("The requested switch continues. To stop it before its call to AWS: " + stop));
         lines.add(
-                "Check where traffic goes with 'evenkeel status'. To fail back, run: " + CommandLine.of(run.wayBack()));
+                "Check where traffic goes with 'evenkeel status'. Restart the applications that still use the passive cluster.");
+        if (blockedPeriod().filter(period -> !period.isOver()).isPresent()) {
+            lines.add("Then remove its write block: " + CommandLine.of(new Remedy.Unblock(service.id())));
+        }
+        if (!service.replicated().isEmpty()
+                && (last.fires(AlertName.WRITES_SPLIT) || last.fires(AlertName.REPLICATION_STOPPED))) {
+            lines.add("Then rewind it, which saves the writes that only it has: "
+                    + CommandLine.of(new Remedy.Rewind(service.id())));
+            lines.add("Then recover those writes: " + CommandLine.of(new Remedy.ListUnreplicated(service.id())));
+        }
+        if (!last.active().equals(Optional.of(run.target().cluster()))) {
+            lines.add("When " + run.target().cluster() + " has caught up, fail back: " + CommandLine.of(run.wayBack()));
+        }
         return lines;
     }
 
@@ -96,11 +148,10 @@ final class TrafficMoves {
      * Submits an operation, and retries if it was refused because of input lag. The pipeline may fall behind between
      * the gate check and the command. Nothing has started in that case, so a retry is safe.
      */
-    private void operate(String stage, Supplier<OperationDraft> drafts) throws InterruptedException {
+    private OperationDraft operate(String stage, Supplier<OperationDraft> drafts) throws InterruptedException {
         for (int orders = 1;; orders++) {
             try {
-                order(stage, drafts);
-                return;
+                return order(stage, drafts);
             } catch (StageFailure failed) {
                 if (orders == MAX_ORDERS || !wasRefusedForLag) {
                     throw failed;
@@ -109,7 +160,7 @@ final class TrafficMoves {
         }
     }
 
-    private void order(String stage, Supplier<OperationDraft> drafts) throws InterruptedException {
+    private OperationDraft order(String stage, Supplier<OperationDraft> drafts) throws InterruptedException {
         wasRefusedForLag = false;
         if (drafts.get().plan().blocking().isPresent()) {
             waiter.await("the gates pass", () -> DrillGates.whyNoSwitch(drafts.get()));
@@ -121,11 +172,13 @@ final class TrafficMoves {
         var expiresAt = Instant.now().plus(OperationDraft.ANSWERED_WITHIN);
         waiter.await(stage, () -> currentStep(draft.incident(), expiresAt));
         ordered = null;
+        return draft;
     }
 
     /** Returns the current step of the operation, or empty when it is done. */
     private Optional<String> currentStep(String incident, Instant expiresAt) {
         var decisions = gates.session().history().decisions(incident);
+        sinceSwitch.put(incident, decisions);
         String step =
                 decisions.isEmpty() ? "the pipeline has not responded to the command" : decisions.getLast().reason();
         var state = OperationState.of(decisions);

@@ -1,5 +1,12 @@
 package io.evenkeel.drills;
 
+import io.evenkeel.core.decision.policy.DirectIndices;
+import io.evenkeel.core.decision.event.ServicePhase;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.drill.DrillRun;
+import static io.evenkeel.drills.TestService.PRIMARY;
 import static io.evenkeel.drills.TestService.STANDBY;
 import static io.evenkeel.drills.TestService.TOPICS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,6 +47,22 @@ class TrafficMovesTest {
     void anOrderThatAnotherGateRefusesIsNotRepeated() {
         assertThatThrownBy(() -> switchAfterRefusalsBy(GateName.HOLD)).hasMessageContaining("was not executed: hold");
         assertThat(search.log.oneTimeOrders()).hasSize(1);
+    }
+
+    @Test
+    void afterSplitWritesAnAbortedDrillPrintsTheRewindBeforeTheFailback() {
+        search.service = new DecisionPolicy.Service(search.service.id(), PRIMARY, STANDBY,
+                DirectIndices.of(DirectIndex.replicated("orders", DecisionPolicy.MAX_LAG)));
+        search.runsOn(STANDBY, new ServicePhase.Stable());
+        search.fire(AlertName.WRITES_SPLIT);
+        var run = new DrillRun("1", "weekly", TestService.ANN, search.service.id(),
+                new DrillRun.Target(DrillRun.Scope.SWITCH, PRIMARY), DrillRun.Status.RUNNING, null, search.now, null);
+
+        var rest = new TrafficMoves(search.gates(new Fault.Switchover()), (_, _) -> {}, () -> {}).describeRest(run,
+                ServiceSnapshot.read(search.log.view(), search.service));
+
+        assertThat(String.join("\n", rest)).containsSubsequence("Restart the applications", "evenkeel rewind search",
+                "evenkeel writes unreplicated search", "evenkeel switch search --to primary");
     }
 
     private void switchAfterRefusalsBy(GateName... refusals) throws InterruptedException {

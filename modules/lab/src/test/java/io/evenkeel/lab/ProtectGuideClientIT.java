@@ -144,7 +144,7 @@ final class ProtectGuideClientIT {
             }
         }
 
-        assertThat(printed).contains("PASSED");
+        assertThat(printed).contains("PASSED", "rejected writes from");
         assertThat(uuidOfTheCopy()).as("the pipeline has continued the copy of replicate").isEqualTo(copy);
         if (writing != null) {
             assertThat(writing.isAlive()).as(Files.readString(writing.log())).isTrue();

@@ -67,6 +67,7 @@ final class ReportOutput {
         var verdict = report.verdict();
         print(report.title() + ": " + verdict);
         report.reasons().forEach(reason -> print("  " + reason));
+        report.notes().forEach(note -> print("  " + note));
         if (verdict != DrillRun.Status.REFUSED) {
             Files.writeString(file(name), new ReportPage(report).html());
             print("Report: " + file(name));

@@ -1,5 +1,6 @@
 package io.evenkeel.cli.orders;
 
+import io.evenkeel.admin.BlockedPeriod;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.actions.DirectSwitch;
 import io.evenkeel.actions.RoutingCheck;
@@ -52,9 +53,10 @@ final class OperationRunner {
      * The JSON output of {@code switch} and {@code replace}.
      *
      * @param incident null if the operation was not started
+     * @param blockedPeriod null if the operation has not blocked writes
      */
     private record Report(@Nullable String incident, OperationState state, List<GateAnswer> gates,
-            List<OperationStep> steps, List<String> warnings, List<Decision> decisions) {}
+            List<OperationStep> steps, List<String> warnings, List<Decision> decisions, @Nullable BlockedPeriod blockedPeriod) {}
 
     /** Runs the operation. Returns 0 if it succeeded or, with {@code --dry-run}, would start. Otherwise returns 1. */
     int run(AdminSession session, OperationDraft draft) throws InterruptedException, JsonProcessingException {
@@ -75,8 +77,9 @@ final class OperationRunner {
         var decisions = follow(session.history(), draft.incident());
         var state = OperationState.of(decisions);
         text().println(summary(state));
+        BlockedPeriod.of(decisions).ifPresent(period -> text().println(period.describe()));
         if (state == OperationState.DONE && plan.steps().contains(OperationStep.BLOCKING_WRITES)) {
-            text().println("The old cluster still rejects writes and replication. When all clients have moved, run: "
+            text().println("Applications with old connections may still use the old cluster, which rejects their writes. It also rejects replication. To check for such applications, and then remove the block, run: "
                     + CommandLine.of(new Remedy.Unblock(new ServiceId(plan.start().subject()))));
         }
         report(draft.incident(), state, plan, decisions);
@@ -140,10 +143,10 @@ final class OperationRunner {
         var changesAt = gate.nextCheckAt();
         return ": " + gate.detail() + "."
                 + (changesAt == null ? "" : " Try again " + ReportTimes.relative(changesAt, draft.draftedAt()) + ".")
-                + draft.plan()
+                + draft.plan().describeRepair(gate.gate()).map(" "::concat).or(() -> draft.plan()
                         .describeRisk(gate.gate())
                         .map(risk -> " You can override this gate once. " + risk + " To accept that, add: --force "
-                                + gate.gate())
+                                + gate.gate()))
                         .orElse("");
     }
 
@@ -189,7 +192,7 @@ final class OperationRunner {
     private void report(@Nullable String incident, OperationState state, OperationPlan plan, List<Decision> decisions)
             throws JsonProcessingException {
         if (output.isJson()) {
-            output.printJson(new Report(incident, state, plan.gates(), plan.steps(), plan.warnings(), decisions));
+            output.printJson(new Report(incident, state, plan.gates(), plan.steps(), plan.warnings(), decisions, BlockedPeriod.of(decisions).orElse(null)));
         }
     }
 

@@ -43,7 +43,7 @@ public final class SwitchCommand implements Callable<Integer> {
             description = "cluster that receives the traffic: primary, standby, or a cluster id")
     private @Nullable String to;
 
-    @Option(names = "--unblock", description = "do not switch; remove the write block left by an earlier switch")
+    @Option(names = "--unblock", description = "do not switch; remove the write block left by an earlier switch, unless applications still try to write there")
     private boolean unblock;
 
     @Option(names = "--force", paramLabel = "GATE", split = ",",
@@ -76,7 +76,7 @@ public final class SwitchCommand implements Callable<Integer> {
             var orders = session.orders();
             return operation.run(session,
                     to == null
-                            ? orders.draftUnblock(service, author)
+                            ? orders.draftUnblock(service, forced, author)
                             : orders.draftSwitch(service, to, forced,
                                     Objects.requireNonNullElse(within, CATCH_UP_WITHIN), author));
         }

@@ -41,6 +41,7 @@ public enum GateName {
     STANDBY("The cluster that gets the traffic must have been healthy for a while"),
     CATCH_UP("The cluster that gets the traffic must have the data"),
     FOLLOWER("The cluster that gets the traffic must accept writes, except in a failover"),
+    WRITE_ATTEMPTS("No application may still try to write to the cluster whose write block is removed"),
     ATTEMPTS("An attempt must be left, and the pause since the last attempt must be over"),
     REPLACE_AFTER("The node must have failed for longer than a restart takes"),
     REPLACE_COOL_DOWN("The last replacement in the cluster must be long enough ago"),

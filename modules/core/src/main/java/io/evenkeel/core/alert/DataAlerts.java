@@ -1,5 +1,6 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.facts.WriteAttempts;
 import java.util.ArrayList;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.data.Strictness;
@@ -225,26 +226,30 @@ final class DataAlerts {
                 ? List.<String>of()
                 : state.comparisons().agents().findUncopiedWrites(service, old, move.at());
         var written = findReplication(service, old, ReplicationReading.State.WRITTEN);
+        String clients = state.comparisons()
+                .agents()
+                .findWriteAttempts(service, old, step.now().minus(direct.maxAge()))
+                .flatMap(WriteAttempts::describeClients)
+                .map(". "::concat)
+                .orElse("");
         if (!written.isEmpty()) {
-            reportAfter(WRITTEN_FOR, name, Severity.PAGE, service.id(),
-                    AlertText.of(
-                            old + " has writes to service " + service.id() + " that did not come from " + active
-                                    + ", which is active",
-                            hasLostData(service, active)
-                                    ? new Remedy.CheckFailover(service.id())
-                                    : new Remedy.Rewind(service.id()),
-                            String.join("; ", written), "Replication does not overwrite these writes",
-                            "Check where the DNS name points, and restart the clients that keep old connections"));
+            reportAfter(WRITTEN_FOR, name, Severity.PAGE, service.id(), AlertText.of(
+                    old + " has writes to service " + service.id() + " that did not come from " + active
+                            + ", which is active",
+                    hasLostData(service, active)
+                            ? new Remedy.CheckFailover(service.id())
+                            : new Remedy.Rewind(service.id()),
+                    String.join("; ", written), "Replication does not overwrite these writes",
+                    "Check where the DNS name points, and restart the clients that keep old connections" + clients));
         } else if (indices.isEmpty()) {
             resolve(name, service.id(), old + " no longer appears to receive writes. This does not prove that " + active
                     + " has the earlier ones");
         } else {
-            reportAfter(direct.interval().multipliedBy(2), name, Severity.PAGE, service.id(),
-                    AlertText.of(
-                            "Clients of " + service.id() + " wrote to " + old + " after traffic moved. " + active
-                                    + " lacks these writes",
-                            new Remedy.Explain(Subject.of(service.id())), "Indices: " + String.join(", ", indices),
-                            "Restart the clients that keep old connections. Then copy their writes to " + active));
+            reportAfter(direct.interval().multipliedBy(2), name, Severity.PAGE, service.id(), AlertText.of(
+                    "Clients of " + service.id() + " wrote to " + old + " after traffic moved. " + active
+                            + " lacks these writes",
+                    new Remedy.Explain(Subject.of(service.id())), "Indices: " + String.join(", ", indices),
+                    "Restart the clients that keep old connections. Then copy their writes to " + active + clients));
         }
     }
 

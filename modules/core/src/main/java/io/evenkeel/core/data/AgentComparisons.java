@@ -1,5 +1,7 @@
 package io.evenkeel.core.data;
 
+import io.evenkeel.core.facts.WriteAttempts;
+import java.util.stream.Stream;
 import io.evenkeel.core.health.event.ClusterState;
 import java.util.SortedMap;
 import io.evenkeel.core.facts.WriteActivity;
@@ -397,6 +399,20 @@ public final class AgentComparisons {
                         Comparator.comparing((Optional<Duration> lag) -> lag.orElse(null),
                                 Comparator.nullsLast(Comparator.<Duration>naturalOrder()))))
                 .flatMap(lag -> lag);
+    }
+
+    /**
+     * Returns the write attempts on the cluster, from the newest reading of each vantage point that began after this
+     * time. Empty if there is no such reading. No median applies, because each vantage point takes only samples.
+     */
+    public Optional<WriteAttempts> findWriteAttempts(Service service, ClusterId cluster, Instant after) {
+        return sources(service).values()
+                .stream()
+                .filter(reading -> reading.at().isAfter(after))
+                .flatMap(reading -> reading.comparison().writes().stream())
+                .filter(activity -> activity.cluster().equals(cluster))
+                .flatMap(activity -> Stream.ofNullable(activity.attempts()))
+                .reduce(WriteAttempts::plus);
     }
 
     /** If indices of the cluster are CCR followers, names them and explains how to promote them. */

@@ -1,5 +1,6 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.decision.gate.UnblockGates;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationStep;
@@ -111,10 +112,19 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
                 "Evenkeel then neither blocks writes nor waits for the copy, so the newest writes may be lost too.";
             case STANDBY -> "Searches and writes may then fail, because the new cluster may not work.";
             case FOLLOWER -> "Writes then fail, because follower indices reject them.";
+            case WRITE_ATTEMPTS ->
+                "The old cluster then accepts those writes. The active cluster lacks them, and replication stops until a rewind.";
             case HOLD -> "That may disrupt the work that the hold protects.";
             default ->
                 "Evenkeel then acts on a state that may be outdated, so clients may reach a cluster that has failed.";
         });
+    }
+
+    /** Says how to let this gate pass without a loss. If there is such a way, offer it instead of forcing the gate. */
+    public Optional<String> describeRepair(GateName gate) {
+        return gate == GateName.CATCH_UP && context instanceof GateContext.OrderedSwitch move
+                ? move.describeRepair()
+                : Optional.empty();
     }
 
     /** Returns the first gate that does not pass. */
@@ -155,10 +165,11 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
 
     private static OperationPlan ofUnblock(GateContext.OrderedSwitch move, Instruction.Start start,
             ServiceStatus status) {
-        var gate = new GateAnswer(GateName.ACTIVE_CLUSTER,
-                status.isSwitching() ? GateAnswer.Answer.WAIT : GateAnswer.Answer.YES, status.describe());
-        return new OperationPlan(move, start, List.of(gate), List.of(OperationStep.UNBLOCKING),
-                List.of("Clients with old connections can write to " + move.to() + " again."));
+        var gates = UnblockGates.answers(move, status);
+        var warnings = new ArrayList<String>();
+        gates.stream().filter(GateAnswer::isSkipped).forEach(gate -> warnings.add(gate.detail() + "."));
+        warnings.add("Clients with old connections can write to " + move.to() + " again.");
+        return new OperationPlan(move, start, gates, List.of(OperationStep.UNBLOCKING), warnings);
     }
 
     private static OperationPlan ofSwitch(GateContext.OrderedSwitch move, Instruction.Switch start) {
@@ -172,10 +183,8 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
             warnings.add("After the switch, " + move.from() + " rejects writes and replication until: " + unblock);
         }
         var gates = Gates.answers(move);
-        boolean isBehind = gates.stream().anyMatch(gate -> gate.gate() == GateName.CATCH_UP && !gate.isYes());
-        if (isBehind && steps.contains(OperationStep.UNBLOCKING_TARGET)) {
-            warnings.add(move.to()
-                    + " has a write block of an earlier switch, so it cannot catch up. To remove it first: " + unblock);
+        if (gates.stream().anyMatch(gate -> gate.gate() == GateName.CATCH_UP && !gate.isYes())) {
+            move.describeRepair().ifPresent(warnings::add);
         }
         return new OperationPlan(move, start, gates, steps, warnings);
     }

@@ -77,7 +77,7 @@ final class TrafficChecks {
 
     private void confirm(TrafficCheck check, ClusterId active) {
         if (Objects.equals(check.name(), active.value()) && check.searchable()) {
-            switches.complete(check.service(), "clients reach " + active);
+            switches.complete(check.service(), "new connections reach " + active);
         }
     }
 

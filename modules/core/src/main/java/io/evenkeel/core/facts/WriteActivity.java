@@ -8,8 +8,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isBlocked whether each node that responded has no master, and has a global block that rejects all writes
  * @param seqNos null if a shard could not be read
+ * @param attempts null if the agent has not looked for them, because the cluster has no master
  */
-public record WriteActivity(ClusterId cluster, boolean isBlocked, @Nullable SeqNos seqNos) {
+public record WriteActivity(ClusterId cluster, boolean isBlocked, @Nullable SeqNos seqNos,
+        @Nullable WriteAttempts attempts) {
+
+    public WriteActivity(ClusterId cluster, boolean isBlocked, @Nullable SeqNos seqNos) {
+        this(cluster, isBlocked, seqNos, null);
+    }
+
+    public WriteActivity with(@Nullable WriteAttempts seen) {
+        return new WriteActivity(cluster, isBlocked, seqNos, seen);
+    }
 
     /**
      * The sequence numbers of the active primary shards.

@@ -60,7 +60,7 @@ public sealed interface Instruction {
             return switch (this) {
                 case Switch _ -> Switch.FORCEABLE;
                 case Replace _ -> Replace.FORCEABLE;
-                case Unblock _ -> Set.of();
+                case Unblock _ -> Unblock.FORCEABLE;
             };
         }
     }
@@ -83,7 +83,15 @@ public sealed interface Instruction {
     }
 
     /** Removes the write block that a switch has left on the passive cluster. */
-    record Unblock(String incident, String subject) implements Start {}
+    record Unblock(String incident, String subject, List<GateName> forced) implements Start {
+
+        public static final Set<GateName> FORCEABLE = Set.of(GateName.WRITE_ATTEMPTS);
+
+        public Unblock {
+            forced = List.copyOf(forced);
+            check(forced, FORCEABLE, Duration.ZERO);
+        }
+    }
 
     /**
      * Replaces the EC2 instance of a node.

@@ -1,5 +1,7 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.facts.WriteAttempts;
+import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.text.Times;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
@@ -466,6 +468,19 @@ class DataAlertsTest {
         assertThat(named(AlertName.WRITES_SPLIT)).isEmpty();
         compareForAMinute(9, 9, T0.plusSeconds(1));
         assertThat(named(AlertName.WRITES_SPLIT)).extracting(Alert::severity).containsExactly(Alert.Severity.PAGE);
+    }
+
+    @Test
+    void splitWritesNameTheClientsThatTheEngineLists() {
+        moveTo(STANDBY);
+        var sides = List.of(side(PRIMARY, 9, T0.plusSeconds(1)), side(STANDBY, 9, null));
+        var attempts = new WriteAttempts(List.of("10.0.0.7"), List.of("10.0.0.8"), false, null);
+
+        apply(new DecisionInput.DataCompared(new DataComparison(SEARCH.id(), Duration.ZERO, sides, null, List.of(), now,
+                List.of(new WriteActivity(PRIMARY, false, null, attempts))), now));
+        tickFor(62);
+
+        assertThat(named(AlertName.WRITES_SPLIT).getLast().lines().toString()).contains("10.0.0.7", "10.0.0.8");
     }
 
     @Test

@@ -291,8 +291,8 @@ public final class DecisionWorld {
                 incident -> new Instruction.Switch(incident, service, to, List.of(forced), Duration.ofMinutes(2)));
     }
 
-    OneTimeOrder unblock(String service) {
-        return operate(service, incident -> new Instruction.Unblock(incident, service));
+    OneTimeOrder unblock(String service, GateName... forced) {
+        return operate(service, incident -> new Instruction.Unblock(incident, service, List.of(forced)));
     }
 
     OneTimeOrder replace(String node, String instance, GateName... forced) {

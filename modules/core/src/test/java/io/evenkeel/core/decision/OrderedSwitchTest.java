@@ -1,5 +1,8 @@
 package io.evenkeel.core.decision;
 
+import io.evenkeel.core.facts.WriteAttempts;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.WriteActivity;
 import static io.evenkeel.core.decision.DecisionWorld.POLICY;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static io.evenkeel.core.decision.DecisionWorld.SERVICE;
@@ -132,6 +135,79 @@ class OrderedSwitchTest {
         world.unblock("search");
         assertThat(world.answer(Status.SUCCEEDED).requested()).endsWith(UNBLOCK_PRIMARY);
         assertThat(world.state.writeBlocks().values()).isEmpty();
+    }
+
+    private void see(String vantage, WriteAttempts attempts) {
+        world.later(1);
+        world.state.comparisons()
+                .add(new DataComparison(SERVICE, Duration.ZERO, List.of(side(PRIMARY, 5), side(STANDBY, 5)), null,
+                        List.of(), null, List.of(new WriteActivity(PRIMARY, false, null, attempts))), vantage,
+                        world.now);
+    }
+
+    private static WriteAttempts writtenBy(String... clients) {
+        return new WriteAttempts(List.of(clients), List.of(), false, null);
+    }
+
+    private GateAnswer tryToUnblock(GateName... forced) {
+        world.unblock("search", forced);
+        return world.verdicts().getLast().gates().getLast();
+    }
+
+    @Test
+    void theBlockStaysWhileAnyAgentSeesWriteAttemptsUnlessAPersonForcesIt() {
+        moveToStandby();
+        see("a", writtenBy());
+        see("b", writtenBy("10.0.0.7"));
+        see("c", writtenBy());
+
+        assertThat(tryToUnblock().detail()).contains("Writes came from 10.0.0.7");
+        assertThat(world.requested()).doesNotContain(UNBLOCK_PRIMARY);
+
+        tryToUnblock(GateName.WRITE_ATTEMPTS);
+        assertThat(world.requested()).endsWith(UNBLOCK_PRIMARY);
+    }
+
+    @Test
+    void aQuietReadingCountsOnlyIfItBeganAfterTheMove() {
+        see("a", writtenBy());
+        moveToStandby();
+        assertThat(tryToUnblock().answer()).isEqualTo(GateAnswer.Answer.WAIT);
+
+        see("a", writtenBy());
+        assertThat(tryToUnblock().answer()).isEqualTo(GateAnswer.Answer.YES);
+    }
+
+    @Test
+    void anUnblockSaysWhenEvenkeelCannotTellAndContinues() {
+        moveToStandby();
+        for (var attempts : List.of(WriteAttempts.unknown("403"),
+                new WriteAttempts(List.of(), List.of("10.0.0.8"), false, null))) {
+            see("a", attempts);
+            assertThat(tryToUnblock().isSkipped()).isTrue();
+        }
+
+        see("a", writtenBy("10.0.0.7"));
+        world.later(600);
+        assertThat(world.plan(world.unblock("search")).warnings()).anyMatch(text -> text.contains("cannot tell"));
+    }
+
+    @Test
+    void rejectionsWithoutAnIndexCountOnlyIfNoOtherServiceUsesTheCluster() {
+        var rejections = new WriteAttempts(List.of(), List.of(), true, null);
+        moveToStandby();
+        see("a", rejections);
+        assertThat(tryToUnblock().isYes()).isFalse();
+
+        world = new DecisionWorld(DecisionPolicy
+                .defaults("r1",
+                        List.of(world.policy.services().getFirst(),
+                                new DecisionPolicy.Service(new ServiceId("logs"), PRIMARY, STANDBY)))
+                .withArmed(true)
+                .with(POLICY.failover()));
+        moveToStandby();
+        see("a", rejections);
+        assertThat(tryToUnblock().detail()).contains("cannot tell", "another service");
     }
 
     @ParameterizedTest

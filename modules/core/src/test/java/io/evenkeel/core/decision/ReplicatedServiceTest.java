@@ -368,6 +368,20 @@ class ReplicatedServiceTest {
         assertThat(status().rewind().mode()).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"WRITTEN, true", "STOPPED, true", "SOURCE_LOST, false", "COPYING, false"})
+    void aRefusedSwitchOffersTheRewindInsteadOfForceIfThatHelps(State state, boolean helps) {
+        read(state, 600);
+
+        var plan = world.plan(world.switchTo("search", "standby"));
+
+        assertThat(plan.describeRepair(GateName.CATCH_UP).orElse("").endsWith("evenkeel rewind search"))
+                .isEqualTo(helps);
+        assertThat(plan.gates()).filteredOn(gate -> gate.gate() == GateName.CATCH_UP)
+                .singleElement()
+                .matches(gate -> !gate.isYes() && gate.remedies().isEmpty() == helps);
+    }
+
     @Test
     void afterAPlannedSwitchTheCopyingBackWaitsForTheUnblock() {
         switchToTheStandby();

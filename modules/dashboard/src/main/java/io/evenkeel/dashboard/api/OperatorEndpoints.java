@@ -39,9 +39,9 @@ record OperatorEndpoints(OperatorActions orders) {
                         (call, given) -> ApiResponse.of(200, Preview.ofSwitch(draft(call, given)))),
                 act("POST", "switches", Keys.of("service", "to", "version", "reason").withOptional("force", "within"),
                         (call, given) -> start(draft(call, given), given)),
-                Route.get("unblocks/preview", Keys.of("service"),
+                Route.get("unblocks/preview", Keys.of("service").withOptional("force"),
                         (call, given) -> ApiResponse.of(200, Preview.ofSwitch(draftUnblock(call, given)))),
-                act("POST", "unblocks", Keys.of("service", "version", "reason"),
+                act("POST", "unblocks", Keys.of("service", "version", "reason").withOptional("force"),
                         (call, given) -> start(draftUnblock(call, given), given)),
                 act("POST", "resumptions", Keys.of("subject", "reason"), this::resume));
     }
@@ -95,18 +95,21 @@ record OperatorEndpoints(OperatorActions orders) {
     }
 
     private OperationDraft draft(ApiRequest call, ValidParameters given) {
-        var forced = given.optional("force")
+        return orders.draftSwitch(given.text("service"), given.text("to"), forced(given),
+                duration("within", given.text("within", "2m")), attribution(call, given));
+    }
+
+    private OperationDraft draftUnblock(ApiRequest call, ValidParameters given) {
+        return orders.draftUnblock(given.text("service"), forced(given), attribution(call, given));
+    }
+
+    private static List<String> forced(ValidParameters given) {
+        return given.optional("force")
                 .stream()
                 .flatMap(gates -> Stream.of(gates.split(",", -1)))
                 .filter(gate -> !gate.isEmpty())
                 .sorted()
                 .toList();
-        return orders.draftSwitch(given.text("service"), given.text("to"), forced,
-                duration("within", given.text("within", "2m")), attribution(call, given));
-    }
-
-    private OperationDraft draftUnblock(ApiRequest call, ValidParameters given) {
-        return orders.draftUnblock(given.text("service"), attribution(call, given));
     }
 
     private ApiResponse start(OperationDraft draft, ValidParameters given) throws InterruptedException {

@@ -52,7 +52,7 @@ public final class IncidentReports {
         String summary = alerts.isEmpty() ? decisions.getLast().reason() : alerts.getFirst().title();
         return Optional.of(new Report(incident, "Incident of " + id.get().subject(),
                 (isOpen ? "Still open: " : "Ended: ") + summary, from, Duration.between(from, to), null, List.of(),
-                List.of(), List.of(), course));
+                List.of(), List.of(), course, List.of()));
     }
 
     /** Returns the incident's cluster or service, together with the related services and clusters. */

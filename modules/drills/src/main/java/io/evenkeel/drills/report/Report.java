@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param verdict null for an incident
  * @param reasons why the drill did not pass
  * @param clients empty for an incident
+ * @param notes what the operator must know even if the drill has passed, such as when writes were rejected
  */
 public record Report(@Nullable String id, String title, String description, Instant startedAt, Duration length,
         DrillRun.@Nullable Status verdict, List<String> reasons, List<Objective> objectives,
-        List<ClientFigures> clients, RecoveryTimeline course) {
+        List<ClientFigures> clients, RecoveryTimeline course, List<String> notes) {
 
     /**
      * A time limit that the drill must meet, and the time that was measured.

@@ -46,8 +46,9 @@ public record ReportPage(Report report) {
                 """.formatted(escape(report.title()), style(),
                 verdict == null ? "" : badge(verdict == DrillRun.Status.PASSED, verdict.name()),
                 escape(report.description()), escape(facts()),
-                join(report.reasons(), reason -> "<p class=\"reason\">" + escape(reason) + "</p>") + objectives()
-                        + stages() + clients() + timeline());
+                join(report.reasons(), reason -> "<p class=\"reason\">" + escape(reason) + "</p>")
+                        + join(report.notes(), note -> "<p>" + escape(note) + "</p>") + objectives() + stages()
+                        + clients() + timeline());
     }
 
     private String facts() {

@@ -99,7 +99,7 @@ class ReportTest {
                 null);
         var report = new Report("3f9a", "<script>", "<script>", FAULT, Duration.ofMinutes(1), DrillRun.Status.FAILED,
                 List.of("<script>"), List.of(new Report.Objective("<script>", Duration.ZERO, Duration.ofSeconds(3))),
-                List.of(figures("..xxx...", 60)), course);
+                List.of(figures("..xxx...", 60)), course, List.of("<script>"));
 
         assertThat(new ReportPage(report).html())
                 .contains(Product.VERSION, "FAILED", "missed", "&lt;script&gt;alert(1)", "<svg")

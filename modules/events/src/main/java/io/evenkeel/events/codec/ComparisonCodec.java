@@ -1,5 +1,6 @@
 package io.evenkeel.events.codec;
 
+import io.evenkeel.core.facts.WriteAttempts;
 import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
@@ -38,8 +39,13 @@ final class ComparisonCodec {
 
     private static io.evenkeel.events.avro.WriteActivity encode(WriteActivity writes) {
         var seqNos = writes.seqNos();
+        var attempts = writes.attempts();
         return new io.evenkeel.events.avro.WriteActivity(writes.cluster().value(), writes.isBlocked(),
-                seqNos == null ? null : seqNos.shards(), seqNos == null ? 0 : seqNos.used());
+                seqNos == null ? null : seqNos.shards(), seqNos == null ? 0 : seqNos.used(),
+                attempts == null
+                        ? null
+                        : new io.evenkeel.events.avro.WriteAttempts(attempts.writers(), attempts.possibleWriters(),
+                                attempts.hasRejections(), attempts.problem()));
     }
 
     private static ComparedSide encode(Side side) {
@@ -70,7 +76,14 @@ final class ComparisonCodec {
         return new WriteActivity(new ClusterId(avro.getCluster()), avro.getBlocked(),
                 avro.getShards() == null
                         ? null
-                        : new WriteActivity.SeqNos(AvroValues.cut(avro.getShards()), avro.getUsedSeqNos()));
+                        : new WriteActivity.SeqNos(AvroValues.cut(avro.getShards()), avro.getUsedSeqNos()),
+                avro.getAttempts() == null ? null : decode(avro.getAttempts()));
+    }
+
+    private static WriteAttempts decode(io.evenkeel.events.avro.WriteAttempts avro) {
+        return new WriteAttempts(avro.getWriters().stream().map(AvroValues::cut).toList(),
+                avro.getPossibleWriters().stream().map(AvroValues::cut).toList(), avro.getRejections(),
+                AvroValues.cutOrNull(avro.getProblem()));
     }
 
     private static Side decode(ComparedSide avro) {

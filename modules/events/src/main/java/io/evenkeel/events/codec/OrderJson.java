@@ -108,8 +108,8 @@ public final class OrderJson {
             case Acknowledge(var incident) -> Map.of("order", "ACKNOWLEDGE", "incident", incident);
             case Instruction.Note(var change) -> Map.of("order", "NOTE", "change", change);
             case Resume(var subject) -> Map.of("order", "RESUME", "subject", subject.toString());
-            case Unblock(var incident, var subject) ->
-                Map.of("order", "UNBLOCK", "incident", incident, "subject", subject);
+            case Unblock(var incident, var subject, var forced) -> Map.of("order", "UNBLOCK", "incident", incident,
+                    "subject", subject, "forced", forced.stream().map(GateName::label).toList());
             case Switch move -> fields("SWITCH", move, move.to(), move.within());
             case Replace replace -> fields("REPLACE", replace, replace.instance(), replace.within());
         });
@@ -183,7 +183,7 @@ public final class OrderJson {
             case "ACKNOWLEDGE" -> new Acknowledge(incident);
             case "NOTE" -> new Instruction.Note(text(json, "change"));
             case "RESUME" -> new Resume(Subject.parse(subject));
-            case "UNBLOCK" -> new Unblock(incident, subject);
+            case "UNBLOCK" -> new Unblock(incident, subject, forced(json));
             case "SWITCH" ->
                 new Switch(incident, subject, text(json, "target"), forced(json), duration(json, "within"));
             case "REPLACE" ->

@@ -51,7 +51,7 @@ class OrderJsonTest {
                 .<Instruction>of(new Instruction.Approve("inc-1", "search", 12L),
                         new Instruction.Approve("inc-1", "search", null), new Instruction.Acknowledge("inc-1"),
                         new Instruction.Note("ordered to retire old"), new Instruction.Resume(Subject.everything()),
-                        new Instruction.Unblock("inc-1", "search"),
+                        new Instruction.Unblock("inc-1", "search", List.of(GateName.WRITE_ATTEMPTS)),
                         new Instruction.Switch("inc-1", "search", "standby", forced, Duration.ofMinutes(2)),
                         new Instruction.Replace("inc-1", "primary/d1", "i-1", forced, Duration.ofHours(4)))
                 .map(instruction -> new OneTimeOrder("order-1", instruction, Author.verified("ann"), "looked", T0,

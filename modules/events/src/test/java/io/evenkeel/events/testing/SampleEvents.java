@@ -1,5 +1,6 @@
 package io.evenkeel.events.testing;
 
+import io.evenkeel.core.facts.WriteAttempts;
 import io.evenkeel.core.facts.CopiedIndices;
 import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.action.Action;
@@ -283,10 +284,11 @@ public final class SampleEvents {
                                                 new IndexData.Documents(7, T0.minusSeconds(1)), T0.minusSeconds(2))),
                                         List.of("orders"), true, "a history")),
                                 "primary: no answer",
-                                List.of(new IndexCheck(CLUSTER, "orders: HTTP 500",
-                                        "orders has index.blocks.write")),
+                                List.of(new IndexCheck(CLUSTER, "orders: HTTP 500", "orders has index.blocks.write")),
                                 T0.plusSeconds(3),
-                                List.of(new WriteActivity(CLUSTER, true, new WriteActivity.SeqNos("a digest", 9)))),
+                                List.of(new WriteActivity(CLUSTER, true, new WriteActivity.SeqNos("a digest", 9),
+                                        new WriteAttempts(List.of("10.0.0.7"), List.of("10.0.0.8"), true,
+                                                "a problem")))),
                         new QueueReading(new ServiceId("search"), CLUSTER, "products", Duration.ofMillis(7),
                                 new QueueReading.Backlog(9, T0, 2), true, "the index has a new history",
                                 new QueueReading.Comparison(new Coverage(5_000, 7, 3_000L), 3, 2, T0.plusSeconds(1),

@@ -339,7 +339,9 @@ final class ManagedDomainClientIT {
                         .pollInterval(Duration.ofSeconds(3))
                         .untilAsserted(() -> call(0, "switch", "search", "--to", side, "--reason", "test", "--config",
                                 config));
-                call(0, "switch", "search", "--unblock", "--reason", "test", "--config", config);
+                await().atMost(LIMIT)
+                        .pollInterval(Duration.ofSeconds(3))
+                        .untilAsserted(() -> call(0, "switch", "search", "--unblock", "--reason", "test", "--config", config));
             }
             shop.change(PRIMARY, "0=2");
             shop.awaitEqual("@");

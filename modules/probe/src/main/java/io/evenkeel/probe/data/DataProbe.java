@@ -1,5 +1,7 @@
 package io.evenkeel.probe.data;
 
+import io.evenkeel.core.facts.WriteAttempts;
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.cluster.ClusterId;
@@ -50,6 +52,7 @@ public final class DataProbe {
     private final Map<String, Instant> emptyAt = new HashMap<>();
 
     private final Map<ClusterId, IndexChecker> checkers = new HashMap<>();
+    private final Map<ClusterId, WriteAttemptWatch> watches = new HashMap<>();
     /** The indices that this agent has seen in any cluster. */
     private final Set<String> existed = new HashSet<>();
     private final FutureDocuments future = new FutureDocuments();
@@ -105,8 +108,22 @@ public final class DataProbe {
         sides.stream()
                 .filter(Side::partial)
                 .forEach(side -> problems.add(side.cluster() + ": some shards cannot be read"));
+        writes.replaceAll(activity -> activity.with(readAttempts(activity.cluster(), readers, checks)));
         return new DataComparison(service.id(), Duration.ofNanos(System.nanoTime() - began), sides,
                 problems.isEmpty() ? null : String.join("; ", problems), checks, now, writes);
+    }
+
+    private @Nullable WriteAttempts readAttempts(ClusterId cluster, Map<ClusterId, IndexReader> readers,
+            List<IndexCheck> checks) {
+        var reader = readers.get(cluster);
+        var direct = service.direct();
+        if (reader == null || direct == null) {
+            return null;
+        }
+        boolean isBlocked =
+                checks.stream().anyMatch(check -> check.cluster().equals(cluster) && check.writeBlock() != null);
+        return watches.computeIfAbsent(cluster, _ -> new WriteAttemptWatch(direct, reader.http()))
+                .read(reader.url(), isBlocked);
     }
 
     /** Checks the indices. An index that has never existed is not a failure, because its first write may create it. */

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.cluster;
 
+import io.evenkeel.core.facts.WriteAttempts;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
@@ -76,8 +77,8 @@ public final class Cluster {
      */
     private static final int LONGEST_PATH = 3_000;
 
-    private static final String BULK = "/_bulk?pipeline=_none&timeout=10s&filter_path=error,items.*._index,items.*._id,"
-            + "items.*.status,items.*.result,items.*.error,items.*._seq_no";
+    private static final String BULK = "/_bulk?pipeline=_none&timeout=10s&" + WriteAttempts.OWN_FILTER
+            + ",error,items.*._index,items.*._id," + "items.*.status,items.*.result,items.*.error,items.*._seq_no";
 
     private final ClusterClient client;
     private final Bulks bulks;

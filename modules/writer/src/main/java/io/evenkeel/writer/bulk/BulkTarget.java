@@ -1,5 +1,6 @@
 package io.evenkeel.writer.bulk;
 
+import io.evenkeel.core.facts.WriteAttempts;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
 import io.evenkeel.elasticsearch.bulk.Write;
@@ -21,8 +22,8 @@ public record BulkTarget(IndexClient index, String inspected, boolean skipsPipel
 
     public static final int MAX_WRITES = 2_000;
     private static final int FULL_BYTES = 4 << 20;
-    private static final String PATH =
-            "/_bulk?timeout=10s&filter_path=error,items.*._index,items.*._id,items.*.status,items.*.result,items.*.error";
+    private static final String PATH = "/_bulk?timeout=10s&" + WriteAttempts.OWN_FILTER
+            + ",error,items.*._index,items.*._id,items.*.status,items.*.result,items.*.error";
 
     public record Sent(Write write, WriteOutcome outcome) {}
 

@@ -21,11 +21,13 @@ final class DataGates {
             return GateAnswer.yes(GateName.CATCH_UP, verdict.detail());
         }
         String found = verdict.detail();
-        return GateAnswer
-                .notYet(GateName.CATCH_UP,
-                        found.substring(0, Math.min(found.length(), LONGEST_FINDING)) + ". "
-                                + data.describeCost(strictness(move)))
-                .endedBy(new Remedy.Switch(move.service().id(), move.to(), GateName.CATCH_UP));
+        var answer = GateAnswer.notYet(GateName.CATCH_UP, found.substring(0, Math.min(found.length(), LONGEST_FINDING))
+                + ". " + data.describeCost(strictness(move)));
+        boolean isRepairable =
+                move instanceof GateContext.OrderedSwitch ordered && ordered.describeRepair().isPresent();
+        return isRepairable
+                ? answer
+                : answer.endedBy(new Remedy.Switch(move.service().id(), move.to(), GateName.CATCH_UP));
     }
 
     private static Strictness strictness(GateContext.Move move) {

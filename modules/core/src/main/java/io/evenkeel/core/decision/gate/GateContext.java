@@ -1,5 +1,9 @@
 package io.evenkeel.core.decision.gate;
 
+import io.evenkeel.core.decision.state.WriteBlock;
+import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.GateName;
@@ -311,6 +315,39 @@ public sealed interface GateContext {
         @Override
         public Action action() {
             return Action.FAIL_OVER;
+        }
+
+        /**
+         * Says what an operator must do so that the new cluster catches up. Empty if no such step is known, or if the
+         * old cluster has failed or lost data, because it then cannot be copied.
+         */
+        public Optional<String> describeRepair() {
+            var problems = state.comparisons()
+                    .replication(service, to())
+                    .stream()
+                    .flatMap(known -> known.reading().problems().stream())
+                    .map(ReplicationReading.Problem::state)
+                    .toList();
+            if (source().isLost() || problems.contains(ReplicationReading.State.SOURCE_LOST)) {
+                return Optional.empty();
+            }
+            if (state.writeBlocks().contains(WriteBlock.key(service.id(), to()))) {
+                return Optional.of(
+                        to() + " has a write block of an earlier switch, so it cannot catch up. To remove it first: "
+                                + CommandLine.of(new Remedy.Unblock(service.id())));
+            }
+            if (problems.contains(ReplicationReading.State.WRITTEN)
+                    || problems.contains(ReplicationReading.State.STOPPED)) {
+                return Optional.of(to() + " cannot catch up without a rewind, which saves the writes that only " + to()
+                        + " has. Restart any application that still writes to " + to() + ", and then run: "
+                        + CommandLine.of(new Remedy.Rewind(service.id())));
+            }
+            if (problems.contains(ReplicationReading.State.REWINDING)) {
+                return Optional.of(
+                        to() + " catches up when its rewind has ended. Restart any application that still writes to "
+                                + to() + ", and repeat the command. 'evenkeel status' shows the progress.");
+            }
+            return Optional.empty();
         }
     }
 

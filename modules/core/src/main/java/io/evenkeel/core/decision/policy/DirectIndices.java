@@ -46,6 +46,11 @@ public record DirectIndices(List<DirectIndex> entries) {
         return interval().multipliedBy(2).plusSeconds(20);
     }
 
+    /** Returns for how long a write attempt counts as recent: the interval, and at least 10 s. */
+    public Duration quietPeriod() {
+        return Collections.max(List.of(interval(), Duration.ofSeconds(10)));
+    }
+
     private List<Duration> lags() {
         return entries.stream().map(DirectIndex::maxLag).toList();
     }

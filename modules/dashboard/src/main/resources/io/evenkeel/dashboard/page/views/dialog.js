@@ -103,7 +103,7 @@ class OrderDialog {
     if (!this.preview) return html`<p class="muted">Checking the gates…</p>`;
     const { gates, forceable, risks, steps, warnings, losses, checks } = this.preview;
     const isForced = ({ gate }) => this.forced.has(gate);
-    const override = ({ gate, answer }) => forceable.includes(gate) && (answer !== 'YES' || this.forced.has(gate))
+    const override = ({ gate, answer }) => forceable.includes(gate) && (!['YES', 'SKIPPED'].includes(answer) || this.forced.has(gate))
       ? html`<label class="check"><input type="checkbox" .checked=${this.forced.has(gate)}
           @change=${() => this.toggleForce(gate)}> Override ${gate} once</label>
           <p class="callout bad">${risks[gate]}</p>`

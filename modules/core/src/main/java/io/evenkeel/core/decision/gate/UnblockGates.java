@@ -1,0 +1,78 @@
+package io.evenkeel.core.decision.gate;
+
+import java.util.List;
+import java.time.Instant;
+import java.util.Collections;
+import io.evenkeel.core.facts.WriteAttempts;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.GateAnswer;
+import java.util.Optional;
+import io.evenkeel.core.time.Durations;
+import io.evenkeel.core.action.GateName;
+/** The gates of the command that removes a write block from the passive cluster, which is {@code move.to()}. */
+public final class UnblockGates {
+
+    private UnblockGates() {}
+
+    public static List<GateAnswer> answers(GateContext.OrderedSwitch move, ServiceStatus status) {
+        return List.of(
+                new GateAnswer(GateName.ACTIVE_CLUSTER,
+                        status.isSwitching() ? GateAnswer.Answer.WAIT : GateAnswer.Answer.YES, status.describe()),
+                writeAttempts(move, status.since()));
+    }
+
+    /** Blocks while applications try to write to the passive cluster, and passes if the agents cannot see that. */
+    private static GateAnswer writeAttempts(GateContext.OrderedSwitch move, Instant movedAt) {
+        var direct = move.service().direct();
+        if (direct == null) {
+            return GateAnswer.yes(GateName.WRITE_ATTEMPTS,
+                    move.service().id() + " has no indices that a switch blocks");
+        }
+        var agents = move.state().comparisons().agents();
+        var oldest = move.now().minus(direct.maxAge());
+        if (agents.findWriteAttempts(move.service(), move.to(), oldest).isEmpty()) {
+            return cannotTell(move, "no agent has read it recently");
+        }
+        // An earlier reading says nothing, because the cluster then had the traffic, and no write block.
+        return agents.findWriteAttempts(move.service(), move.to(), Collections.max(List.of(oldest, movedAt)))
+                .map(seen -> judge(move, seen, Durations.text(direct.quietPeriod())))
+                .orElseGet(() -> GateAnswer.notYet(GateName.WRITE_ATTEMPTS,
+                        "the agents have not checked " + move.to()
+                                + " for write attempts since traffic moved. They do so every "
+                                + Durations.text(direct.interval()) + ", so repeat the command"));
+    }
+
+    private static GateAnswer judge(GateContext.OrderedSwitch move, WriteAttempts seen, String period) {
+        String advice = ". Restart the applications that still use " + move.to() + ", and repeat the command after "
+                + period + " without a write attempt";
+        if (!seen.writers().isEmpty()) {
+            return GateAnswer.notYet(GateName.WRITE_ATTEMPTS, "applications have recently tried to write to "
+                    + move.to() + ". " + seen.describeClients().orElseThrow() + advice);
+        }
+        if (seen.hasRejections() && isUsedOtherwise(move)) {
+            return cannotTell(move,
+                    "it has recently rejected writes, but they may be queued writes or belong to another service");
+        }
+        if (seen.hasRejections()) {
+            return GateAnswer.notYet(GateName.WRITE_ATTEMPTS, move.to()
+                    + " has recently rejected writes. It reports neither their clients nor their indices" + advice);
+        }
+        return seen.describeClients()
+                .map(clients -> "it does not report the method of a request. " + clients)
+                .or(() -> Optional.ofNullable(seen.problem()))
+                .map(why -> cannotTell(move, why))
+                .orElseGet(() -> GateAnswer.yes(GateName.WRITE_ATTEMPTS, "the agents saw no write attempt on "
+                        + move.to() + " in the " + period + " before their last check"));
+    }
+
+    /** Returns whether the queue writer, or the clients or the replication of another service, write to the cluster. */
+    private static boolean isUsedOtherwise(GateContext.OrderedSwitch move) {
+        return !move.service().queues().isEmpty()
+                || move.policy().services().stream().filter(service -> service.uses(move.to())).count() > 1;
+    }
+
+    private static GateAnswer cannotTell(GateContext.OrderedSwitch move, String why) {
+        return new GateAnswer(GateName.WRITE_ATTEMPTS, GateAnswer.Answer.SKIPPED,
+                "Evenkeel cannot tell whether applications still write to " + move.to() + ": " + why);
+    }
+}

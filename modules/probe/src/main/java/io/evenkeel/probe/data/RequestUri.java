@@ -1,0 +1,42 @@
+package io.evenkeel.probe.data;
+
+import java.util.List;
+import io.evenkeel.core.facts.WriteAttempts;
+import io.evenkeel.core.decision.policy.DirectIndices;
+import java.util.stream.Stream;
+import java.util.regex.Pattern;
+import io.evenkeel.core.decision.policy.IndexPattern;
+/** What the URI of a request means for the direct indices of a service. Elasticsearch does not report the method. */
+enum RequestUri {
+    /** A write. This includes a bulk request that names its indices only in its body. */
+    WRITE,
+    /** A read, a write or a delete of one document. */
+    DOCUMENT,
+    /** Any other request, and every request of Evenkeel. */
+    OTHER;
+
+    private static final Pattern OF_INDEX = Pattern.compile(
+            "/([^/]+)/(?:_bulk|_doc|_(?:create|update)/[^/]+|_(?:update|delete)_by_query|(?<document>_doc/[^/]+))/?");
+
+    static RequestUri classify(String uri, DirectIndices direct) {
+        String path = uri.split("\\?", 2)[0];
+        if (uri.contains(WriteAttempts.OWN_FILTER)) {
+            return OTHER;
+        }
+        if (path.equals("/_bulk")) {
+            return WRITE;
+        }
+        var request = OF_INDEX.matcher(path);
+        if (!request.matches()
+                || Stream.of(request.group(1).split(",|%2[Cc]", -1)).noneMatch(index -> belongs(index, direct))) {
+            return OTHER;
+        }
+        return request.group("document") == null ? WRITE : DOCUMENT;
+    }
+
+    /** A service may list the index of the drills, to which only Evenkeel writes. */
+    private static boolean belongs(String index, DirectIndices direct) {
+        return !index.startsWith("evenkeel-")
+                && direct.names().stream().anyMatch(entry -> IndexPattern.parse(entry).selects(index, List.of()));
+    }
+}

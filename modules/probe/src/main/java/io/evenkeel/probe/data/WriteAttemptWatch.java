@@ -1,0 +1,187 @@
+package io.evenkeel.probe.data;
+
+import java.util.List;
+import java.util.HashMap;
+import io.evenkeel.probe.http.OneLine;
+import io.evenkeel.probe.http.ProbeHttp;
+import java.util.Map;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.regex.Pattern;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.core.facts.WriteAttempts;
+import java.time.Duration;
+import io.evenkeel.probe.http.Elasticsearch;
+import java.io.IOException;
+import io.evenkeel.core.decision.policy.DirectIndices;
+import java.util.function.BinaryOperator;
+import io.evenkeel.events.json.Json;
+import java.util.Comparator;
+/**
+ * Finds out whether applications try to write to the direct indices of a service in one cluster. Not thread-safe.
+ *
+ * <p>
+ * No statistic of an index counts the writes that a block rejects. Elasticsearch lists the last URI of each connection,
+ * also of recently closed ones. A search overwrites that URI, so a blocked cluster is sampled several times. OpenSearch
+ * lists no connections, but each node counts the documents to which it has responded with a status 4xx.
+ */
+final class WriteAttemptWatch {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final int SAMPLES = 10;
+    private static final String CONNECTIONS =
+            "/_nodes/stats/http?timeout=2s&filter_path=_nodes.failed,nodes.*.timestamp,"
+                    + "nodes.*.http.clients.remote_address,nodes.*.http.clients.agent,nodes.*.http.clients.last_uri,"
+                    + "nodes.*.http.clients.last_request_time_millis";
+    private static final String REJECTIONS =
+            "/_nodes/stats/indices/indexing?timeout=2s&filter_path=_nodes.failed,nodes.*.indices.indexing.doc_status";
+    private static final String GETS = "/_stats/get?filter_path=_shards.failed,_all.total.get.total";
+    /** The first word of a User-Agent header. Any client chooses that text, and it ends up in alerts. */
+    private static final Pattern LIBRARY = Pattern.compile("[\\w./-]{1,40}");
+
+    /** @param since when a reading first had this value */
+    private record Counter(long value, Instant since, boolean hasGrown) {
+
+        static Counter after(@Nullable Counter last, long value) {
+            return last != null && last.value == value
+                    ? last
+                    : new Counter(value, Instant.now(), last != null && value > last.value);
+        }
+    }
+
+    private final DirectIndices direct;
+    private final ProbeHttp http;
+    /** When each client last sent a write, and a request for one document. */
+    private final Map<String, Instant> writes = new HashMap<>();
+    private final Map<String, Instant> documents = new HashMap<>();
+    /** The counters are read only while the cluster has a write block, and are null otherwise. */
+    private @Nullable Counter gets;
+    private @Nullable Counter rejections;
+
+    WriteAttemptWatch(DirectIndices direct, ProbeHttp http) {
+        this.direct = direct;
+        this.http = http;
+    }
+
+    /** @param isBlocked whether an index has a write block. The call then takes a sixth of the comparison interval */
+    WriteAttempts read(String url, boolean isBlocked) {
+        var oldest = Instant.now().minus(direct.quietPeriod());
+        writes.values().removeIf(oldest::isAfter);
+        documents.values().removeIf(oldest::isAfter);
+        if (!isBlocked) {
+            gets = null;
+            rejections = null;
+        }
+        try {
+            if (!sampleConnections(url, oldest)) {
+                return isBlocked
+                        ? watchRejections(url, oldest)
+                        : WriteAttempts.unknown("it lists no connections, and had no write block at the last check");
+            }
+            if (isBlocked) {
+                watchConnections(url, oldest);
+            }
+            return listClients(null);
+        } catch (IOException failed) {
+            return listClients(OneLine.line("failed to read its statistics: " + failed.getMessage()));
+        }
+    }
+
+    private WriteAttempts listClients(@Nullable String problem) {
+        return new WriteAttempts(List.copyOf(writes.keySet()), List.copyOf(documents.keySet()), false, problem);
+    }
+
+    private void watchConnections(String url, Instant oldest) throws IOException {
+        countGets(url);
+        for (int sample = 0; sample < SAMPLES; sample++) {
+            pause();
+            var _ = sampleConnections(url, oldest);
+        }
+        // A request for one document was a write or a delete, if the indices have served no read since before it.
+        var unreadSince = countGets(url).since();
+        documents.forEach((client, at) -> {
+            if (at.isAfter(unreadSince)) {
+                writes.merge(client, at, BinaryOperator.maxBy(Comparator.naturalOrder()));
+            }
+        });
+    }
+
+    /** Records the requests after {@code oldest}. Returns false if the engine lists no connections. */
+    private boolean sampleConnections(String url, Instant oldest) throws IOException {
+        var askedAt = Instant.now();
+        var nodes = get(url, CONNECTIONS).path("nodes");
+        for (var node : nodes) {
+            for (var connection : node.at("/http/clients")) {
+                // Both times come from the node, so its clock need not agree with that of the agent.
+                var at = askedAt.minusMillis(
+                        node.path("timestamp").asLong() - connection.path("last_request_time_millis").asLong());
+                var kind = at.isAfter(oldest)
+                        ? RequestUri.classify(connection.path("last_uri").asText(), direct)
+                        : RequestUri.OTHER;
+                if (kind != RequestUri.OTHER) {
+                    (kind == RequestUri.WRITE ? writes : documents).merge(describe(connection), at,
+                            BinaryOperator.maxBy(Comparator.naturalOrder()));
+                }
+            }
+        }
+        return nodes.findValue("clients") != null;
+    }
+
+    private static String describe(JsonNode connection) {
+        var library = LIBRARY.matcher(connection.path("agent").asText());
+        return connection.path("remote_address").asText().replaceFirst(":\\d+$", "")
+                + (library.lookingAt() ? " (" + library.group() + ")" : "");
+    }
+
+    private Counter countGets(String url) throws IOException {
+        long total = 0;
+        for (String entry : direct.names()) {
+            total += get(url, "/" + entry + GETS + "&ignore_unavailable=true").at("/_all/total/get/total").asLong();
+        }
+        gets = Counter.after(gets, total);
+        return gets;
+    }
+
+    private WriteAttempts watchRejections(String url, Instant oldest) throws IOException {
+        if (rejections == null) {
+            countRejections(url);
+            for (int sample = 0; sample < SAMPLES; sample++) {
+                pause();
+            }
+        }
+        var counter = countRejections(url);
+        return new WriteAttempts(List.of(), List.of(), counter.hasGrown() && counter.since().isAfter(oldest), null);
+    }
+
+    private Counter countRejections(String url) throws IOException {
+        var statuses = get(url, REJECTIONS).findValues("doc_status");
+        if (statuses.isEmpty()) {
+            throw new IOException("they have neither a list of connections nor a count of rejected writes");
+        }
+        rejections = Counter.after(rejections, statuses.stream().mapToLong(node -> node.path("4xx").asLong()).sum());
+        return rejections;
+    }
+
+    /** Fails unless all nodes or shards have responded, because a partial sum would look like a change. */
+    private JsonNode get(String url, String path) throws IOException {
+        var response = http.get(url, path, TIMEOUT);
+        if (!(response instanceof ProbeResponse.Response(int status, String body)) || status != 200) {
+            throw new IOException(Elasticsearch.problem(response));
+        }
+        var stats = Json.tree(body);
+        if (stats.at("/_nodes/failed").asInt() > 0 || stats.at("/_shards/failed").asInt() > 0) {
+            throw new IOException("some nodes did not respond");
+        }
+        return stats;
+    }
+
+    private void pause() throws IOException {
+        try {
+            Thread.sleep(direct.interval().dividedBy(6 * SAMPLES));
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the agent is stopping", stopped);
+        }
+    }
+}
