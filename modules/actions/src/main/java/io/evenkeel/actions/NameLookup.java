@@ -27,7 +27,7 @@ public record NameLookup(@Nullable String resolver) {
      *
      * @throws IOException if the name has no address, or if the resolver does not respond within 4 s
      */
-    Set<String> addresses(String nameOrAddress) throws IOException {
+    public Set<String> addresses(String nameOrAddress) throws IOException {
         if (nameOrAddress.matches("[0-9.]+|.*:.*")) {
             return Set.of(nameOrAddress);
         }

@@ -1,5 +1,6 @@
 package io.evenkeel.cli;
 
+import io.evenkeel.cli.agent.ResetConnectionsCommand;
 import io.evenkeel.cli.agent.AgentCommand;
 import io.evenkeel.cli.agent.NodeHealthCommand;
 import io.evenkeel.cli.alerts.AlertsCommand;
@@ -45,8 +46,8 @@ enum CommandGroup {
     DECIDE("Decide", "switch", "replace", "approve", "resume", "arm", "disarm", "target", "restore", "rewind",
             "writes"),
     STOP("Stop", "hold", "release"),
-    RUN("Run", "standalone", "run", "agent", "node-health", "writer", "replicate", "serve", "config", "prepare",
-            "doctor", "kafka"),
+    RUN("Run", "standalone", "run", "agent", "node-health", "reset-connections", "writer", "replicate", "serve",
+            "config", "prepare", "doctor", "kafka"),
     TRY("Try out", "watch", "drill", "replay");
 
     private final String title;
@@ -96,6 +97,7 @@ enum CommandGroup {
             case "run" -> RunCommand.class;
             case "agent" -> AgentCommand.class;
             case "node-health" -> NodeHealthCommand.class;
+            case "reset-connections" -> ResetConnectionsCommand.class;
             case "writer" -> WriterCommand.class;
             case "replicate" -> ReplicateCommand.class;
             case "rewind" -> RewindCommand.class;

@@ -41,8 +41,8 @@ final class HelpLayout {
     private static String groups(Help help) {
         var text = new StringBuilder();
         for (var group : CommandGroup.values()) {
-            var table = Help.TextTable.forColumns(help.colorScheme(), new Column(17, 2, Overflow.SPAN),
-                    new Column(help.commandSpec().usageMessage().width() - 17, 0, Overflow.WRAP));
+            var table = Help.TextTable.forColumns(help.colorScheme(), new Column(20, 2, Overflow.SPAN),
+                    new Column(help.commandSpec().usageMessage().width() - 20, 0, Overflow.WRAP));
             group.commands()
                     .forEach(name -> table.addRowValues(name,
                             Objects.requireNonNull(help.subcommands().get(name))

@@ -200,6 +200,14 @@ class CommandsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"127.0.0.1:9300, transport port", "0.0.0.0:9200, one address", "127.0.0.1:0, one address"})
+    void resetConnectionsRefusesANodeThatCouldMatchOtherConnections(String node, String error) {
+        var answer = call("reset-connections s --this a --other b --http " + node);
+        assertThat(answer.code()).isEqualTo(2);
+        assertThat(answer.errors()).contains(error);
+    }
+
+    @ParameterizedTest
     @CsvSource({"hodl primary, hold", "can-fail-over, can-failover", "alert, alerts",
             "alerts acknowledged x, acknowledge", "hold primary --raeson r, --reason",
             "overrides --ouput json, --output", "aproove x, approve", "staus, status"})

@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "hold", header = "Stop all actions on a cluster, a service, a node or everything", description = """
+@Command(name = "hold", header = "Stop all actions, or those on a cluster, service or node", description = """
         Probing and alerting continue. Searches do not fall back to a cluster on hold, or within a service on hold. \
         The hold ends when it expires, or when you run 'evenkeel release'. A hold of '*' does not expire unless you \
         add --for, and --force cannot bypass it.""", footer = """
