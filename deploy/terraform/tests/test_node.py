@@ -33,6 +33,29 @@ class FakeMachine:
         return read(name)
 
 
+class ResetTest(unittest.TestCase):
+    def setUp(self):
+        self.file = Path(self.enterContext(tempfile.TemporaryDirectory()), "options")
+        self.systemctl = self.enterContext(mock.patch("node.run"))
+        self.enable = self.enterContext(mock.patch("node.enable"))
+        self.enterContext(mock.patch("node.RESET_ENVIRONMENT", self.file))
+        self.enterContext(mock.patch("node.succeeds", lambda _systemctl, question, _unit: question == "is-enabled"))
+        self.enterContext(mock.patch("os.fchown"))
+
+    def test_it_restarts_only_for_new_options_because_a_restart_forgets_a_move(self):
+        reset = {"services": ["a.test", "b.test"], "this_cluster": "one.test", "other_cluster": "two.test", "ttl": 60}
+        for _ in range(2):
+            node.Node(FakeMachine(reset=reset)).run_reset_connections()
+        options = '"a.test b.test --http 10.0.0.1:9200 --this one.test --other two.test --ttl 60s"'
+        self.assertIn(options, read(self.file))
+        self.systemctl.assert_called_once_with("systemctl", "restart", node.RESET_UNIT)
+
+    def test_null_turns_it_off(self):
+        node.Node(FakeMachine(reset=None)).run_reset_connections()
+        self.systemctl.assert_called_once_with("systemctl", "disable", "--now", node.RESET_UNIT)
+        self.enable.assert_not_called()
+
+
 class SnapshotTest(unittest.TestCase):
     def setUp(self):
         self.now = 1_800_000_000

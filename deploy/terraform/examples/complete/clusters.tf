@@ -69,6 +69,7 @@ module "primary" {
   subnets               = module.network["primary"].subnets
   client_cidrs          = [var.cidr]
   dns_names             = [var.dns_name, "primary.${var.dns_name}"]
+  reset_connections     = { services = [var.dns_name], this_cluster = "primary.${var.dns_name}", other_cluster = "standby.${var.dns_name}" }
   master_instance_type  = local.size.master
   groups                = local.size.groups
   users                 = local.users
@@ -89,6 +90,7 @@ module "standby" {
   subnets               = module.network["standby"].subnets
   client_cidrs          = [var.cidr]
   dns_names             = [var.dns_name, "standby.${var.dns_name}"]
+  reset_connections     = { services = [var.dns_name], this_cluster = "standby.${var.dns_name}", other_cluster = "primary.${var.dns_name}" }
   master_instance_type  = local.size.master
   groups                = local.size.groups
   users                 = local.users

@@ -1,4 +1,4 @@
-"""Runs Elasticsearch and node-health. It never restarts or upgrades a node that has joined its cluster."""
+"""Runs Elasticsearch and the services beside it. It never restarts or upgrades a node that has joined its cluster."""
 
 import base64
 import hashlib
@@ -33,6 +33,8 @@ FIRST_MASTERS = "cluster.initial_master_nodes"
 # An object in the bucket. It outlives every node.
 FORMED = "cluster/formed"
 CANARY = "evenkeel-canary"
+RESET_UNIT = "evenkeel-reset-connections"
+RESET_ENVIRONMENT = Path("/etc/default/evenkeel-reset-connections")
 DAY = 86_400
 SNAPSHOT_EVERY = 3_600
 SNAPSHOT_RETRY = 300
@@ -315,7 +317,30 @@ class Node:
         enable("evenkeel-node-health")
         require_answer("evenkeel-node-health", "http://127.0.0.1:8080/health/ready")
 
+    def run_reset_connections(self):
+        reset = self.manifest["reset"]
+        if not reset:
+            if succeeds("systemctl", "is-enabled", RESET_UNIT):
+                run("systemctl", "disable", "--now", RESET_UNIT)
+            return
+        options = (
+            f"{' '.join(reset['services'])} --http {self.address}:9200"
+            f" --this {reset['this_cluster']} --other {reset['other_cluster']} --ttl {reset['ttl']}s"
+        )
+        if write(RESET_ENVIRONMENT, f'EVENKEEL_RESET_CONNECTIONS_OPTIONS="{options}"\n'):
+            run("systemctl", "restart", RESET_UNIT)
+        enable(RESET_UNIT)
+        if succeeds("systemctl", "is-failed", RESET_UNIT):
+            raise silence_of(RESET_UNIT)
+
 
 if __name__ == "__main__":
     node = Node(Machine())
-    node.machine.keep(node.run_elasticsearch, node.join, node.run_node_health, node.create_indices, node.take_snapshots)
+    node.machine.keep(
+        node.run_elasticsearch,
+        node.join,
+        node.run_node_health,
+        node.run_reset_connections,
+        node.create_indices,
+        node.take_snapshots,
+    )

@@ -36,6 +36,7 @@ locals {
     ca               = { certificate = tls_self_signed_cert.ca.cert_pem, key = aws_secretsmanager_secret.ca_key.name }
     remote_ca        = var.ccr == null ? "" : var.ccr.ca_certificate
     dns_names        = var.dns_names
+    reset            = var.reset_connections
     users            = var.users
     repositories     = var.snapshot_repositories
     indices          = merge({ evenkeel-canary = { settings = { number_of_shards = 1, auto_expand_replicas = "0-all" } } }, var.indices)

@@ -9,7 +9,7 @@ variable "name" {
 }
 
 variable "package" {
-  description = "The path of Evenkeel's Debian package, for node-health on new nodes."
+  description = "The path of Evenkeel's Debian package, for node-health and reset-connections on new nodes."
   type        = string
 }
 
@@ -51,6 +51,19 @@ variable "client_cidrs" {
 variable "dns_names" {
   description = "The DNS names that the node certificates are valid for: the name of the service, and the name of the load balancer."
   type        = list(string)
+}
+
+variable "reset_connections" {
+  description = <<-TEXT
+    Each node resets the connections of its clients when all these services have moved to the other cluster.
+    It needs the DNS names of the services and of both load balancers, and the longest TTL in seconds. Null turns it off.
+  TEXT
+  type        = object({ services = list(string), this_cluster = string, other_cluster = string, ttl = optional(number, 60) })
+
+  validation {
+    condition     = var.reset_connections == null ? true : length(var.reset_connections.services) > 0 && var.reset_connections.this_cluster != var.reset_connections.other_cluster
+    error_message = "reset_connections needs at least one service, and a different DNS name for each cluster."
+  }
 }
 
 variable "ccr" {

@@ -5,7 +5,7 @@ cache=$HOME/.cache/evenkeel/debian-13
 download_debian() {
   [ ! -d "$cache/debs" ] || return 0
   [ -x "$cache/base/usr/bin/curl" ] ||
-    debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus,curl,ca-certificates,procps,openssl trixie "$cache/base"
+    debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus,curl,ca-certificates,procps,openssl,iproute2 trixie "$cache/base"
   cp /etc/resolv.conf /etc/hosts "$cache/base/etc/"
   # debootstrap cannot resolve the dependencies of cloud-init.
   DEBIAN_FRONTEND=noninteractive unshare --mount --pid --fork --root="$cache/base" --mount-proc sh -ec '

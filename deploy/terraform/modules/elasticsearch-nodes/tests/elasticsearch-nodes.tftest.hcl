@@ -47,6 +47,18 @@ variables {
   alarm_topic   = "arn:aws:sns:us-east-1:123456789012:evenkeel"
   package       = "../../tests/evenkeel_0_amd64.deb"
   elasticsearch = { url = "https://example.com/elasticsearch.tar.gz", sha512 = "00000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000000" }
+
+  reset_connections = { services = ["search.example.com"], this_cluster = "a.example.com", other_cluster = "b.example.com" }
+}
+
+run "resets_need_a_name_for_each_cluster" {
+  command = plan
+
+  variables {
+    reset_connections = { services = ["search.example.com"], this_cluster = "a.example.com", other_cluster = "a.example.com" }
+  }
+
+  expect_failures = [var.reset_connections]
 }
 
 run "replacements_are_safe" {
