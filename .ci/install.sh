@@ -30,6 +30,7 @@ is_full() { [ -n "${EVENKEEL_FULL_TESTS:-}" ]; }
 need haproxy haproxy
 need nginx nginx-light
 need nft nftables
+need ss iproute2
 if grep -qs '^ID=ubuntu' /etc/os-release; then
   # Ubuntu 24.04 has these two only as snaps. GitHub's runners bring their own.
   command -v chromium >/dev/null || as_root snap install chromium

@@ -25,7 +25,7 @@ part release interfaces 'the dashboard in a browser, watch, and applications in 
 part release replication 'all kinds of documents and indices, random faults, and rewinds by real writers' 'tagged replication'
 part release verdict 'each verdict on the standby against a ledger, on Elasticsearch and on the whole OpenSearch' 'tagged verdict && on_whole_opensearch tagged verdict'
 part release queue '20 kills of the writer, comparisons, repairs and restores' 'tagged queue'
-part release lab-failover 'failovers, a hold, a switch, a killed pipeline, and a failback' 'tagged lab-failover'
+part release lab-failover 'failovers, a hold, a switch, a killed pipeline, and a failback' 'with_resets tagged lab-failover'
 part release lab-regions 'the loss of a node, a Region, Evenkeel and Kafka, and a drill' 'tagged lab-regions'
 part release protect 'evenkeel prepare, docs/start/protect.md and the move to three hosts, on both secured engines' 'tagged protect'
 part release standalone 'one process with kills, a cut network, and a damaged or empty data directory; needs root' 'tagged standalone'
@@ -51,11 +51,11 @@ part nightly elasticsearch-8 'replication, the queue and compare on a secured El
 part nightly opensearch 'the same on OpenSearch, with ingest pipelines and data streams' 'opensearch'
 part nightly lab-survivors 'failovers to a standby with harmless flaws, and none to one that lacks data' 'tagged lab-survivors'
 part nightly lab-nodes 'failures of several nodes, agents, masters and the standby' 'tagged lab-nodes'
-part nightly lab-operations 'switches and replacements by an operator, and failovers with queued writes' 'tagged lab-operations'
+part nightly lab-operations 'switches and replacements by an operator, and failovers with queued writes' 'with_resets tagged lab-operations'
 part nightly lab-gray 'partial failures, a broken /health, and the loss of one of two Regions' 'tagged lab-gray'
-part nightly lab-drills 'drills that break nodes or move traffic; needs root' 'tagged lab-drills'
+part nightly lab-drills 'drills that break nodes or move traffic, and resets of the official clients; needs root' 'node_client && with_resets tagged lab-drills'
 part nightly lab-engines 'a replacement and a failover on Elasticsearch 8, and OpenSearch 2 and 3' 'tagged lab-engines'
-part nightly lab-clients 'applications under load, and the dashboard in a browser' 'tagged lab-clients'
+part nightly lab-clients 'applications under load, and the dashboard in a browser' 'with_resets tagged lab-clients'
 part nightly upgrade 'from the last tag to this code and back, during an incident' 'upgrade'
 part nightly soak 'at least six rounds of random faults under load. SOAK_FOR=15m and SOAK_SEED choose them' 'soak'
 part nightly terraform-failover 'the Terraform modules in the lab' '.ci/terraform.sh failover'
@@ -88,6 +88,17 @@ simulate_tagged() { maven -Dquick -Pprebuilt -pl modules/core test -Dseeds=24 -D
 alone() { "$@" -Dslow.forks=1; }
 # For tests that only calculate: one runs on each core.
 in_parallel() { "$@" -Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.default=concurrent; }
+
+# Lets ss reset connections, if sudo needs no password. Otherwise the scenarios run without resets.
+with_resets() {
+  local bin=$HOME/.cache/evenkeel/resets
+  [ "$(id -u)" != 0 ] || { "$@"; return; }
+  mkdir -p "$bin" && printf '#!/bin/sh\nexec sudo -n %s "$@"\n' "$(command -v ss)" >"$bin/ss" &&
+    chmod +x "$bin/ss" && PATH=$bin:$PATH "$@"
+}
+node_client() {
+  need npm npm && install_missing && npm install --silent --prefix "$HOME/.cache/evenkeel/node" @elastic/elasticsearch@9.4.3
+}
 
 # The brokers have the version that Terraform creates, unless BROKER_VERSION names another one.
 on_msk() {

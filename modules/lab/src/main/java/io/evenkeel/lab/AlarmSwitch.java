@@ -51,8 +51,8 @@ public record AlarmSwitch(String primaryCheck, String standbyCheck, String prima
         String last = check(route53, "last", onAlarm(InsufficientDataHealthStatus.LAST_KNOWN_STATUS, false));
         String fresh = check(route53, "fresh", onAlarm(InsufficientDataHealthStatus.UNHEALTHY, false));
         String moved = check(route53, "moved", onAlarm(InsufficientDataHealthStatus.LAST_KNOWN_STATUS, true));
-        String primary = endpointCheck(route53, "primary-endpoint", primaryHealth);
-        String standby = endpointCheck(route53, "standby-endpoint", standbyHealth);
+        String primary = endpointCheck(route53, "primary-endpoint", primaryHealth, LabTimes.SHORT);
+        String standby = endpointCheck(route53, "standby-endpoint", standbyHealth, LabTimes.SHORT);
         return new AlarmSwitch(check(route53, "primary", atLeast(2, List.of(last, fresh, primary))),
                 check(route53, "standby", atLeast(1, List.of(moved, standby))), primary);
     }
@@ -73,8 +73,8 @@ public record AlarmSwitch(String primaryCheck, String standbyCheck, String prima
                 .anyMatch(call -> Double.parseDouble(call.getOrDefault("MetricData.1.Value", "NaN")) == value);
     }
 
-    static String endpointCheck(Route53Client route53, String name, URI health) {
-        return check(route53, name, onEndpoint(health));
+    static String endpointCheck(Route53Client route53, String name, URI health, LabTimes times) {
+        return check(route53, name, onEndpoint(health, times));
     }
 
     private static String check(Route53Client route53, String name, Consumer<HealthCheckConfig.Builder> config) {
@@ -92,14 +92,14 @@ public record AlarmSwitch(String primaryCheck, String standbyCheck, String prima
                 .inverted(inverted);
     }
 
-    private static Consumer<HealthCheckConfig.Builder> onEndpoint(URI health) {
+    private static Consumer<HealthCheckConfig.Builder> onEndpoint(URI health, LabTimes times) {
         return check -> check.type(HealthCheckType.HTTP_STR_MATCH)
                 .ipAddress(health.getHost())
                 .port(health.getPort())
                 .resourcePath(health.getPath())
                 .searchString("OK")
-                .requestInterval(30)
-                .failureThreshold(3);
+                .requestInterval(times.checkIntervalSeconds())
+                .failureThreshold(times.checkThreshold());
     }
 
     private static Consumer<HealthCheckConfig.Builder> atLeast(int healthy, List<String> children) {

@@ -38,8 +38,8 @@ final class AwsProvision {
      * @param region the Region of the topic and the event bus
      * @param healthPort the port of {@code /health} on both clusters
      */
-    AwsProvision(URI endpoint, String region, int healthPort, boolean realTimes) {
-        this(endpoint, region, healthPort, realTimes ? 60 : 5, RRType.A, List.of(LabPlan.balancerHost()),
+    AwsProvision(URI endpoint, String region, int healthPort, LabTimes times) {
+        this(endpoint, region, healthPort, times.ttl().toSeconds(), RRType.A, List.of(LabPlan.balancerHost()),
                 LabPlan.standbyHost());
     }
 
@@ -103,7 +103,7 @@ final class AwsProvision {
             var routing = switch (strategy) {
                 case HEALTH_CHECK -> {
                     String check = createSwitch(route53);
-                    yield new Routing(check, failoverPair(check, null));
+                    yield new Routing(check, failoverPair(primary, check, null));
                 }
                 case CLOUDWATCH_ALARM -> createAlarmSwitch(route53);
             };
@@ -121,10 +121,11 @@ final class AwsProvision {
     }
 
     /** Creates {@link LabPlan#PLAIN_NAME}, as a team does that has no Evenkeel. */
-    void addPlainName(Made made) {
+    void addPlainName(Made made, LabTimes times) {
         try (var route53 = client(Route53Client.builder().httpClientBuilder(UrlConnectionHttpClient.builder()))) {
-            var pair = failoverPair(AlarmSwitch.endpointCheck(route53, "plain-primary", health(primary.getFirst())),
-                    AlarmSwitch.endpointCheck(route53, "plain-standby", health(standby)));
+            var pair = failoverPair(List.of(LabPlan.plainBalancerHost()),
+                    AlarmSwitch.endpointCheck(route53, "plain-primary", health(primary.getFirst()), times),
+                    AlarmSwitch.endpointCheck(route53, "plain-standby", health(standby), times));
             create(route53, made.hostedZoneId(),
                     pair.stream().map(set -> set.toBuilder().name(LabPlan.PLAIN_NAME).build()).toList());
         }
@@ -135,7 +136,9 @@ final class AwsProvision {
         try (var route53 = client(Route53Client.builder().httpClientBuilder(UrlConnectionHttpClient.builder()))) {
             String check = createSwitch(route53);
             create(route53, made.hostedZoneId(),
-                    failoverPair(check, null).stream().map(set -> set.toBuilder().name(name).build()).toList());
+                    failoverPair(primary, check, null).stream()
+                            .map(set -> set.toBuilder().name(name).build())
+                            .toList());
             return check;
         }
     }
@@ -163,7 +166,7 @@ final class AwsProvision {
             var checks = AlarmSwitch.create(cloudWatch, route53, LabPlan.ALARM_PERIOD, health(primary.getFirst()),
                     health(standby));
             return new Routing(checks.primaryEndpointCheck(),
-                    failoverPair(checks.primaryCheck(), checks.standbyCheck()));
+                    failoverPair(primary, checks.primaryCheck(), checks.standbyCheck()));
         }
     }
 
@@ -171,9 +174,10 @@ final class AwsProvision {
         return URI.create("http://" + host + ":" + healthPort + "/health");
     }
 
-    private List<ResourceRecordSet> failoverPair(String primaryCheck, @Nullable String standbyCheck) {
+    private List<ResourceRecordSet> failoverPair(List<String> primaryValues, String primaryCheck,
+            @Nullable String standbyCheck) {
         return List.of(
-                record(primary).toBuilder()
+                record(primaryValues).toBuilder()
                         .setIdentifier("primary")
                         .failover(ResourceRecordSetFailover.PRIMARY)
                         .healthCheckId(primaryCheck)

@@ -1,5 +1,6 @@
 package io.evenkeel.lab;
 
+import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.Attribution;
 import io.evenkeel.admin.CommandRejectedException;
@@ -91,7 +92,7 @@ public final class Lab implements AutoCloseable {
         this.options = options;
         directory = options.directory();
         pace = LabPace.choose(HostLoad.measureFreeCores(), options.underLoad() || options.engine().isSecured());
-        if (!options.realTimes()) {
+        if (!options.times().areReal()) {
             pace.explain().ifPresent(options.progress());
         }
         processes = LabProcesses.over(directory);
@@ -118,7 +119,7 @@ public final class Lab implements AutoCloseable {
                     LabPlan.ZONES.subList(0, 2), Duration.ZERO, Map.of("evenkeel-cluster", LabPlan.PRIMARY.value())));
             // All nodes start in the background, while this thread starts the rest.
             kafka = started(new LabKafka(processes, options.secured(), pace));
-            provision = new AwsProvision(aws.uri(), options.layout().home(), ports.health(), options.realTimes());
+            provision = new AwsProvision(aws.uri(), options.layout().home(), ports.health(), options.times());
             made = provision.make(options.strategy(), receiver.snsEndpoint());
             balancer =
                     started(new LoadBalancer(LabPlan.balancerHost(), ports.http(), this::livingUrls, network::drops));
@@ -136,13 +137,13 @@ public final class Lab implements AutoCloseable {
                 // The pipeline needs its credentials, and only a running cluster can create them.
                 access.createCredentials(config);
             }
-            if (usesAlarm() || options.realTimes()) {
+            if (usesAlarm() || options.times().areReal()) {
                 serveHealth(network);
             }
             if (startsLate) {
                 parts.startPipeline();
             }
-            if (options.realTimes()) {
+            if (options.times().areReal()) {
                 addPlainName();
             }
             started(new LabFaults(primary, regions, processes));
@@ -208,7 +209,7 @@ public final class Lab implements AutoCloseable {
 
     private AwsEndpointSettings awsSettings() {
         var settings = AwsEndpointSettings.defaults().withListener(line -> log("aws", line));
-        return options.realTimes() ? settings.withHealthCheckSpeedup(1) : settings;
+        return options.times().areReal() ? settings.withHealthCheckSpeedup(1) : settings;
     }
 
     private boolean usesAlarm() {
@@ -231,7 +232,8 @@ public final class Lab implements AutoCloseable {
     }
 
     private void addPlainName() {
-        provision.addPlainName(made);
+        started(LoadBalancer.onTheNodes(LabPlan.plainBalancerHost(), ports.http(), this::livingUrls));
+        provision.addPlainName(made, options.times());
         // Replicate in one direction only, as cross-cluster replication does.
         own.startCommand(List.of("replicate", primaryEndpoint().toString(), standby.url().toString(), "--index",
                 Indices.COMPARED_DRILL_INDEX));
@@ -251,8 +253,7 @@ public final class Lab implements AutoCloseable {
     private Path writeConfig(ClusterAccess access) throws IOException {
         return new LabConfig(kafka.clientSettings(), kafka.replicas(), registry.url(), ports.http(), options.strategy(),
                 options.layout(), options.size(), made, dns.address().getHostString() + ":" + dns.address().getPort(),
-                receiver, directory, access, dashboard, aws.uri(), options.realTimes(), options.external(), pace)
-                .write();
+                receiver, directory, access, dashboard, aws.uri(), options.times(), options.external(), pace).write();
     }
 
     private void awaitGreen(CompletableFuture<Void> instances) {
@@ -576,6 +577,11 @@ public final class Lab implements AutoCloseable {
     /** Starts an {@code evenkeel} command, and returns at once. */
     public ChildProcess startCommand(List<String> arguments) {
         return own.startCommand(arguments);
+    }
+
+    /** Starts another program, which the lab stops with its own processes. */
+    public void startProgram(String name, List<String> command, Map<String, String> environment) {
+        processes.start(new ChildCommand(name, command, environment, directory, processes.log(name)));
     }
 
     /** The addresses of all parts, also as environment variables. */

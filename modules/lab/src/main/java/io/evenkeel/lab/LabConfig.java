@@ -25,8 +25,7 @@ import java.util.stream.IntStream;
 /** The configuration file that the lab writes for Evenkeel's processes. */
 record LabConfig(Map<String, String> kafka, int replicas, URI registry, int httpPort, LabDnsStrategy strategy,
         LabLayout layout, LabSize size, AwsProvision.Made aws, String resolver, LabReceiver receiver, Path directory,
-        ClusterAccess access, LabDashboard dashboard, URI awsEndpoint, boolean realTimes, boolean external,
-        LabPace pace) {
+        ClusterAccess access, LabDashboard dashboard, URI awsEndpoint, LabTimes times, boolean external, LabPace pace) {
 
     Path write() throws IOException {
         secret(directory.resolve("pager.key"), LabPager.ROUTING_KEY);
@@ -127,13 +126,13 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                 access.writerSettings(), decisionTimers(), directory, receiver.pagerUrl(),
                 directory.resolve("pager.key"), directory.resolve("chat.url"), directory.resolve("deadman.url"),
                 aws.topicArn(), LabPlan.EVENT_BUS, dashboard.url(), dashboard.port(),
-                directory.resolve("dashboard.token"), fast("\n  staleDnsWindow: 0s"), awsEndpoint,
+                directory.resolve("dashboard.token"), ifShort("\n  staleDnsWindow: 0s"), awsEndpoint,
                 ClusterRole.DRILL.roleName(), directory.resolve("drill.password"), LabFaults.settings(directory),
                 registry, bootstrapServers().split(",", 2)[0]);
     }
 
     private List<String> indices() {
-        String lag = fast(", maxLag: 30s");
+        String lag = ifShort(", maxLag: 30s");
         var indices = new ArrayList<>(
                 List.of("{name: %s, filledBy: replication%s}".formatted(Indices.REPLICATED_INDICES, lag),
                         "{name: %s, filledBy: replication%s}".formatted(Indices.DRILL_INDEX, lag),
@@ -155,20 +154,29 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                 Durations.text(pace.probeTimeout()));
         String health = "{failureThreshold: 3, recoveryThreshold: 2, minimumHealthy: 2s, flapping: {halfLife: 10s},"
                 + " staleAfter: %s, slowAfter: %s, startupGrace: %s}".formatted(scaled(10), scaled(3), scaled(60));
-        return fast("\n    probe: " + probe + "\n    health: " + health);
+        return switch (times) {
+            case SHORT -> "\n    probe: " + probe + "\n    health: " + health;
+            // The interval, minimumHealthy and standbyHealthyFor only shorten the start of the lab.
+            case FAST -> "\n    probe: {interval: 5s, timeout: 1s}\n    health: {minimumHealthy: 2s}";
+            case DEFAULT -> "";
+        };
     }
 
     private String decisionTimers() {
-        return fast("\n  replaceAfter: %s\n  failOverAfter: %s\n  standbyHealthyFor: 5s"
-                .formatted(scaled(LabPlan.REPLACE_AFTER.toSeconds()), scaled(6)));
+        return switch (times) {
+            case SHORT -> "\n  replaceAfter: %s\n  failOverAfter: %s\n  standbyHealthyFor: 5s"
+                    .formatted(scaled(LabPlan.REPLACE_AFTER.toSeconds()), scaled(6));
+            case FAST -> "\n  failOverAfter: 15s\n  standbyHealthyFor: 5s";
+            case DEFAULT -> "";
+        };
     }
 
     private String scaled(long seconds) {
         return Durations.text(pace.scale(Duration.ofSeconds(seconds)));
     }
 
-    private String fast(String settings) {
-        return realTimes ? "" : settings;
+    private String ifShort(String settings) {
+        return times.areReal() ? "" : settings;
     }
 
     private String bootstrapServers() {

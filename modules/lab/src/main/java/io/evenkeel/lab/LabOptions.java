@@ -15,15 +15,15 @@ import java.util.function.Consumer;
  * @param size the nodes of the primary
  * @param engine what both clusters run
  * @param secured whether Kafka has three brokers, TLS, a user for each role and minimal ACLs
- * @param realTimes Evenkeel's default times and those of Route 53, instead of short ones
+ * @param times the timers of Evenkeel and of Route 53
  * @param external whether the service has an external index too
  * @param underLoad whether drills or other load may run in the lab, for which healthy nodes need more time
  * @param progress receives a line for each step of the start
  * @param log receives a line for each event after the start
  */
 public record LabOptions(Path directory, List<String> evenkeel, LabDnsStrategy strategy, LabLayout layout, LabSize size,
-        Engine engine, boolean secured, boolean realTimes, boolean external, boolean underLoad,
-        Consumer<String> progress, Consumer<String> log) {
+        Engine engine, boolean secured, LabTimes times, boolean external, boolean underLoad, Consumer<String> progress,
+        Consumer<String> log) {
     public LabOptions {
         evenkeel = List.copyOf(evenkeel);
     }

@@ -64,6 +64,11 @@ public final class LabPlan {
         return "127.77.0.1";
     }
 
+    /** Another load balancer of the primary, for {@link #PLAIN_NAME}. */
+    static String plainBalancerHost() {
+        return "127.77.0.2";
+    }
+
     static String standbyHost() {
         return "127.78.1.1";
     }
@@ -80,6 +85,7 @@ public final class LabPlan {
         var hosts = new ArrayList<>(primaryHosts());
         hosts.add(standbyHost());
         hosts.add(balancerHost());
+        hosts.add(plainBalancerHost());
         return hosts;
     }
 

@@ -24,16 +24,28 @@ public final class LoadBalancer implements AutoCloseable {
     private final int port;
     private final Supplier<List<URI>> nodes;
     private final Predicate<Socket> dropped;
+    private final boolean usesNodeAddress;
     private volatile boolean flaky;
     private ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     /** @param dropped whether the packets of a client are lost now; its connection then never responds again */
     LoadBalancer(String host, int port, Supplier<List<URI>> nodes, Predicate<Socket> dropped) {
+        this(host, port, nodes, dropped, false);
+    }
+
+    private LoadBalancer(String host, int port, Supplier<List<URI>> nodes, Predicate<Socket> dropped,
+            boolean usesNodeAddress) {
+        this.usesNodeAddress = usesNodeAddress;
         this.dropped = dropped;
         this.host = host;
         this.port = port;
         this.nodes = nodes;
         listen(threads);
+    }
+
+    /** Creates one that connects from each node's own address, so that {@link PrimaryResets} spares its clients. */
+    static LoadBalancer onTheNodes(String host, int port, Supplier<List<URI>> nodes) {
+        return new LoadBalancer(host, port, nodes, _ -> false, true);
     }
 
     synchronized void restartIfClosed() {
@@ -84,7 +96,10 @@ public final class LoadBalancer implements AutoCloseable {
     private Socket connect() throws IOException {
         for (var node : nodes.get()) {
             try {
-                return new Socket(InetAddress.getAllByName(node.getHost())[0], node.getPort());
+                var address = InetAddress.getAllByName(node.getHost())[0];
+                return usesNodeAddress
+                        ? new Socket(address, node.getPort(), address, 0)
+                        : new Socket(address, node.getPort());
             } catch (ConnectException _) {
                 // The next node may be alive.
             }

@@ -118,8 +118,8 @@ final class Deployment implements AutoCloseable {
     }
 
     private String configuration(int registryPort, int healthPort) {
-        var alarm = new AwsProvision(aws.uri(), LabPlan.REGION, healthPort, false).make(LabDnsStrategy.CLOUDWATCH_ALARM,
-                receiver.snsEndpoint());
+        var alarm = new AwsProvision(aws.uri(), LabPlan.REGION, healthPort, LabTimes.SHORT)
+                .make(LabDnsStrategy.CLOUDWATCH_ALARM, receiver.snsEndpoint());
         String name = "direct." + LabPlan.DNS_ZONE;
         String check =
                 new AwsProvision(aws.uri(), RRType.A, List.of(DIRECT_PRIMARY), DIRECT_STANDBY).addName(alarm, name);

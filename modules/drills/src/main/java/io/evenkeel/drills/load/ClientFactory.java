@@ -40,7 +40,7 @@ public final class ClientFactory {
      * The official client with its own transport. It resolves the DNS name only for a new connection, and has no
      * response timeout. It therefore stays on a cluster for as long as its connections stay open.
      */
-    ElasticsearchClient plain() {
+    public ElasticsearchClient plain() {
         return plain(plainBuilder().build());
     }
 
@@ -59,7 +59,7 @@ public final class ClientFactory {
     }
 
     /** Evenkeel's client, as the quick start in docs/start/applications.md builds it. */
-    ElasticsearchClient evenkeel(MeterRegistry meters) {
+    public ElasticsearchClient evenkeel(MeterRegistry meters) {
         var builder = FailoverClient.builder(url.toString())
                 .clusters(access.kafka().name(), cluster(access.primary()), cluster(access.standby()))
                 .resolver(resolver)

@@ -22,7 +22,8 @@ import picocli.CommandLine.Spec;
         description = """
                 Runs Kafka, a schema registry, Elasticsearch, an AWS endpoint and a name server on loopback. Ctrl-C stops all of \
                 it.""",
-        subcommands = {LabStatusCommand.class, LabStopCommand.class, LabEnvCommand.class}, footer = """
+        subcommands = {LabStatusCommand.class, LabStopCommand.class, LabEnvCommand.class, LabMeasureCommand.class},
+        footer = """
                 evenkeel lab
                 evenkeel lab --scenario kill-data-node
                 evenkeel lab --engine opensearch-3 --scenario kill-primary

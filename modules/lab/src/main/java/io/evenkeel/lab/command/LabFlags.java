@@ -1,5 +1,6 @@
 package io.evenkeel.lab.command;
 
+import io.evenkeel.lab.LabTimes;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabDnsStrategy;
 import io.evenkeel.lab.LabLayout;
@@ -34,7 +35,10 @@ final class LabFlags {
 
     @Option(names = "--real-times",
             description = "use the default times of Evenkeel and Route 53, for drills that measure them")
-    private boolean realTimes;
+    void setRealTimes(boolean real) {
+        times = real ? LabTimes.DEFAULT : LabTimes.SHORT;
+    }
+
     @Option(names = "--verbose", description = "also print the lab's log, with each message to the pager and the chat")
     private boolean verbose;
 
@@ -42,9 +46,18 @@ final class LabFlags {
             description = "nodes of the primary: single (1), small (2), medium (3) or full (5); default: full, or what the scenario needs")
     private @Nullable LabSize size;
 
+    private LabTimes times = LabTimes.SHORT;
     private boolean external;
     /** Without scenarios, nobody knows what will run in the lab. */
     private boolean underLoad = true;
+
+    /** The smallest lab, with these timers. */
+    static LabFlags forMeasurement(LabTimes times) {
+        var flags = new LabFlags();
+        flags.size = LabSize.SINGLE;
+        flags.times = times;
+        return flags;
+    }
 
     LabSize size() {
         return size == null ? LabSize.FULL : size;
@@ -67,7 +80,7 @@ final class LabFlags {
      * @throws IllegalArgumentException if one of them cannot run in this lab
      */
     void fit(List<Scenario> scenarios) {
-        if (realTimes) {
+        if (times != LabTimes.SHORT) {
             throw new IllegalArgumentException("scenarios need the short times of the lab. Leave out --real-times");
         }
         size = Collections.max(Stream.concat(scenarios.stream().map(Scenario::size), Stream.ofNullable(size)).toList());
@@ -87,7 +100,8 @@ final class LabFlags {
     /** The same options for another process. */
     List<String> words() {
         return List.of("--dns-strategy=" + strategy(), "--regions=" + layout(), "--engine=" + engine,
-                "--size=" + size(), "--secured=" + secured, "--real-times=" + realTimes, "--verbose=" + verbose);
+                "--size=" + size(), "--secured=" + secured, "--real-times=" + (times == LabTimes.DEFAULT),
+                "--verbose=" + verbose);
     }
 
     LabLog openLog(Path directory) throws IOException {
@@ -101,7 +115,7 @@ final class LabFlags {
                 line -> progress.accept("[%3d s] %s".formatted((System.nanoTime() - begin) / 1_000_000_000L, line));
         timed.accept("while the lab runs, its logs are in " + LabProcesses.logs(directory));
         var lab = Lab.start(new LabOptions(directory, OwnCommandLine.words(), strategy(), layout(), size(), engine,
-                secured, realTimes, external, underLoad, timed, log));
+                secured, times, external, underLoad, timed, log));
         timed.accept("the lab is up");
         return lab;
     }

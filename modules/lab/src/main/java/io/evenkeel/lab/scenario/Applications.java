@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * Three applications that search and write during a failover. One has the official client and the service's name. Two
  * have Evenkeel's Java client: one writes directly, and one queues its writes.
  */
-final class Applications implements AutoCloseable {
+public final class Applications implements AutoCloseable {
 
     /** The first calls are slow, and so is the first replication. That would exaggerate the loss of direct writes. */
     private static final Duration WARM_UP = Duration.ofSeconds(8);
@@ -69,11 +69,16 @@ final class Applications implements AutoCloseable {
     }
 
     static ServiceAccess access(LabAddresses lab) {
+        return access(lab, lab.dns());
+    }
+
+    /** @param resolver the name server, as {@code host:port} */
+    public static ServiceAccess access(LabAddresses lab, String resolver) {
         return new ServiceAccess(
                 new ServiceAccess.ClusterUrl(LabPlan.PRIMARY.value(), lab.primaryEndpoint(), NodeCredentials.tls()),
                 new ServiceAccess.ClusterUrl(LabPlan.STANDBY.value(), URI.create(lab.standbyUrls().getFirst()),
                         NodeCredentials.tls()),
-                lab.dns(), () -> Optional.of(NodeCredentials.HEADER),
+                resolver, () -> Optional.of(NodeCredentials.HEADER),
                 new KafkaService(LabPlan.SERVICE.value(), Map.of("bootstrap.servers", lab.bootstrapServers())),
                 Indices.TIME_FIELD, Optional.empty());
     }
@@ -90,7 +95,8 @@ final class Applications implements AutoCloseable {
 
     /** Stops them, looks for each acknowledged write in the standby, and reports what they saw. */
     void judge() throws InterruptedException {
-        // The plain client never leaves a cluster that hangs. It needs new connections to read its writes back.
+        // Without resets, the plain client never leaves a cluster that hangs. It needs new connections to read its
+        // writes back.
         awaitServed(List.of(direct, queued));
         all().reversed().forEach(DrillClient::stop);
         plain.restart();

@@ -55,7 +55,12 @@ final class ClusterScenarios {
     }
 
     static void freezePrimary(Stage stage) throws InterruptedException {
-        losePrimary(stage, WriteKind.REPLICATED, "every primary node hangs", ElasticsearchNode::pause);
+        try (var resets = new ResetChecks(stage)) {
+            resets.awaitConnected();
+            losePrimary(stage, WriteKind.REPLICATED, "every primary node hangs", ElasticsearchNode::pause);
+            resets.awaitFollowed();
+            resets.awaitRewound();
+        }
     }
 
     private static void losePrimary(Stage stage, WriteKind kind, String name, Consumer<ElasticsearchNode> fault)

@@ -118,6 +118,17 @@ final class OperatorScenarios {
     }
 
     void plannedSwitch() throws InterruptedException {
+        try (var resets = new ResetChecks(stage)) {
+            resets.awaitConnected();
+            switchWhileClientsWrite();
+            resets.awaitFollowed();
+            unblock();
+            search();
+            resets.judgeSwitch();
+        }
+    }
+
+    private void switchWhileClientsWrite() throws InterruptedException {
         var oldAddress = resolve();
         var following = new OrderClient(REPLICATED_ORDERS, this::resolve);
         var staying = new OrderClient(REPLICATED_ORDERS, () -> oldAddress);
@@ -133,8 +144,6 @@ final class OperatorScenarios {
         stage.reach("orders were counted", "%d acknowledged, %d lost. %d writes via the DNS name failed"
                 .formatted(following.acknowledged() + staying.acknowledged(), lost, following.failed()));
         stage.require("no acknowledged write is lost", () -> lost == 0);
-        unblock();
-        search();
     }
 
     private void moveWhileWritesAreQueued() throws InterruptedException {

@@ -1,5 +1,6 @@
 package io.evenkeel.lab.scenario;
 
+import io.evenkeel.lab.LabTimes;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabDirectory;
 import io.evenkeel.lab.LabDnsStrategy;
@@ -24,9 +25,9 @@ public final class TestLab {
 
     /** Without the dashboard. */
     static Lab start(List<String> evenkeel, LabSize size) {
-        var lab = Lab.start(
-                new LabOptions(LabDirectory.create(), evenkeel, LabDnsStrategy.HEALTH_CHECK, LabLayout.ONE_REGION, size,
-                        Engine.ELASTICSEARCH_9, false, false, false, true, System.out::println, System.out::println));
+        var lab = Lab.start(new LabOptions(LabDirectory.create(), evenkeel, LabDnsStrategy.HEALTH_CHECK,
+                LabLayout.ONE_REGION, size, Engine.ELASTICSEARCH_9, false, LabTimes.SHORT, false, true,
+                System.out::println, System.out::println));
         lab.keepLogs();
         return lab;
     }
