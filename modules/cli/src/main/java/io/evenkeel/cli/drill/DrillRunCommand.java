@@ -114,9 +114,8 @@ final class DrillRunCommand implements Callable<Integer> {
     }
 
     private int refuse(Drill drill, String reason) throws IOException {
-        output.write(
-                new Report(null, "Drill " + drill.name(), drill.description(), Instant.now(), Duration.ZERO,
-                        DrillRun.Status.REFUSED, List.of(reason), List.of(), List.of(), RecoveryTimeline.NONE, List.of()),
+        output.write(new Report(null, "Drill " + drill.name(), drill.description(), Instant.now(), Duration.ZERO,
+                DrillRun.Status.REFUSED, List.of(reason), List.of(), List.of(), RecoveryTimeline.NONE, List.of()),
                 drill.name());
         return 1;
     }

@@ -33,7 +33,8 @@ record IncidentReport(PrintWriter out, Instant now) {
         out.println(newest.subject() + ": " + newest.label() + " " + newest.result() + " since " + newest.at() + ", "
                 + ReportTimes.relative(newest.at(), now));
         line("because", newest.reason());
-        if (newest instanceof ActionVerdict verdict && verdict.verdict() == Verdict.WAIT && !verdict.isDecidedBy(GateName.APPROVAL)
+        if (newest instanceof ActionVerdict verdict && verdict.verdict() == Verdict.WAIT
+                && !verdict.isDecidedBy(GateName.APPROVAL)
                 && verdict.gates().stream().anyMatch(gate -> gate.gate() == GateName.APPROVAL && !gate.isYes())) {
             line("and", "a person must approve it");
         }

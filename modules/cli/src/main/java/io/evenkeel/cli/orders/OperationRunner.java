@@ -56,7 +56,8 @@ final class OperationRunner {
      * @param blockedPeriod null if the operation has not blocked writes
      */
     private record Report(@Nullable String incident, OperationState state, List<GateAnswer> gates,
-            List<OperationStep> steps, List<String> warnings, List<Decision> decisions, @Nullable BlockedPeriod blockedPeriod) {}
+            List<OperationStep> steps, List<String> warnings, List<Decision> decisions,
+            @Nullable BlockedPeriod blockedPeriod) {}
 
     /** Runs the operation. Returns 0 if it succeeded or, with {@code --dry-run}, would start. Otherwise returns 1. */
     int run(AdminSession session, OperationDraft draft) throws InterruptedException, JsonProcessingException {
@@ -79,8 +80,9 @@ final class OperationRunner {
         text().println(summary(state));
         BlockedPeriod.of(decisions).ifPresent(period -> text().println(period.describe()));
         if (state == OperationState.DONE && plan.steps().contains(OperationStep.BLOCKING_WRITES)) {
-            text().println("Applications with old connections may still use the old cluster, which rejects their writes. It also rejects replication. To check for such applications, and then remove the block, run: "
-                    + CommandLine.of(new Remedy.Unblock(new ServiceId(plan.start().subject()))));
+            text().println(
+                    "Applications with old connections may still use the old cluster, which rejects their writes. It also rejects replication. To check for such applications, and then remove the block, run: "
+                            + CommandLine.of(new Remedy.Unblock(new ServiceId(plan.start().subject()))));
         }
         report(draft.incident(), state, plan, decisions);
         return state == OperationState.DONE ? 0 : 1;
@@ -143,10 +145,13 @@ final class OperationRunner {
         var changesAt = gate.nextCheckAt();
         return ": " + gate.detail() + "."
                 + (changesAt == null ? "" : " Try again " + ReportTimes.relative(changesAt, draft.draftedAt()) + ".")
-                + draft.plan().describeRepair(gate.gate()).map(" "::concat).or(() -> draft.plan()
-                        .describeRisk(gate.gate())
-                        .map(risk -> " You can override this gate once. " + risk + " To accept that, add: --force "
-                                + gate.gate()))
+                + draft.plan()
+                        .describeRepair(gate.gate())
+                        .map(" "::concat)
+                        .or(() -> draft.plan()
+                                .describeRisk(gate.gate())
+                                .map(risk -> " You can override this gate once. " + risk
+                                        + " To accept that, add: --force " + gate.gate()))
                         .orElse("");
     }
 
@@ -192,7 +197,8 @@ final class OperationRunner {
     private void report(@Nullable String incident, OperationState state, OperationPlan plan, List<Decision> decisions)
             throws JsonProcessingException {
         if (output.isJson()) {
-            output.printJson(new Report(incident, state, plan.gates(), plan.steps(), plan.warnings(), decisions, BlockedPeriod.of(decisions).orElse(null)));
+            output.printJson(new Report(incident, state, plan.gates(), plan.steps(), plan.warnings(), decisions,
+                    BlockedPeriod.of(decisions).orElse(null)));
         }
     }
 

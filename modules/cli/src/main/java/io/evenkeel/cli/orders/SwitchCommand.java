@@ -43,7 +43,8 @@ public final class SwitchCommand implements Callable<Integer> {
             description = "cluster that receives the traffic: primary, standby, or a cluster id")
     private @Nullable String to;
 
-    @Option(names = "--unblock", description = "do not switch; remove the write block left by an earlier switch, unless applications still try to write there")
+    @Option(names = "--unblock",
+            description = "do not switch; remove the write block left by an earlier switch, unless applications still try to write there")
     private boolean unblock;
 
     @Option(names = "--force", paramLabel = "GATE", split = ",",

@@ -172,10 +172,10 @@ final class InformedOperatorTest {
         agent.reportCluster("primary", true);
         pipeline.pass(Duration.ofSeconds(5));
 
-        assertThat(List.of(pipeline.call(1, "can-failover search"),
-                pipeline.call(1, "switch search --to primary --reason r")))
-                .allSatisfy(text -> assertThat(text).contains("--force catch-up",
-                        "may lack every write that standby has accepted since the traffic moved"));
+        String loss = "may lack every write that standby has accepted since the traffic moved";
+        assertThat(pipeline.call(1, "can-failover search")).contains("--force catch-up", loss);
+        assertThat(pipeline.call(1, "switch search --to primary --reason r")).as("the standby works, so waiting loses nothing")
+                .contains(loss, "catches up when its rewind has ended").doesNotContain("--force catch-up");
     }
 
     @Test

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param approval who has approved the action and why, as the gate reports it; null if it has waited for no approval
  * @param at when DECISION reached the verdict
  */
-public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> blocks, @Nullable String attempt, @Nullable String approval, Instant at) {
+public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> blocks, @Nullable String attempt,
+        @Nullable String approval, Instant at) {
 
     /** The gates that block until an operator resets the circuit breaker or the hold ends. */
     private static final Set<GateName> ORDERS = Set.of(GateName.BRAKE, GateName.HOLD);
@@ -94,7 +95,8 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
         var block = new GateAnswer(GateName.UNKNOWN, GateAnswer.Answer.NO, reason);
         // The file also stops each attempt, so the attempts gate blocks from time to time. That is not a second reason.
         var others = lasting().stream().filter(each -> each.gate() != GateName.ATTEMPTS);
-        return new KnownDecision(incident, Verdict.WAIT, Stream.concat(others, Stream.of(block)).toList(), attempt, approval, at);
+        return new KnownDecision(incident, Verdict.WAIT, Stream.concat(others, Stream.of(block)).toList(), attempt,
+                approval, at);
     }
 
     /**

@@ -341,7 +341,8 @@ final class ManagedDomainClientIT {
                                 config));
                 await().atMost(LIMIT)
                         .pollInterval(Duration.ofSeconds(3))
-                        .untilAsserted(() -> call(0, "switch", "search", "--unblock", "--reason", "test", "--config", config));
+                        .untilAsserted(
+                                () -> call(0, "switch", "search", "--unblock", "--reason", "test", "--config", config));
             }
             shop.change(PRIMARY, "0=2");
             shop.awaitEqual("@");

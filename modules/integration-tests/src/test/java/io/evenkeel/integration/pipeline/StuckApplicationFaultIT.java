@@ -73,17 +73,21 @@ final class StuckApplicationFaultIT {
     void theBlockStaysWhileAnApplicationWritesAndEachRefusalNamesTheRepair(Engine engine) throws IOException {
         String named = "Writes came from 127.0.0.1 (Java-http-client";
         String refusal = engine.isOpenSearch() ? "has recently rejected writes" : named;
-        try (var bench = new PipelineBench(directory.resolve("bench"), new Topics(SharedKafka.topicPrefix()), List.of());
+        try (var bench =
+                new PipelineBench(directory.resolve("bench"), new Topics(SharedKafka.topicPrefix()), List.of());
                 var dns = DnsServer.start(bench.aws().publishedZones(), 0)) {
             start(engine, bench, dns);
             awaitOutput(0, "can-failover", "");
 
-            assertThat(evenkeel(1, "drill run switch-and-back --yes --wait 1m --file " + directory.resolve("drill.html")))
+            assertThat(
+                    evenkeel(1, "drill run switch-and-back --yes --wait 1m --file " + directory.resolve("drill.html")))
                     .containsSubsequence("has left the write block in place", refusal, "--unblock", "--to primary",
                             "rejected writes from");
-            assertThat(awaitOutput(1, UNBLOCK + " --dry-run", refusal)).contains("replication stops", "--force write-attempts");
+            assertThat(awaitOutput(1, UNBLOCK + " --dry-run", refusal)).contains("replication stops",
+                    "--force write-attempts");
 
-            requests = List.of(SEARCH, new Request("GET", "/shop/_doc/1", ""), new Request("PUT", "/other/_doc/1", "{}"));
+            requests =
+                    List.of(SEARCH, new Request("GET", "/shop/_doc/1", ""), new Request("PUT", "/other/_doc/1", "{}"));
             awaitOutput(0, UNBLOCK + " --dry-run", engine.isOpenSearch() ? QUIET : "cannot tell");
 
             requests = List.of(new Request("POST", "/_bulk", "{\"delete\": {\"_index\": \"shop\", \"_id\": \"1\"}}\n"));
@@ -120,7 +124,8 @@ final class StuckApplicationFaultIT {
     private void start(Engine engine, PipelineBench bench, DnsServer dns) throws IOException {
         var distribution = ElasticsearchDistribution.unpack(directory, engine, List.of());
         int port = FreePorts.find(List.of("127.0.0.1", "127.0.0.2"));
-        var nodes = List.of(startNode("primary", "127.0.0.1", port, distribution), startNode("standby", "127.0.0.2", port, distribution));
+        var nodes = List.of(startNode("primary", "127.0.0.1", port, distribution),
+                startNode("standby", "127.0.0.2", port, distribution));
         for (var node : nodes) {
             ElasticsearchHealth.awaitGreen(List.of(node), LIMIT, _ -> {});
             Indices.call(node.url(), "PUT", "/_index_template/single", """
@@ -132,7 +137,8 @@ final class StuckApplicationFaultIT {
         Indices.call(primary, "PUT", "/shop/_doc/1", "{}");
         Indices.create(primary, Indices.DRILL_INDEX, 0);
         var sent = new AtomicInteger();
-        var _ = application.scheduleWithFixedDelay(() -> send(primary, sent.incrementAndGet()), 0, 70, TimeUnit.MILLISECONDS);
+        var _ = application.scheduleWithFixedDelay(() -> send(primary, sent.incrementAndGet()), 0, 70,
+                TimeUnit.MILLISECONDS);
         startEvenkeel(bench, dns, nodes.stream().map(StuckApplicationFaultIT::item).collect(Collectors.joining()));
     }
 
@@ -147,10 +153,9 @@ final class StuckApplicationFaultIT {
 
     private ElasticsearchNode startNode(String name, String host, int port, ElasticsearchDistribution distribution) {
         int transport = FreePorts.find(List.of(host));
-        var node = new ElasticsearchNode(
-                new ElasticsearchNodeSpec(name, name, host, port, transport, List.of("master", "data"), "a", Map.of(),
-                        List.of(host + ":" + transport), List.of(name), ElasticsearchNodeSpec.DEFAULT_HEAP_MB, Map.of()),
-                distribution, processes);
+        var node = new ElasticsearchNode(new ElasticsearchNodeSpec(name, name, host, port, transport,
+                List.of("master", "data"), "a", Map.of(), List.of(host + ":" + transport), List.of(name),
+                ElasticsearchNodeSpec.DEFAULT_HEAP_MB, Map.of()), distribution, processes);
         node.start();
         return node;
     }
@@ -161,16 +166,18 @@ final class StuckApplicationFaultIT {
             String check = PipelineBench.healthCheck(route53, "search");
             RehearsalFaultIT.create(route53, zone, "search.lab", check);
             bench.repeatDiscovery();
-            bench.run("run", "{name: a, zone: a}", clusters, """
-                    services:
-                      - {name: search, primary: primary, standby: standby,
-                         indices: [{name: shop, filledBy: replication, maxLag: 20s}, {name: evenkeel-drill, filledBy: replication}],
-                         dns: {strategy: health-check, healthCheckId: %s, hostedZoneId: %s, recordName: search.lab, resolver: "127.0.0.1:%d"}}
-                    writer: {metrics: {enabled: false}}
-                    agent: {health: {enabled: false}, metrics: {enabled: false}}
-                    drills: {clusters: [primary, standby], staleDnsWindow: 0s}
-                    decision: {armed: true, standbyHealthyFor: 0s}
-                    """.formatted(check, zone, dns.address().getPort()));
+            bench.run("run", "{name: a, zone: a}", clusters,
+                    """
+                            services:
+                              - {name: search, primary: primary, standby: standby,
+                                 indices: [{name: shop, filledBy: replication, maxLag: 20s}, {name: evenkeel-drill, filledBy: replication}],
+                                 dns: {strategy: health-check, healthCheckId: %s, hostedZoneId: %s, recordName: search.lab, resolver: "127.0.0.1:%d"}}
+                            writer: {metrics: {enabled: false}}
+                            agent: {health: {enabled: false}, metrics: {enabled: false}}
+                            drills: {clusters: [primary, standby], staleDnsWindow: 0s}
+                            decision: {armed: true, standbyHealthyFor: 0s}
+                            """
+                            .formatted(check, zone, dns.address().getPort()));
         }
         bench.evenkeel("agent", List.of("agent", "--vantage", "a", "--config", config));
         bench.evenkeel("writer", List.of("writer", "--config", config));
@@ -179,6 +186,7 @@ final class StuckApplicationFaultIT {
     private static String item(ElasticsearchNode node) {
         return """
                   - {id: %s, endpoint: "%s", probe: {interval: 4s, timeout: 3s}, health: {minimumHealthy: 0s, slowAfter: 3s}}
-                """.formatted(node.spec().name(), node.url());
+                """
+                .formatted(node.spec().name(), node.url());
     }
 }

@@ -268,11 +268,15 @@ record ApplicationChecks(EvenkeelConfig config, Duration timeout) {
                 throw new CheckEndedException(noResponse(result));
             }
             if (response.status() == 401 || AwsRefusal.in(response.status(), Json.tree(response.body())).isPresent()) {
-                throw new CheckEndedException(Finding.failed(
-                        cluster.id() + " rejects the application's credentials: " + AwsRefusal.in(response.status(), Json.tree(response.body())).orElse("HTTP 401"),
-                        "check the password or the key, and that its user exists in " + cluster.id() + ", because Evenkeel copies no users. "
-                                + "If the clusters have different credentials, add --standby-user, "
-                                + "--standby-api-key-file or --standby-sigv4"));
+                throw new CheckEndedException(
+                        Finding.failed(
+                                cluster.id() + " rejects the application's credentials: "
+                                        + AwsRefusal.in(response.status(), Json.tree(response.body()))
+                                                .orElse("HTTP 401"),
+                                "check the password or the key, and that its user exists in " + cluster.id()
+                                        + ", because Evenkeel copies no users. "
+                                        + "If the clusters have different credentials, add --standby-user, "
+                                        + "--standby-api-key-file or --standby-sigv4"));
             }
             return response;
         }

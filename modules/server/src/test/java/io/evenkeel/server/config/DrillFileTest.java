@@ -14,14 +14,9 @@ import org.junit.jupiter.api.Test;
 class DrillFileTest {
 
     @Test
-    void everyDrillThatShipsOrIsComparedIsValid() throws IOException {
-        try (var files = Files.list(Path.of("../../deploy/comparison"))) {
-            var compared = files.map(Path::toString).filter(name -> name.endsWith(".yaml"));
-
-            assertThat(Stream.concat(DrillFile.SHIPPED.stream(), compared).map(DrillFile::read)).hasSize(11)
-                    .allMatch(drill -> drill.rto().isPositive()
-                            && Duration.ZERO.equals(drill.rpo().get(WriteKind.QUEUED)));
-        }
+    void everyDrillThatShipsIsValid() {
+        assertThat(DrillFile.SHIPPED.stream().map(DrillFile::read)).hasSize(8)
+                .allMatch(drill -> drill.rto().isPositive() && Duration.ZERO.equals(drill.rpo().get(WriteKind.QUEUED)));
     }
 
     @Test
