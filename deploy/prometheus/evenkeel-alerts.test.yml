@@ -76,3 +76,15 @@ tests:
         eval_time: 5m
         exp_samples:
           - {labels: '{alertname="EvenkeelStateUnknown"}', value: 1}
+  - name: an index that does not follow is reported, even if its state changes
+    interval: 1m
+    input_series:
+      - {series: 'evenkeel_replication_indices{service="broken", state="FILLING", instance="a"}', values: '1x6 0x8'}
+      - {series: 'evenkeel_replication_indices{service="broken", state="WAITING", instance="a"}', values: '0x6 1x8'}
+      - {series: 'evenkeel_replication_indices{service="healthy", state="FOLLOWING", instance="a"}', values: '2x15'}
+      - {series: 'evenkeel_replication_indices{service="healthy", state="STOPPED", instance="a"}', values: '0x15'}
+    promql_expr_test:
+      - expr: count by (alertname, service) (ALERTS{alertstate="firing", service!=""})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="EvenkeelIndexNotFollowing", service="broken"}', value: 1}

@@ -55,6 +55,15 @@ groups:
         annotations:
           summary: '{{ $labels.cluster }} is {{ $value | humanizeDuration }} behind for {{ $labels.service }}.'
           action: Run evenkeel status. If your maxLag is not 2m, adjust the threshold of this rule.
+      - alert: EvenkeelIndexNotFollowing
+        expr: >
+          sum by (service, cluster) (max by (service, cluster, state) (
+            evenkeel_replication_indices{state=~"FILLING|INCOMPLETE|WAITING|REFUSED|STOPPED"} > 0))
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Indices of {{ $labels.service }} that have not caught up in {{ $labels.cluster }}: {{ $value }}.'
+          action: Run evenkeel status, or read the output of evenkeel replicate. A long initial sync also causes this alert.
       - alert: EvenkeelPageOpen
         expr: max by (name, cluster, service) (evenkeel_alerts_firing{severity="page"}) > 0
         for: 1h

@@ -1,5 +1,6 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.replication.IndexStatus.State;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param polledAt when that poll began; null before the first poll
  * @param retired the names of the hidden, retired copies that the target keeps
  * @param problems the aliases, templates and pipelines that could not be copied, and why
- * @param warnings messages about stored scripts, users and roles, external versions, and ignored stored state
+ * @param warnings messages that do not affect the outcome, such as those about definitions that are not copied
  * @param failure why the last poll failed; null if it succeeded
  * @param isSettled whether every index has either caught up with the start of the process, or needs an operator
  */
@@ -37,7 +38,7 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
 
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public Outcome outcome() {
-        if (failure != null || indices.stream().anyMatch(index -> index.state() == IndexStatus.State.WAITING)) {
+        if (failure != null || indices.stream().anyMatch(index -> index.state() == State.WAITING)) {
             return Outcome.WAITING;
         }
         boolean isComplete = indices.stream()
@@ -55,7 +56,7 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
      */
     public List<IndexStatus> findFollowing() {
         return indices.stream()
-                .filter(index -> index.follows() || index.state() == IndexStatus.State.WAITING)
+                .filter(index -> index.follows() || index.state() == State.WAITING)
                 .filter(index -> index.failure() == null || index.failure().code() != FailureCode.INDEX_CLOSED)
                 .toList();
     }
@@ -70,6 +71,38 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
         var following = findFollowing();
         var times = following.stream().flatMap(index -> Stream.ofNullable(asOf.apply(index.progress()))).toList();
         return times.size() < following.size() ? Optional.empty() : times.stream().min(Comparator.naturalOrder());
+    }
+
+    /**
+     * Returns the time up to which the copies of all selected indices are complete. Only closed and deleted indices are
+     * left out, because they receive no writes.
+     *
+     * @param asOf selects the time of the writes or of the deletes
+     * @return empty if an index has no such time, for example during its initial sync, or while it is stopped
+     */
+    public Optional<Instant> findOldestOfAll(Function<IndexStatus.Progress, @Nullable Instant> asOf) {
+        if (polledAt == null || count(State.FILLING) + count(State.REFUSED) + count(State.STOPPED) > 0) {
+            return Optional.empty();
+        }
+        return findFollowing().isEmpty() ? Optional.of(polledAt) : findOldest(asOf);
+    }
+
+    /** Counts the indices in a state. While the polls fail, no index follows its source, so those count as waiting. */
+    public long count(State state) {
+        return indices.stream()
+                .map(index -> failure != null && index.state() == State.FOLLOWING ? State.WAITING : index.state())
+                .filter(state::equals)
+                .count();
+    }
+
+    /**
+     * Returns this status for a process that keeps running. It is settled only if the copies are complete as of the
+     * given time, however long ago they first caught up.
+     */
+    public ReplicationStatus settledIfCompleteAsOf(Instant time) {
+        var oldest = findOldest(IndexStatus.Progress::completeAsOf);
+        boolean isBehind = oldest.isPresent() && oldest.get().isBefore(time);
+        return new ReplicationStatus(polledAt, indices, retired, problems, warnings, failure, isSettled && !isBehind);
     }
 
     ReplicationStatus failing(Failure reason, boolean hasGivenUp) {

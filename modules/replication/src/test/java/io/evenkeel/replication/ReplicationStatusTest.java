@@ -1,5 +1,7 @@
 package io.evenkeel.replication;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.replication.rules.FailureCode;
@@ -26,5 +28,39 @@ final class ReplicationStatusTest {
     void aClosedIndexHasNoLagButAnUnavailableOneMakesItUnknown() {
         assertThat(oldestBeside(FailureCode.INDEX_CLOSED)).contains(NOW);
         assertThat(oldestBeside(FailureCode.SHARD_UNAVAILABLE)).isEmpty();
+    }
+
+    private static IndexStatus index(IndexStatus.State state) {
+        var shards = List.of(new IndexStatus.ShardLag(0, NOW, NOW));
+        return new IndexStatus(state.name(), state, new IndexStatus.Progress(1, 1, 1, shards, 0, List.of()), null, List.of());
+    }
+
+    private static ReplicationStatus status(IndexStatus... indices) {
+        return new ReplicationStatus(NOW, List.of(indices), List.of(), List.of(), List.of(), null, true);
+    }
+
+    /** Case 241. */
+    @ParameterizedTest
+    @CsvSource({"FOLLOWING, true", "INCOMPLETE, true", "WAITING, true", "CLOSED, true", "DELETED, true", "FILLING, false", "REFUSED, false", "STOPPED, false"})
+    void anIndexThatIsNotCopiedLeavesNoLagForAllIndices(IndexStatus.State state, boolean hasLag) {
+        var status = status(index(IndexStatus.State.FOLLOWING), index(state));
+
+        assertThat(status.findOldestOfAll(IndexStatus.Progress::writesAsOf).isPresent()).isEqualTo(hasLag);
+    }
+
+    @Test
+    void noIndexFollowsWhileThePollsFail() {
+        var status = status(index(IndexStatus.State.FOLLOWING)).failing(FailureCode.TRANSIENT.because("test"), false);
+
+        assertThat(status.count(IndexStatus.State.FOLLOWING)).isZero();
+        assertThat(status.count(IndexStatus.State.WAITING)).isOne();
+    }
+
+    @Test
+    void aTargetThatHasFallenBehindIsNoLongerCaughtUp() {
+        var status = status(index(IndexStatus.State.FOLLOWING));
+
+        assertThat(status.settledIfCompleteAsOf(NOW).outcome()).isEqualTo(ReplicationStatus.Outcome.CAUGHT_UP);
+        assertThat(status.settledIfCompleteAsOf(NOW.plusSeconds(1)).outcome()).isEqualTo(ReplicationStatus.Outcome.SYNCING);
     }
 }

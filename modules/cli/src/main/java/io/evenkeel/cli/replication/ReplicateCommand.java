@@ -57,6 +57,8 @@ public final class ReplicateCommand implements Callable<Integer> {
 
     private static final Duration SHOWN_EVERY = Duration.ofMillis(200);
 
+    /** Without {@code --once}, the outcome is CAUGHT_UP only if the lag exceeds that of the polls by at most this. */
+    private static final Duration CAUGHT_UP_WITHIN = Duration.ofSeconds(10);
     private static final Duration RETRY_START_AFTER = Duration.ofSeconds(1);
     /** How long in-flight batches may take to finish after Ctrl-C. */
     private static final Duration STOP_WITHIN = Duration.ofSeconds(6);
@@ -234,7 +236,10 @@ public final class ReplicateCommand implements Callable<Integer> {
             throws ClusterException, InterruptedException, JsonProcessingException {
         while (!signal.await(SHOWN_EVERY)) {
             var status = replicator.status();
-            display.update(status, replicator.counters().documents(), Instant.now());
+            var now = Instant.now();
+            // A delete needs up to three polls.
+            var recently = now.minus(CAUGHT_UP_WITHIN).minus(pollInterval.multipliedBy(3));
+            display.update(status.settledIfCompleteAsOf(recently), replicator.counters().documents(), now);
             if (once && status.isSettled()) {
                 if (status.failure() == null) {
                     replicator.refreshCopies();

@@ -42,6 +42,9 @@ public record ReplicationMeters(String service, String cluster, Counters counter
                 found -> lag(found, IndexStatus.Progress::deletesAsOf));
         gauge(registry, "rejected.documents", "Documents that the target lacks because they are rejected",
                 found -> found.indices().stream().mapToDouble(index -> (double) index.progress().rejected()).sum());
+        for (var state : IndexStatus.State.values()) {
+            gauge(registry, "indices", "Selected indices in this state", found -> (double) found.count(state), "state", state.name());
+        }
     }
 
     /** Serves only these metrics, for a process that has no others. */
@@ -57,10 +60,11 @@ public record ReplicationMeters(String service, String cluster, Counters counter
         return MetricsEndpoint.start(host, port, registry, readiness);
     }
 
+    /** An index that has not caught up makes the lag infinite. NaN would not exceed the threshold of any alert. */
     private double lag(ReplicationStatus found, Function<IndexStatus.Progress, @Nullable Instant> asOf) {
-        return found.findOldest(asOf)
+        return found.findOldestOfAll(asOf)
                 .map(time -> Duration.between(time, clock.instant()).toMillis() / 1e3)
-                .orElse(Double.NaN);
+                .orElse(Double.POSITIVE_INFINITY);
     }
 
     private void count(MeterRegistry registry, String name, String description, ToDoubleFunction<Counters> value) {
@@ -71,10 +75,10 @@ public record ReplicationMeters(String service, String cluster, Counters counter
     }
 
     private void gauge(MeterRegistry registry, String name, String description,
-            Function<ReplicationStatus, Double> value) {
+            Function<ReplicationStatus, Double> value, String... tags) {
         Gauge.builder("evenkeel.replication." + name,
                 () -> status.get().filter(found -> found.polledAt() != null).map(value).orElse(Double.NaN))
-                .description(description)
+.description(description).tags(tags)
                 .tags("service", service, "cluster", cluster)
                 .register(registry);
     }
