@@ -151,9 +151,7 @@ public final class Recovery {
         // restored.
         var state = decisionState();
         var orders = fleet.orders().all();
-        boolean hasWorked = !fleet.progress().isEmpty() && fleet.clusters().stream().anyMatch(this::isSettled);
-        if (hasWorked && state.clusters().values().isEmpty() && policies.decision().armed()
-                && isOverridesTopicEmpty()) {
+        if (state.clusters().values().isEmpty() && policies.decision().armed() && hasWorked() && isOverridesTopicEmpty()) {
             disarm("the state of DECISION is lost, and " + topics.standingOrders() + " is empty");
         }
         orders.stream().filter(order -> !state.standingOrders().contains(order.key())).forEach(state::put);
@@ -167,6 +165,10 @@ public final class Recovery {
         }
         StoredTables.save(state.tables(), (key,
                 value) -> changelog.send(Changelogs.decision(topics), key, 0, value).toCompletableFuture().join());
+    }
+
+    private boolean hasWorked() {
+        return !fleet.progress().isEmpty() && fleet.clusters().stream().anyMatch(this::isSettled);
     }
 
     private boolean isSettled(ClusterStatus status) {

@@ -1,5 +1,6 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.replication.definition.IsmPolicies;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
@@ -194,7 +195,8 @@ final class MetadataSync {
                         .stream()
                         .map(difference -> difference.describe(SOURCE, TARGET)
                                 + ". Replication does not copy this. If the target needs it, change it there");
-        warnings = Stream.concat(templates.findOrphans(rules.registry()).stream(), uncopied).toList();
+        warnings = Stream.of(templates.findOrphans(rules.registry()).stream(), uncopied,
+                IsmPolicies.findWarnings(clusters, rules.selection(), followed).stream()).flatMap(lines -> lines).toList();
     }
 
     List<String> problems() {

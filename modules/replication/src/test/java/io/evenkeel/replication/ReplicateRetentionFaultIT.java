@@ -1,5 +1,7 @@
 package io.evenkeel.replication;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -185,5 +187,64 @@ final class ReplicateRetentionFaultIT extends ShopFixture {
 
         assertThat(replication.readStatuses().getLast().problems()).isEmpty();
         assertThat(shop.retired()).hasSize(1);
+    }
+
+    /** Case 243. */
+    @Test
+    void theRetiredCopyOfAnExcludedIndexNeverExpires() {
+        copyAndDelete();
+        var narrowed = replication.of("@*,-@");
+        narrowed.keepDeleted(WEEK);
+
+        narrowed.onceAfter(LATER);
+
+        assertThat(shop.retired()).hasSize(1);
+    }
+
+    /** Case 243. The alias of the current month has moved once, which looks like a rebuild. */
+    @ParameterizedTest
+    @CsvSource({"100, 1", "0, 0"})
+    void onlyASuccessorWithTheSameIdsShortensTheRetention(int firstId, int keptAfterADay) {
+        replication.keepDeleted(WEEK);
+        shop.create("@-1", 1, "'aliases': {'@-now': {}}");
+        shop.write("@-1", IntStream.range(0, 10), 1);
+        replication.catchUp();
+        shop.write("@-2", IntStream.range(firstId, firstId + 10), 1);
+        shop.call(PRIMARY, "POST", "/_aliases", "{'actions': [{'add': {'index': '@-2', 'alias': '@-now'}}, {'remove_index': {'index': '@-1'}}]}");
+        replication.catchUp();
+
+        replication.onceAfter(Duration.ofHours(25));
+        assertThat(shop.retired()).hasSize(keptAfterADay);
+
+        replication.onceAfter(LATER);
+        assertThat(shop.retired()).isEmpty();
+    }
+
+    /** Case 243. A second replication has written the template. */
+    @Test
+    void aTemplateOfExcludedIndicesIsNeitherCopiedNorDeleted() {
+        putTemplate(PRIMARY, "@-tmp", "");
+        replication.catchUp();
+        deleteTemplate("@-tmp");
+        putTemplate(PRIMARY, "@-tmp-new", "");
+
+        replication.of("@*,-@-tmp-*").catchUp();
+
+        assertThat(listTemplates("index_template")).containsExactly("@-tmp");
+    }
+
+    /** Case 244. The response is that of OpenSearch's documentation, because our builds lack the plugin. */
+    @Test
+    void anIndexWithAnIsmPolicyIsCopiedWithAWarning() throws IOException {
+        try (var proxy = new FaultyProxy(shop.source)) {
+            shop.source = proxy.url();
+            proxy.answers.put("/_plugins/_ism/explain", new FaultyProxy.Answer(200, shop.expand("""
+                    {'@-stays': {'index.plugins.index_state_management.policy_id': 'delete-old', 'enabled': true},
+                     '@-other': {'index.plugins.index_state_management.policy_id': null}, 'total_managed_indices': 1}""")));
+
+            assertThat(replication.catchUp().warnings()).filteredOn(warning -> warning.contains("ISM"))
+                    .singleElement().asString().contains(shop.name + "-stays", "delete-old");
+        }
+        shop.assertEqual("@-stays");
     }
 }

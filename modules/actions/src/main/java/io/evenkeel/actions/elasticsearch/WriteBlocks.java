@@ -23,6 +23,7 @@ import java.util.stream.Gatherers;
 record WriteBlocks(ClusterSession session, ServiceId service) {
 
     private static final String BLOCK = "index.blocks.write";
+    private static final String BACKING_INDEX = ".ds-";
     /**
      * The maximum length of the index names in one URL path. Longer lists are split into several requests, because
      * Elasticsearch accepts only 4 KB in the first line of a request.
@@ -61,10 +62,30 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
             }
         });
         note().write(own);
-        for (var indices : batches(own.stream().filter(blocks::containsKey).toList())) {
+        var existing = own.stream().filter(blocks::containsKey).toList();
+        for (var indices : batches(existing.stream().filter(index -> !index.startsWith(BACKING_INDEX)).toList())) {
             session.put(ClusterSession.path(indices) + "/_block/write", null);
         }
+        blockDataStreams(existing.stream().filter(index -> index.startsWith(BACKING_INDEX)).toList());
         return new CallResult.Done(session.cluster() + " rejects writes to " + String.join(", ", patterns));
+    }
+
+    /**
+     * Both engines refuse {@code _block/write} for the write index of a data stream. The setting has the same effect, but
+     * does not wait for writes in flight. Each of those has a task, so this waits for the bulk tasks that run once all
+     * nodes have acknowledged the setting.
+     */
+    private void blockDataStreams(List<String> backingIndices) throws CallFailedException {
+        if (backingIndices.isEmpty()) {
+            return;
+        }
+        for (var indices : batches(backingIndices)) {
+            session.put(ClusterSession.path(indices) + "/_settings", Map.of(BLOCK, true));
+        }
+        var tasks = session.get("/_tasks?actions=indices:data/write/bulk*&wait_for_completion=true");
+        if (!tasks.path("node_failures").isEmpty() || !tasks.path("task_failures").isEmpty()) {
+            throw new CallFailedException(new CallResult.NoResponse(session.cluster() + " has not finished the writes in flight"));
+        }
     }
 
     CallResult readUnblock() throws CallFailedException {

@@ -1,5 +1,9 @@
 package io.evenkeel.actions.elasticsearch;
 
+import static org.awaitility.Awaitility.await;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.Executors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -225,6 +229,35 @@ final class ClusterTasksFaultIT {
         write("orders-1");
         assertThatThrownBy(() -> write("orders-2")).hasMessageContaining("cluster_block_exception");
         assertThat(call("GET", "/_component_template", "").toString()).doesNotContain("evenkeel");
+    }
+
+    /** Case 244. Each write that is acknowledged must be stored by the time at which the block is reported. */
+    @Test
+    void aDataStreamIsBlockedWhileWritesAreInFlight() throws Exception {
+        call("PUT", "/_index_template/stream", "{'index_patterns': ['orders-stream'], 'data_stream': {}}");
+        String lines = "{'create': {}}\n{'@timestamp': 1, 'at': '2026-12-25T10:00:00Z'}\n".repeat(5_000);
+        var acknowledged = new AtomicLong();
+        Callable<Boolean> bulk = () -> {
+            var response = call("POST", "/orders-stream/_bulk", lines);
+            acknowledged.addAndGet(response.findValues("_seq_no").size());
+            return !response.path("errors").asBoolean();
+        };
+        try (var threads = Executors.newSingleThreadExecutor()) {
+            assertThat(bulk.call()).isTrue();
+            var writing = threads.submit(() -> await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1)).until(() -> !bulk.call()));
+            await().atMost(Duration.ofMinutes(1)).until(() -> acknowledged.get() > 5_000);
+
+            assertThat(effect(Kind.BLOCK_WRITES).call()).isInstanceOf(CallResult.Done.class);
+            call("POST", "/orders-stream/_refresh", "");
+            long stored = call("GET", "/orders-stream/_count", "").path("count").asLong();
+            writing.get();
+
+            assertThat(stored).isEqualTo(acknowledged.get());
+            carryOut(Kind.UNBLOCK_WRITES);
+            assertThat(bulk.call()).isTrue();
+        } finally {
+            call("DELETE", "/_data_stream/orders-stream", "");
+        }
     }
 
     @Test

@@ -100,6 +100,7 @@ record ReplicationFacts(Service service, KnownReplication known) {
             case DELETED -> lacksAll.apply(copy + " was deleted");
             case CLOSED ->
                 lacksAll.apply(copy + " is closed, but its source is open. Open the copy, or close the source");
+            case READ_BLOCKED -> lacksAll.apply(copy + " rejects searches. Remove its setting index.blocks.read");
             case CLOSING -> lacksSome.apply(known.describeClosing().orElseThrow());
             case FOREIGN_WRITES -> lacksSome.apply(
                     "another program has written to " + copy + (flaw.missing() == 0 ? "" : ", which lacks " + amount));

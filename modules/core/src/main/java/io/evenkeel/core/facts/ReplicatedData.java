@@ -110,6 +110,8 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
          * The writer wants to close the copy briefly, once searches no longer fall back to it. The copy lacks nothing.
          */
         CLOSING,
+        /** The copy has {@code index.blocks.read}, so its searches fail. */
+        READ_BLOCKED,
         /** Another program has written to the copy. The documents that it has deleted or overwritten are missing. */
         FOREIGN_WRITES,
         REJECTED,
@@ -131,7 +133,7 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
         public boolean voidsLag() {
             return switch (this) {
                 case INITIAL_SYNC, NEEDS_REWIND, NOT_COPIED, HISTORY_CHANGED, DELETED, UNKNOWN -> true;
-                case CLOSED, CLOSING, FOREIGN_WRITES, REJECTED, DIFFERS, REPLACEMENT -> false;
+                case CLOSED, CLOSING, READ_BLOCKED, FOREIGN_WRITES, REJECTED, DIFFERS, REPLACEMENT -> false;
             };
         }
 

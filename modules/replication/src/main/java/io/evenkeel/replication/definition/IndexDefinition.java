@@ -1,5 +1,7 @@
 package io.evenkeel.replication.definition;
 
+import java.util.ArrayList;
+import java.util.Map;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -122,12 +124,19 @@ public final class IndexDefinition {
 
     private static List<String> describeDifferences(Definition wanted, Definition actual) {
         var unknown = wanted.findUnknownSettings(actual).stream().map("settings."::concat).toList();
-        return DefinitionComparison.compare(wanted.tree(), wanted.mapping(), actual.tree(), actual.mapping())
-                .stream()
-                .map(difference -> difference.describe(SOURCE, TARGET) + (unknown.contains(difference.path())
-                        ? ". Replication does not know this setting, so it does not copy it. Set it in the target"
-                        : ". Make the same change in both clusters, or resync the index with --resync"))
-                .toList();
+        var onlyWhileClosed = wanted.changesForClosed(actual).remove(wanted.changesFor(actual).propertyStream().map(Map.Entry::getKey).toList());
+        var descriptions = new ArrayList<String>();
+        for (var difference : DefinitionComparison.compare(wanted.tree(), wanted.mapping(), actual.tree(), actual.mapping())) {
+            String setting = difference.path().replaceFirst("^settings", "index");
+            String advice = "Make the same change in both clusters, or resync the index with --resync";
+            if (unknown.contains(difference.path())) {
+                advice = "Replication does not know this setting, so it does not copy it. Set it in the target";
+            } else if (onlyWhileClosed.propertyStream().anyMatch(change -> change.getKey().startsWith(setting))) {
+                advice = "To remove it, replication must close the copy briefly. 'evenkeel replicate' needs --allow-close for that";
+            }
+            descriptions.add(difference.describe(SOURCE, TARGET) + ". " + advice);
+        }
+        return descriptions;
     }
 
     /**

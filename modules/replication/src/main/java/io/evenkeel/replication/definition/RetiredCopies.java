@@ -1,5 +1,7 @@
 package io.evenkeel.replication.definition;
 
+import java.util.TreeSet;
+import java.util.List;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.time.Durations;
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Duration> retention,
         Consumer<String> events) {
+
+    private static final int SAMPLED_PER_END = 50;
 
     /**
      * The result of checking whether retired copies are filling up the target.
@@ -67,8 +71,9 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
 
     private void expire(RetiredCopy copy, Predicate<String> isCaughtUp) throws ClusterException {
         var now = clusters.clock().instant();
-        var keptFor = findRetention(copy).filter(time -> Expiry.isOlder(copy, time, now));
-        if (keptFor.isPresent() && Expiry.needsRetention(copy, rules)) {
+        var keptFor = findRetention(copy);
+        boolean isRetained = keptFor.isPresent() && !Expiry.isOlder(copy, keptFor.get(), now);
+        if (keptFor.isPresent() && !isRetained && Expiry.needsRetention(copy, rules)) {
             delete(copy,
                     "the source has deleted " + copy.name() + " more than " + Durations.text(keptFor.get()) + " ago");
             return;
@@ -83,13 +88,33 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
         boolean isDue = successor.isPresent() && Expiry.isDue(copy, now, target.readDiskUsed());
         if (successor.isPresent() && (isDue || copy.awaitsSuccessor())
                 && Expiry.isComplete(target.count(successor.get()), target.count(copy.keptAs()))) {
-            if (isDue) {
+            if (isDue && (!isRetained || hasSameIds(successor.get(), copy))) {
                 delete(copy, successor.get() + " has replaced it");
-            } else {
+            } else if (copy.awaitsSuccessor()) {
                 clusters.store()
                         .update(registry -> registry.changeRetired(copy.uuid(), each -> each.awaitingSuccessor(false)));
             }
         }
+    }
+
+    /**
+     * Returns whether the successor has the oldest and the newest documents of the copy. That tells a rebuild from the
+     * next index of a series. A random sample would pass sooner or later, because this check is repeated every minute.
+     */
+    private boolean hasSameIds(String successor, RetiredCopy copy) throws ClusterException {
+        var target = clusters.target();
+        var ids = new TreeSet<String>();
+        for (String order : List.of("asc", "desc")) {
+            target.index(copy.keptAs())
+                    .search(Map.of("size", SAMPLED_PER_END, "_source", false, "sort", Map.of("_seq_no", order)))
+                    .at("/hits/hits")
+                    .forEach(hit -> ids.add(hit.path("_id").asText()));
+        }
+        long found = target.index(successor)
+                .search(Map.of("size", 0, "query", Map.of("ids", Map.of("values", ids))))
+                .at("/hits/total/value")
+                .asLong();
+        return found >= ids.size();
     }
 
     private Optional<Duration> findRetention(RetiredCopy copy) {

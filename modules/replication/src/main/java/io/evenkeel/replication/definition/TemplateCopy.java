@@ -181,7 +181,7 @@ public final class TemplateCopy {
     }
 
     private boolean isInside(ClusterMetadata cluster, String path) {
-        return cluster.patternsOf(path).stream().allMatch(selection::includes);
+        return cluster.patternsOf(path).stream().allMatch(selection::coversTemplate);
     }
 
     /**
@@ -194,7 +194,7 @@ public final class TemplateCopy {
                 .stream()
                 .filter(path -> !handled.contains(path) && differs(path, findWanted(path)))
                 .toList();
-        var outside = source.patternsOf(template).stream().filter(pattern -> !selection.includes(pattern)).toList();
+        var outside = source.patternsOf(template).stream().filter(pattern -> !selection.coversTemplate(pattern)).toList();
         if (!differing.isEmpty()) {
             result.problems()
                     .add(template + " is not copied, because it also applies to indices outside the selection: "

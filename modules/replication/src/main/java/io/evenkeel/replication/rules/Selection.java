@@ -85,7 +85,7 @@ public record Selection(List<String> expressions, Set<String> queued) {
         if (copy.deleted() == null) {
             return Optional.empty();
         }
-        if (patterns().contains(copy.deleted().selectedBy())) {
+        if (isStillSelected(copy)) {
             return Optional.of(copy.deleted().selectedBy());
         }
         return parsed().filter(pattern -> pattern.selects(copy.name(), Set.of()))
@@ -101,6 +101,15 @@ public record Selection(List<String> expressions, Set<String> queued) {
         return !ReservedNames.contains(nameOrPattern) && parsed().anyMatch(pattern -> pattern.includes(nameOrPattern));
     }
 
+    /**
+     * Returns whether a template with this index pattern belongs to the selection. An exclusion counts only if it covers
+     * the whole pattern: {@code shop-*,-shop-tmp-*} has the template for {@code shop-*}, but not that for
+     * {@code shop-tmp-*}.
+     */
+    public boolean coversTemplate(String pattern) {
+        return !ReservedNames.contains(pattern) && selects(pattern);
+    }
+
     /** Returns whether a pattern matches this index name and does not exclude it. */
     public boolean selects(String index) {
         return parsed().anyMatch(pattern -> pattern.selects(index, Set.of()));
@@ -111,7 +120,13 @@ public record Selection(List<String> expressions, Set<String> queued) {
      * name of the clone includes a hash of that pattern.
      */
     public boolean covers(RetiredCopy copy) {
-        return includes(copy.name()) || (copy.deleted() != null && patterns().contains(copy.deleted().selectedBy()));
+        return (!ReservedNames.contains(copy.name()) && selects(copy.name())) || isStillSelected(copy);
+    }
+
+    /** Returns whether the pattern that selected a deleted index still exists, and does not exclude that index. */
+    private boolean isStillSelected(RetiredCopy copy) {
+        var deleted = copy.deleted();
+        return deleted != null && parsed().anyMatch(pattern -> pattern.inclusion().equals(deleted.selectedBy()) && !pattern.excludes(copy.name()));
     }
 
     /**

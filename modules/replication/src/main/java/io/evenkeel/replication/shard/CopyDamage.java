@@ -38,6 +38,9 @@ public final class CopyDamage {
      */
     public static Optional<Flaw> find(IndexMetadata copy, Map<Integer, Position> positions,
             Map<Integer, ShardStats> stats, Counter counter) throws ClusterException, InterruptedException {
+        if (copy.blocksReads()) {
+            return Optional.of(new Flaw(Cause.READ_BLOCKED, copy.name()));
+        }
         long documents = 0;
         long missing = 0;
         boolean isWritten = false;

@@ -26,7 +26,7 @@ final class IndexRulesTest {
     private static final Registry LINKED = Registry.EMPTY.replaceLink("shop-1", null, LINK);
 
     private static IndexMetadata index(String name, String uuid, int days, String... aliases) {
-        return new IndexMetadata(name, uuid, CREATED.plus(Duration.ofDays(days)), 1, 1, true, false, false, List.of(1L),
+        return new IndexMetadata(name, uuid, CREATED.plus(Duration.ofDays(days)), 1, 1, true, false, false, false, List.of(1L),
                 1, Set.of(aliases), Set.of());
     }
 

@@ -26,7 +26,7 @@ final class RewindRulesTest {
     private static final FollowedIndex REVERSED = BACK.reversed(cluster("active side"));
 
     private static IndexMetadata index(String name, String uuid) {
-        return new IndexMetadata(name, uuid, Instant.EPOCH, 1, 1, true, false, false, List.of(1L), 1, Set.of(),
+        return new IndexMetadata(name, uuid, Instant.EPOCH, 1, 1, true, false, false, false, List.of(1L), 1, Set.of(),
                 Set.of());
     }
 

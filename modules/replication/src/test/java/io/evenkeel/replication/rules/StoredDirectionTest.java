@@ -23,7 +23,7 @@ final class StoredDirectionTest {
     private static final Registry LINKED = linked(LINK);
 
     private static IndexMetadata index(String uuid) {
-        return new IndexMetadata("shop", uuid, Instant.EPOCH, 1, 1, true, false, false, List.of(1L), 1, Set.of(),
+        return new IndexMetadata("shop", uuid, Instant.EPOCH, 1, 1, true, false, false, false, List.of(1L), 1, Set.of(),
                 Set.of());
     }
 

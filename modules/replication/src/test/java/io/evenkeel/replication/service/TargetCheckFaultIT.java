@@ -57,4 +57,16 @@ final class TargetCheckFaultIT extends ShopFixture {
         shop.call(STANDBY, "DELETE", "/@", "");
         assertThat(check()).contains(new Flaw(Cause.DELETED, shop.name));
     }
+
+    /** Case 244. */
+    @Test
+    void aCopyThatRejectsSearchesIsFlawedAtOnce() throws Exception {
+        replication.createAndCatchUp(10);
+
+        shop.call(STANDBY, "PUT", "/@/_settings", "{'index.blocks.read': true}");
+        assertThat(check()).contains(new Flaw(Cause.READ_BLOCKED, shop.name));
+
+        shop.call(STANDBY, "PUT", "/@/_settings", "{'index.blocks.read': null}");
+        assertThat(check()).isEmpty();
+    }
 }

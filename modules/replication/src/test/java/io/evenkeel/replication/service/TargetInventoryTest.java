@@ -59,7 +59,7 @@ final class TargetInventoryTest {
     }
 
     private static IndexMetadata index(String uuid, boolean isOpen) {
-        return new IndexMetadata("shop", uuid, Instant.EPOCH, 1, 1, isOpen, false, false, List.of(1L), 1,
+        return new IndexMetadata("shop", uuid, Instant.EPOCH, 1, 1, isOpen, false, false, false, List.of(1L), 1,
                 Set.of("live"), Set.of());
     }
 
@@ -324,7 +324,7 @@ final class TargetInventoryTest {
     /** Case 233, with the write index of the alias excluded. */
     @Test
     void anAliasThatAlsoPointsToAnUncopiedIndexLagsUntilItIsTheSameAgain() {
-        var excluded = new IndexMetadata("tmp", "tmp", Instant.EPOCH, 1, 1, true, false, false, List.of(1L), 1,
+        var excluded = new IndexMetadata("tmp", "tmp", Instant.EPOCH, 1, 1, true, false, false, false, List.of(1L), 1,
                 Set.of("live"), Set.of());
         poll(10, source(OPEN, 9), copy(9));
         poll(11, source(OPEN, 9), copy(9), excluded);
@@ -403,7 +403,7 @@ final class TargetInventoryTest {
     }
 
     private static IndexMetadata other(String name, int createdAt, Set<String> rolledOver) {
-        return new IndexMetadata(name, name, at(createdAt), 1, 1, true, false, false, List.of(1L), 1, Set.of(),
+        return new IndexMetadata(name, name, at(createdAt), 1, 1, true, false, false, false, List.of(1L), 1, Set.of(),
                 rolledOver);
     }
 
@@ -427,7 +427,7 @@ final class TargetInventoryTest {
         data = new ReplicatedData(at(500), List.of(Lag.completeAsOf(entry, at(500))),
                 List.of(new Flaw(Cause.INITIAL_SYNC, "shop").withAlias(false)), null);
         restart();
-        var copy = new IndexMetadata("shop", "copy", Instant.EPOCH, 1, 1, true, false, false, List.of(1L), 1, Set.of(),
+        var copy = new IndexMetadata("shop", "copy", Instant.EPOCH, 1, 1, true, false, false, false, List.of(1L), 1, Set.of(),
                 Set.of());
 
         poll(510, source(OPEN, 999), copy(copy, position(-1)));

@@ -76,7 +76,7 @@ public final class ShopReplication {
 
     /** As {@code --keep-deleted} does, from now on. It does not apply to a process that {@link #start} starts. */
     public void keepDeleted(Duration time) {
-        retention = Map.of(patterns.getFirst(), time);
+        retention = Map.of(selection().patterns().getFirst(), time);
     }
 
     /** The settings that each cluster has for itself from now on, except in a process that {@link #start} starts. */

@@ -18,6 +18,7 @@ public final class ShutdownSignal implements AutoCloseable {
     private final AtomicBoolean awaited = new AtomicBoolean();
 
     private final Duration closedWithin;
+    private volatile boolean hasFailed;
 
     public ShutdownSignal() {
         this(CLOSED_WITHIN);
@@ -67,6 +68,17 @@ public final class ShutdownSignal implements AutoCloseable {
     /** Requests a shutdown from within the process. */
     public void raise() {
         end.countDown();
+    }
+
+    /** Requests a shutdown because a part of the process has failed. */
+    public void raiseAfterFailure() {
+        hasFailed = true;
+        raise();
+    }
+
+    /** Returns 1 after {@link #raiseAfterFailure}, otherwise 0. It is known before the failed part has stopped. */
+    public int exitCode() {
+        return hasFailed ? 1 : 0;
     }
 
     @Override

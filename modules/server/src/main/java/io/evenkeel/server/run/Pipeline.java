@@ -106,7 +106,7 @@ public final class Pipeline implements AutoCloseable {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final TopologyMeters meters = new TopologyMeters(registry);
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
-    private final AtomicInteger exitCode = new AtomicInteger();
+    
     private volatile @Nullable Watchdog watchdog;
     private final String instance = ProcessHandle.current().pid() + "-" + UUID.randomUUID();
 
@@ -235,7 +235,7 @@ public final class Pipeline implements AutoCloseable {
         var watchdog =
                 started(new Watchdog(config, publisher, session, serdes.registry(), Host.name(), checks.refusals()));
         this.watchdog = watchdog;
-        watchdog.restore(policies.initial());
+        awaitRead(Changelogs.decision(topics), () -> watchdog.restore(policies.initial()));
         supervisor.pageIfLeftBehind();
         supervisor.run(started(new TickWriter(publisher, topics.ticks(), "run-" + instance, policies::newest)));
         started(() -> Utils.delete(streamsDirectory().toFile()));
@@ -430,13 +430,12 @@ public final class Pipeline implements AutoCloseable {
 
     private void exit() {
         LOG.error("pipeline failed");
-        exitCode.set(1);
-        signal.raise();
+        signal.raiseAfterFailure();
     }
 
     /** Returns 1 after a failure, otherwise 0. */
     public int exitCode() {
-        return exitCode.get();
+        return signal.exitCode();
     }
 
     @Override

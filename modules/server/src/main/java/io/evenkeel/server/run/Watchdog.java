@@ -75,14 +75,18 @@ final class Watchdog implements AutoCloseable {
         this.watch = new TopicWatch(kafka, "evenkeel-watchdog");
     }
 
-    /** Restores any state that Kafka has lost. Call this before the Kafka Streams applications start. */
-    void restore(PolicySet policies) {
+    /**
+     * Restores any state that Kafka has lost. Call this before the Kafka Streams applications start.
+     *
+     * @return false if the state of DECISION could not be checked. The caller must then try again, because that state cannot be restored once DECISION runs
+     */
+    boolean restore(PolicySet policies) {
         attempt(this::checkTopics);
         try (var changelog = new EventPublisher(kafka, "evenkeel-recovery", (_, bytes) -> (byte[]) bytes)) {
             var recovery = session.recovery(publisher);
             attempt(recovery::checkOrders);
-            attempt(() -> recovery.restoreDecision(policies, changelog));
             attempt(recovery::repeatTargets);
+            return attempt(() -> recovery.restoreDecision(policies, changelog));
         }
     }
 

@@ -71,7 +71,7 @@ public final class StandaloneProcess {
     private final DataDirectory directory;
     private final StartWatch start;
     private final ShutdownSignal signal;
-    private volatile int exitCode;
+    
     private volatile boolean isDirectionChecked;
 
     private StandaloneProcess(Path file, DataDirectory directory, StartWatch start, ShutdownSignal signal) {
@@ -139,14 +139,14 @@ public final class StandaloneProcess {
                     var _ = publisher.send(new Topics().problems(), progress);
                 });
                 directory.publish(servers.access());
-                runAll(List.of(() -> exitCode = Pipeline.run(config, file, signal, start),
+                runAll(List.of(() -> Pipeline.run(config, file, signal, start),
                         () -> AgentProcess.run(config, config.vantages().getFirst(), AgentSetup.healthEndpoint(config),
                                 signal, agent),
                         () -> replicate(config, session, publisher), () -> keepServing(config),
                         () -> awaitArming(session, publisher)));
             }
         }
-        return exitCode;
+        return signal.exitCode();
     }
 
     private EmbeddedServers startServers(EvenkeelConfig config) throws InterruptedException {
