@@ -40,6 +40,7 @@ else
   ! is_full || need aws awscli
 fi
 need curl curl
+! is_full || need jq jq
 need openssl openssl
 python3 -c 'import ensurepip' 2>/dev/null || missing+=(python3-venv)
 install_missing

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 
 /**
  * The options that specify the {@link PerClusterSettings} of two clusters: index settings that intentionally differ
- * between them. They correspond to {@code indexSettings} in the configuration.
+ * between them. They correspond to {@code indexSettings} and {@code ignoreDefinitions} in the configuration.
  */
 public final class OwnSettingsOptions {
 
@@ -31,8 +31,12 @@ public final class OwnSettingsOptions {
             description = "index setting that is specific to the first cluster; see --standby-setting")
     private List<String> ofPrimary = new ArrayList<>();
 
+    @Option(names = "--ignore-definition", paramLabel = "KIND.NAME", split = ",",
+            description = "do not report this pipeline, stored script or synonym set, such as 'pipelines.old-*'")
+    private List<String> ignored = new ArrayList<>();
+
     public boolean isGiven() {
-        return !ofPrimary.isEmpty() || !ofStandby.isEmpty();
+        return !ignored.isEmpty() || !ofPrimary.isEmpty() || !ofStandby.isEmpty();
     }
 
     /**
@@ -41,7 +45,7 @@ public final class OwnSettingsOptions {
      * @throws ParameterException if a setting is malformed, or the settings of the two clusters are inconsistent
      */
     public PerClusterSettings primary() {
-        var settings = new PerClusterSettings(ofPrimary.stream().map(text -> parse("--setting", text)).toList());
+        var settings = new PerClusterSettings(ofPrimary.stream().map(text -> parse("--setting", text)).toList(), ignored);
         settings.findMismatch(standby()).ifPresent(mismatch -> {
             throw new ParameterException(spec.commandLine(), mismatch + ", with --setting or --standby-setting");
         });

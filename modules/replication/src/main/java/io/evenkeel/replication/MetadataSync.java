@@ -1,5 +1,7 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
+import java.util.ArrayList;
 import io.evenkeel.replication.definition.IsmPolicies;
 import static java.util.Objects.requireNonNull;
 
@@ -189,14 +191,22 @@ final class MetadataSync {
         currentPipelines = result.current();
         otherProblems = result.problems();
 
-        var uncopied =
-                new DefinitionComparison(clusters.source().client(), clusters.target().client()).compare(List.of())
-                        .differences()
-                        .stream()
-                        .map(difference -> difference.describe(SOURCE, TARGET)
-                                + ". Replication does not copy this. If the target needs it, change it there");
-        warnings = Stream.of(templates.findOrphans(rules.registry()).stream(), uncopied,
-                IsmPolicies.findWarnings(clusters, rules.selection(), followed).stream()).flatMap(lines -> lines).toList();
+        warnings = Stream.of(templates.findOrphans(rules.registry()), findUncopied(),
+                IsmPolicies.findWarnings(clusters, rules.selection(), followed)).flatMap(List::stream).toList();
+    }
+
+    /** Describes what the target lacks beside the selected indices. Replication changes none of it. */
+    private List<String> findUncopied() throws ClusterException {
+        var source = clusters.source();
+        var target = clusters.target();
+        var lines = new ArrayList<String>();
+        for (var found : UncopiedDefinitions.read(source.client(), source.ownSettings(), target.client(), target.ownSettings()).found()) {
+            lines.add(found.describe(target.client().name()) + ". If no application needs it, add --ignore-definition. To copy it: " + found.command());
+        }
+        for (var difference : new DefinitionComparison(source.client(), target.client()).findAccountDifferences()) {
+            lines.add(difference.describe(SOURCE, TARGET) + ". Replication does not copy this. If the target needs it, change it there");
+        }
+        return lines;
     }
 
     List<String> problems() {

@@ -1,5 +1,8 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.elasticsearch.testing.TwoClusters;
+import io.evenkeel.testkit.elasticsearch.NodeCredentials;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.BOTH;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
@@ -56,6 +59,58 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
         shop.call(PRIMARY, "DELETE", "/@-1/_alias/@.cheap", "");
         shop.call(PRIMARY, "PUT", "/_component_template/@", "{'template': {'mappings': {'dynamic': false}}}");
         await().atMost(Shop.LIMIT).untilAsserted(replication::assertComparesEqual);
+    }
+
+    /** Case 242. The application names the pipeline in its requests. */
+    @Test
+    @Tag("long")
+    @Tag("replication")
+    void aPipelineThatNoIndexNamesIsReportedWithTheCommandThatCopiesIt() throws Exception {
+        shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@", "{'processors': []}");
+        shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@-built-in", "{'processors': [], '_meta': {'managed': true}}");
+        replication.createAndCatchUp(1);
+        assertThat(shop.get(STANDBY, "/_ingest/pipeline/@")).isEmpty();
+
+        copyAsReported("pipelines." + shop.name + " is missing");
+    }
+
+    private void copyAsReported(String finding) throws Exception {
+        var warnings = replication.catchUp().warnings();
+        assertThat(warnings).filteredOn(warning -> warning.contains(shop.name)).singleElement().asString().startsWith(finding);
+        String command = warnings.stream().filter(warning -> warning.startsWith(finding)).findFirst().orElseThrow().replaceFirst(".*To copy it: ", "")
+                .replace("curl ", "curl -k -H 'Authorization: " + NodeCredentials.HEADER + "' ");
+
+        assertThat(new ProcessBuilder("bash", "-o", "pipefail", "-c", command).start().waitFor()).isZero();
+
+        assertThat(replication.catchUp().warnings()).noneMatch(warning -> warning.contains(shop.name));
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("replication")
+    void aStoredScriptThatDiffersIsReportedWithTheCommandThatCopiesIt() throws Exception {
+        assumeTrue(TwoClusters.hasAllModules());
+        replication.createAndCatchUp(1);
+        shop.call(PRIMARY, "PUT", "/_scripts/@", "{'script': {'lang': 'painless', 'source': '1'}}");
+        shop.call(STANDBY, "PUT", "/_scripts/@", "{'script': {'lang': 'painless', 'source': '2'}}");
+
+        copyAsReported("scripts." + shop.name + " differs");
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("replication")
+    void aSynonymSetThatDiffersIsReportedWithTheCommandThatCopiesIt() throws Exception {
+        assumeFalse(clusters.engine(PRIMARY).isOpenSearch() || shop.apiKey(PRIMARY).isPresent());
+        replication.createAndCatchUp(1);
+        try {
+            shop.call(PRIMARY, "PUT", "/_synonyms/@", "{'synonyms_set': [{'synonyms': 'tv, television'}]}");
+            shop.call(STANDBY, "PUT", "/_synonyms/@", "{'synonyms_set': [{'synonyms': 'tv, telly'}]}");
+
+            copyAsReported("synonyms." + shop.name + " differs");
+        } finally {
+            TwoClusters.BOTH.forEach(cluster -> shop.call(cluster, "DELETE", "/_synonyms/@", ""));
+        }
     }
 
     private void setRuntimeField(String definition) {
@@ -184,6 +239,11 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
         shop.changeStatic(STANDBY, "@", analyzer);
         replication.catchUp();
         shop.assertEqual("@");
+
+        // Case 244.
+        shop.changeStatic(PRIMARY, "@", "{'analysis.analyzer.own.tokenizer': null}");
+        assertThat(replication.once(ReplicationStatus.Outcome.INCOMPLETE).indices()).flatMap(IndexStatus::differences)
+                .singleElement().asString().contains("--allow-close").doesNotContain("--resync");
     }
 
     @Test

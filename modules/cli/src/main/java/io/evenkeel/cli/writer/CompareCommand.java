@@ -1,5 +1,6 @@
 package io.evenkeel.cli.writer;
 
+import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.AuthOptions;
 import io.evenkeel.cli.BatchSizeOption;
@@ -40,7 +41,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(name = "compare", header = "Check whether the standby would return the same results", description = """
-        Compares mappings, settings, aliases, templates, pipelines, scripts, users, roles, document counts, and a \
+        Compares mappings, settings, aliases, templates, pipelines, scripts, synonym sets, users, roles, document counts, and a \
         random sample of the documents. Applications can keep writing. With two URLs, it only reads, and needs \
         neither Kafka nor a configuration file. The report calls the first URL primary and the second standby. For \
         the queued indices of a service, the gates also use the result.""", exitCodeListHeading = "%nExit codes:%n",
@@ -128,7 +129,7 @@ public final class CompareCommand implements Callable<Integer> {
         require(repair.isConsistent(), "--from, --delete and --yes need --repair");
         require(hasUrls || !batchSize.isGiven(), "--batch-size needs two URLs. For a service, set writer.batchSize");
         require(hasUrls || !ownSettings.isGiven(),
-                "--setting and --standby-setting need two URLs. For a service, set indexSettings of its clusters");
+                "--setting, --standby-setting and --ignore-definition need two URLs. For a service, set indexSettings or ignoreDefinitions of its clusters");
         indices = IndexNames.parse(spec.commandLine(), "--index", indices);
     }
 
@@ -144,9 +145,9 @@ public final class CompareCommand implements Callable<Integer> {
         var names = indices.isEmpty() ? List.of("*") : indices;
         try (var clusters = ClusterPair.of(new ClusterId(primary.id()), new ClusterId(standby.id()),
                 id -> batchSize.applyTo(authOptions.connect(id.value().equals(primary.id()) ? primary : standby)))) {
-            var definitions = clusters.compareDefinitions(names,
-                    id -> id.value().equals(primary.id()) ? ownSettings.primary() : ownSettings.standby());
-            return CompareReport.of(clusters, definitions,
+            Function<ClusterId, PerClusterSettings> own = id -> id.value().equals(primary.id()) ? ownSettings.primary() : ownSettings.standby();
+            var definitions = clusters.compareDefinitions(names, own);
+            return CompareReport.of(clusters, definitions, clusters.findUncopied(own),
                     compareDirectly(clusters, definitions, names, _ -> DEFAULT_MAX_LAG, progress));
         }
     }
@@ -172,7 +173,7 @@ public final class CompareCommand implements Callable<Integer> {
             var definitions = clusters.compareDefinitions(names, id -> read.cluster(id).indexSettings());
             var rows = new ArrayList<>(new QueueComparison(read, config, repair, isFull, progress).compare(queued));
             rows.addAll(compareDirectly(clusters, definitions, direct, service::maxLag, progress));
-            return CompareReport.of(clusters, definitions, rows);
+            return CompareReport.of(clusters, definitions, clusters.findUncopied(id -> read.cluster(id).indexSettings()), rows);
         }
     }
 

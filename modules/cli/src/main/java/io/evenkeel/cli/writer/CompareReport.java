@@ -1,5 +1,6 @@
 package io.evenkeel.cli.writer;
 
+import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.DefinitionDifference;
@@ -24,10 +25,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param primary the name of the first cluster
  * @param standby the name of the second cluster
+ * @param uncopied the pipelines, stored scripts and synonym sets that the second cluster lacks or has differently
  * @param notCompared the definitions that were skipped, and why
  */
 record CompareReport(Verdict verdict, String primary, String standby, List<Row> indices,
-        List<DefinitionDifference> definitions, List<String> notCompared) {
+        List<DefinitionDifference> definitions, List<UncopiedDefinitions.Definition> uncopied, List<String> notCompared) {
 
     private static final int SHOWN_DEFINITIONS = 20;
     private static final int SHOWN_IDS = 20;
@@ -90,19 +92,19 @@ record CompareReport(Verdict verdict, String primary, String standby, List<Row> 
         }
     }
 
-    static CompareReport of(ClusterPair clusters, DefinitionComparison.Result definitions, List<Row> rows) {
-
-        return new CompareReport(judge(definitions, rows), clusters.primary().name(), clusters.standby().name(), rows,
-                definitions.differences(), definitions.notCompared());
+    static CompareReport of(ClusterPair clusters, DefinitionComparison.Result definitions, UncopiedDefinitions uncopied, List<Row> rows) {
+        boolean areDefinitionsEqual = definitions.differences().isEmpty() && uncopied.found().isEmpty();
+        return new CompareReport(judge(areDefinitionsEqual, rows), clusters.primary().name(), clusters.standby().name(), rows,
+                definitions.differences(), uncopied.found(), Stream.concat(definitions.notCompared().stream(), uncopied.notCompared().stream()).toList());
     }
 
-    private static Verdict judge(DefinitionComparison.Result definitions, List<Row> rows) {
+    private static Verdict judge(boolean areDefinitionsEqual, List<Row> rows) {
         var results = rows.stream().flatMap(row -> Stream.ofNullable(row.result())).toList();
         if (results.size() < rows.size()
                 || results.stream().anyMatch(result -> result.foundEqual() && !result.isConclusive())) {
             return Verdict.UNKNOWN;
         }
-        if (!definitions.differences().isEmpty() || !results.stream().allMatch(IndexResult::foundEqual)) {
+        if (!areDefinitionsEqual || !results.stream().allMatch(IndexResult::foundEqual)) {
             return Verdict.DIFFERENT;
         }
         return results.stream().allMatch(IndexResult::coversAll) ? Verdict.EQUAL : Verdict.NO_DIFFERENCE_FOUND;
@@ -138,7 +140,7 @@ record CompareReport(Verdict verdict, String primary, String standby, List<Row> 
 
     private void printDefinitions(PrintWriter out) {
         out.println(definitions.isEmpty()
-                ? "The definitions are equal."
+                ? (uncopied.isEmpty() ? "The definitions are equal." : "The definitions of the indices are equal.")
                 : Counts.exact(definitions.size(), "definition")
                         + (definitions.size() == 1 ? " differs:" : " differ:"));
         definitions.stream()
@@ -148,6 +150,13 @@ record CompareReport(Verdict verdict, String primary, String standby, List<Row> 
                 .forEach(line -> out.println(Printable.line(line)));
         if (definitions.size() > SHOWN_DEFINITIONS) {
             out.println("- and more with --output json");
+        }
+        for (var found : uncopied) {
+            out.println(Printable.line(found.describe(standby) + ". To copy it:"));
+            out.println(Printable.line("  " + found.command()));
+        }
+        if (!uncopied.isEmpty()) {
+            out.println("If no application needs one of them, name it in --ignore-definition, or for a service in ignoreDefinitions of a cluster.");
         }
         notCompared.forEach(what -> out.println(Printable.line("Not compared: " + what)));
     }

@@ -278,6 +278,11 @@ public final class ClusterClient implements AutoCloseable {
         }
     }
 
+    /** Returns the first of the cluster's URLs, without a trailing slash. */
+    public String url() {
+        return access.urls().getFirst().toString().replaceFirst("/+$", "");
+    }
+
     public String name() {
         return name;
     }

@@ -82,8 +82,7 @@ public record ClusterMetadata(JsonNode metadata) {
         if (!isPipeline(path)) {
             return templates(kindOf(path)).path(nameOf(path));
         }
-        return metadata.at(kindOf(path).equals(INGEST) ? "/ingest/pipeline" : "/search_pipeline/pipeline")
-                .valueStream()
+        return pipelines(kindOf(path))
                 .filter(pipeline -> pipeline.path("id").asText().equals(nameOf(path)))
                 .map(pipeline -> pipeline.path("config"))
                 .findFirst()
@@ -93,6 +92,15 @@ public record ClusterMetadata(JsonNode metadata) {
     /** Returns the paths of all index templates and legacy templates. */
     public Stream<String> listTemplates() {
         return Stream.concat(list("index_template"), list("templates"));
+    }
+
+    /** Returns the paths of all ingest pipelines and search pipelines. */
+    Stream<String> listPipelines() {
+        return Stream.of(INGEST, SEARCH).flatMap(kind -> pipelines(kind).map(pipeline -> kind + "." + pipeline.path("id").asText()));
+    }
+
+    private Stream<JsonNode> pipelines(String kind) {
+        return metadata.at(kind.equals(INGEST) ? "/ingest/pipeline" : "/search_pipeline/pipeline").valueStream();
     }
 
     /** Returns the paths of all component templates. */

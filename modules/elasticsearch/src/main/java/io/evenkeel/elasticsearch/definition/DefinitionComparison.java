@@ -205,6 +205,8 @@ public final class DefinitionComparison {
         var own = both.getFirst().scripts();
         var theirs = both.getLast().scripts();
         Differences.keys(own, theirs)
+                .stream()
+                .filter(id -> !ownOfPrimary.ignores("scripts." + id) && !ownOfStandby.ignores("scripts." + id))
                 .forEach(id -> scripts.compareCode("scripts." + id, own.path(id), theirs.path(id)));
     }
 
@@ -231,6 +233,12 @@ public final class DefinitionComparison {
 
     private static JsonNode presence(JsonNode definition) {
         return definition.isMissingNode() ? MISSING : PRESENT;
+    }
+
+    /** Compares only the names of the users and roles. */
+    public List<DefinitionDifference> findAccountDifferences() throws ClusterException {
+        compareAccounts();
+        return found;
     }
 
     private void compareAccounts() throws ClusterException {

@@ -22,10 +22,15 @@ import org.jspecify.annotations.Nullable;
  * them.
  *
  * @param entries if two entries set the same name for an index, the later one applies
+ * @param ignoredDefinitions the pipelines, stored scripts and synonym sets that may differ, such as {@code pipelines.old-*}
  */
-public record PerClusterSettings(List<Entry> entries) {
+public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefinitions) {
 
     public static final PerClusterSettings NONE = new PerClusterSettings(List.of());
+
+    public PerClusterSettings(List<Entry> entries) {
+        this(entries, List.of());
+    }
 
     private record Format(String pattern, String description) {}
 
@@ -65,6 +70,11 @@ public record PerClusterSettings(List<Entry> entries) {
                 throw new IllegalArgumentException(name + " must be " + format.description() + "; was '" + value + "'");
             }
         }
+    }
+
+    /** Returns whether differences in a definition are known and intended. */
+    boolean ignores(String path) {
+        return ignoredDefinitions.stream().anyMatch(pattern -> IndexPattern.matches(pattern, path));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.evenkeel.integration.writer;
 
+import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.BOTH;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
@@ -280,8 +281,22 @@ final class CompareClustersFaultIT {
                 tuple(shop + ": settings.max_result_window", "50000", "10000", false),
                 tuple(shop + ": settings.default_pipeline", shop, "_none", false),
                 tuple("pipelines." + shop, "present", null, false),
-                tuple("component_template." + shop + ".settings.analysis.analyzer.own.filter[0]", "lowercase", "stop",
-                        false));
+                tuple("component_template." + shop + ".settings.analysis.analyzer.own.filter[0]", "lowercase", "stop", false));
+        call(PRIMARY, "PUT", "/" + shop + "/_settings", "{'default_pipeline': null}");
+        call(PRIMARY, "DELETE", "/_ingest/pipeline/" + shop, "");
+    }
+
+    /** Case 242. */
+    @Test
+    void aPipelineThatNoIndexNamesIsADifferenceUnlessItIsIgnored() {
+        fill(1);
+        call(PRIMARY, "PUT", "/_ingest/pipeline/" + shop, "{'processors': []}");
+        try {
+            assertThat(report(1).uncopied()).extracting(UncopiedDefinitions.Definition::path).containsExactly("pipelines." + shop);
+            assertThat(report(0, "--ignore-definition", "pipelines." + shop + "*").uncopied()).isEmpty();
+        } finally {
+            call(PRIMARY, "DELETE", "/_ingest/pipeline/" + shop, "");
+        }
     }
 
     @Test

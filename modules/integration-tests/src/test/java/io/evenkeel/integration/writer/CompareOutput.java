@@ -1,5 +1,6 @@
 package io.evenkeel.integration.writer;
 
+import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What {@code evenkeel compare --output json} prints. The methods without an argument expect exactly one index. */
 record CompareOutput(String verdict, List<Row> indices, List<DefinitionDifference> definitions,
-        List<String> notCompared) {
+        List<UncopiedDefinitions.Definition> uncopied, List<String> notCompared) {
 
     private static final ObjectMapper MAPPER =
             new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

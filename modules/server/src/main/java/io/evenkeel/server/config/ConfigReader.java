@@ -250,7 +250,7 @@ final class ConfigReader {
                 }
             }
         }
-        return new PerClusterSettings(entries);
+        return new PerClusterSettings(entries, cluster.texts("ignoreDefinitions"));
     }
 
     private static Cluster cluster(Section section, DefaultUsers users) {

@@ -93,6 +93,7 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
             var coverage = new CoverageChecks(config);
             groups.put("protection", coverage::gaps);
             groups.put("indices", checksProcesses ? () -> coverage.whileRunning(kafka) : coverage::beforeStart);
+            groups.put("definitions", new ReplicationChecks(config)::definitions);
             groups.put("application", () -> new ApplicationChecks(config, requestTimeout).check(application));
         }
         if (!WriterSetup.replicated(config).isEmpty()) {

@@ -1,5 +1,9 @@
 package io.evenkeel.server.doctor;
 
+import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import io.evenkeel.server.writer.ClusterPair;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
@@ -11,7 +15,7 @@ import io.evenkeel.server.writer.WriterSetup;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Checks that both clusters of each replicated service have the APIs that replication needs. */
+/** Checks what replication needs in both clusters of a service, and what it does not copy. */
 record ReplicationChecks(EvenkeelConfig config) {
 
     List<Finding> apis() {
@@ -35,5 +39,27 @@ record ReplicationChecks(EvenkeelConfig config) {
             String text = "the APIs of " + id + " are not checked: " + failed.getMessage();
             return failed.kind() == ClusterException.Kind.REFUSED ? Finding.skipped(text) : Finding.unknown(text);
         }
+    }
+
+    /** Reports the pipelines, stored scripts and synonym sets that a standby lacks. They block no failover. */
+    List<Finding> definitions() {
+        var findings = new LinkedHashSet<Finding>();
+        config.policies().decision().services().stream().filter(Service::checksData).forEach(service -> findings.addAll(definitions(service)));
+        return findings.isEmpty() ? List.of(Finding.OK) : List.copyOf(findings);
+    }
+
+    private List<Finding> definitions(Service service) {
+        var findings = new ArrayList<Finding>();
+        try (var clusters = ClusterPair.of(service.primary(), service.standby(), id -> WriterSetup.readAccess(config, id))) {
+            var uncopied = clusters.findUncopied(id -> config.cluster(id).indexSettings());
+            for (var found : uncopied.found()) {
+                findings.add(Finding.warning(found.describe(service.standby().value()) + ". If no application needs it, list it in ignoreDefinitions of that cluster", found.command()));
+            }
+            uncopied.notCompared().forEach(what -> findings.add(Finding.skipped("not compared: " + what)));
+        } catch (ClusterException failed) {
+            // The group "clusters" reports a cluster that does not respond.
+            findings.add(Finding.skipped("not compared: " + failed.getMessage()));
+        }
+        return findings;
     }
 }

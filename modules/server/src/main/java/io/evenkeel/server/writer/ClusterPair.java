@@ -1,5 +1,6 @@
 package io.evenkeel.server.writer;
 
+import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
@@ -26,6 +27,11 @@ public record ClusterPair(DirectComparison.Names names, ClusterClient primary, C
             Function<ClusterId, PerClusterSettings> own) throws ClusterException {
         return new DefinitionComparison(primary, own.apply(names.primary()), standby, own.apply(names.standby()))
                 .compare(indices);
+    }
+
+    /** Returns the pipelines, stored scripts and synonym sets that the standby lacks or has differently. */
+    public UncopiedDefinitions findUncopied(Function<ClusterId, PerClusterSettings> own) throws ClusterException {
+        return UncopiedDefinitions.read(primary, own.apply(names.primary()), standby, own.apply(names.standby()));
     }
 
     @Override

@@ -1,0 +1,120 @@
+package io.evenkeel.elasticsearch.definition;
+
+import static java.util.Objects.requireNonNull;
+import io.evenkeel.elasticsearch.index.IndexClient;
+import java.util.TreeMap;
+import java.util.Set;
+import java.util.List;
+import java.util.ArrayList;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.UnreadableResponseException;
+import java.util.Map;
+import io.evenkeel.elasticsearch.client.ClusterException;
+/**
+ * The pipelines, stored scripts and synonym sets that a source cluster has, and that a target cluster lacks or has
+ * differently. An application can name any of them in a request, as in {@code ?pipeline=attachment}, so the settings of
+ * its indices do not show which ones it needs. Built-in pipelines are left out.
+ *
+ * @param notCompared what a user may not read
+ */
+public record UncopiedDefinitions(List<Definition> found, List<String> notCompared) {
+
+    /** The most sets, and the most rules of one set, that Elasticsearch returns. */
+    private static final String ALL = "?size=10000";
+
+    /**
+     * One definition that the target lacks or has differently.
+     *
+     * @param path its kind and name, such as {@code pipelines.attachment}
+     * @param command copies it with curl and jq. It contains no credentials
+     */
+    public record Definition(String path, boolean isMissing, String command) {
+
+        public String describe(String target) {
+            return path + (isMissing ? " is missing in " : " differs in ") + target;
+        }
+    }
+
+    /**
+     * The API for one kind of definition.
+     *
+     * @param filter the jq filter that turns the response of a GET into the body of a PUT
+     */
+    private record Api(String path, String query, String filter) {}
+
+    private static final String PIPELINE = ".[] | del(.created_date_millis, .modified_date_millis)";
+    private static final Map<String, Api> APIS = Map.of("pipelines", new Api("/_ingest/pipeline/", "", PIPELINE),
+            "search_pipelines", new Api("/_search/pipeline/", "", PIPELINE), "scripts", new Api("/_scripts/", "", "{script}"),
+            "synonyms", new Api("/_synonyms/", ALL, "{synonyms_set}"));
+
+    /** Reads the definitions of a cluster by path, in a form that is equal if they have the same effect. */
+    private interface Reader {
+        Map<String, Object> read(ClusterClient cluster) throws ClusterException;
+    }
+
+    /** The definitions that need one privilege. */
+    private record Part(Reader reader, String description) {}
+
+    private static final List<Part> PARTS = List.of(
+            new Part(UncopiedDefinitions::readClusterState, "pipelines that no index names, which need the cluster privilege monitor"),
+            new Part(UncopiedDefinitions::readSynonyms, "synonym sets, which need the cluster privilege manage_search_synonyms"));
+
+    /** Reads both clusters. A definition that the settings of either cluster ignore is left out. */
+    public static UncopiedDefinitions read(ClusterClient source, PerClusterSettings ownOfSource, ClusterClient target,
+            PerClusterSettings ownOfTarget) throws ClusterException {
+        var found = new ArrayList<Definition>();
+        var notCompared = new ArrayList<String>();
+        for (var part : PARTS) {
+            try {
+                var wanted = part.reader().read(source);
+                wanted.keySet().removeIf(path -> ownOfSource.ignores(path) || ownOfTarget.ignores(path));
+                var actual = wanted.isEmpty() ? wanted : part.reader().read(target);
+                wanted.forEach((path, content) -> {
+                    if (!content.equals(actual.get(path))) {
+                        found.add(new Definition(path, !actual.containsKey(path), copyCommand(path, source, target)));
+                    }
+                });
+            } catch (ClusterException failed) {
+                if (failed.kind() != ClusterException.Kind.REFUSED && !(failed instanceof UnreadableResponseException)) {
+                    throw failed;
+                }
+                notCompared.add(part.description());
+            }
+        }
+        return new UncopiedDefinitions(found, notCompared);
+    }
+
+    private static Map<String, Object> readClusterState(ClusterClient cluster) throws ClusterException {
+        var metadata = ClusterMetadata.read(cluster);
+        var definitions = new TreeMap<String, Object>();
+        metadata.listPipelines()
+                .filter(path -> !Canonical.isBuiltIn(metadata.find(path)) && !ReservedNames.contains(ClusterMetadata.nameOf(path)))
+                .forEach(path -> definitions.put(path, Canonical.pipeline(metadata.find(path))));
+        metadata.scripts().forEachEntry((id, script) -> definitions.put("scripts." + id, script));
+        return definitions;
+    }
+
+    /** Returns the rules of each set, without their generated ids. Only Elasticsearch 8.10 and later has such sets. */
+    private static Map<String, Object> readSynonyms(ClusterClient cluster) throws ClusterException {
+        var sets = new TreeMap<String, Object>();
+        var listing = cluster.get("/_synonyms" + ALL);
+        if (listing.status() == 400 || listing.status() == 404 || listing.status() == 405) {
+            return sets;
+        }
+        for (String name : listing.orThrow().findValuesAsText("synonyms_set")) {
+            var set = cluster.get("/_synonyms/" + IndexClient.encode(name) + ALL);
+            // A set may have been deleted since the listing.
+            if (set.status() != 404) {
+                sets.put("synonyms." + name, Set.copyOf(set.orThrow().findValuesAsText("synonyms")));
+            }
+        }
+        return sets;
+    }
+
+    private static String copyCommand(String path, ClusterClient source, ClusterClient target) {
+        var api = requireNonNull(APIS.get(ClusterMetadata.kindOf(path)));
+        String resource = api.path() + IndexClient.encode(ClusterMetadata.nameOf(path));
+        return "curl -fsS '%s' | jq '%s' | curl -sS -X PUT '%s' -H 'Content-Type: application/json' --data-binary @-"
+                .formatted(source.url() + resource + api.query(), api.filter(), target.url() + resource);
+    }
+}
