@@ -1,12 +1,13 @@
 package io.evenkeel.admin;
 
-import java.util.List;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import java.time.Instant;
-import io.evenkeel.core.decision.event.OperationProgress;
-import java.util.Optional;
 import java.time.temporal.ChronoUnit;
-import io.evenkeel.core.decision.event.Decision;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * The period in which the write block of a switch has rejected the writes of applications.
  *

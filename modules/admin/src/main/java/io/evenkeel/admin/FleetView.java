@@ -1,8 +1,5 @@
 package io.evenkeel.admin;
 
-import io.evenkeel.topology.decision.DecisionTopology;
-import io.evenkeel.core.alert.RunProblems;
-import io.evenkeel.core.alert.StartProblems;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
 import io.evenkeel.admin.log.ReadFailedException;
@@ -12,6 +9,8 @@ import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.core.alert.StartProblems;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
@@ -35,6 +34,7 @@ import io.evenkeel.core.whatif.DecisionSnapshot;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
+import io.evenkeel.topology.decision.DecisionTopology;
 import io.evenkeel.topology.policy.PolicyInForce;
 import io.evenkeel.topology.policy.PolicySource;
 import io.evenkeel.topology.policy.PublishedPolicies;

@@ -1,11 +1,10 @@
 package io.evenkeel.admin;
 
-import java.util.LinkedHashMap;
-import io.evenkeel.admin.past.RecentLag;
-import io.evenkeel.admin.past.Approval;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.admin.past.Approval;
 import io.evenkeel.admin.past.LastMonth;
+import io.evenkeel.admin.past.RecentLag;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.decision.event.Decision;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.evenkeel.admin;
 
-import java.util.Collections;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.KafkaEventLog;
 import io.evenkeel.admin.log.ReadFailedException;
@@ -18,6 +17,7 @@ import io.evenkeel.events.signing.Admission;
 import io.evenkeel.topology.policy.PolicyTable;
 import io.evenkeel.topology.policy.PublishedPolicies;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;

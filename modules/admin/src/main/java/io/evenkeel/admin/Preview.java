@@ -2,21 +2,21 @@ package io.evenkeel.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.data.Strictness;
-import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.action.Action;
-import io.evenkeel.core.whatif.DecisionSnapshot;
-import java.util.TreeMap;
-import java.util.Map;
-import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.gate.GateContext;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**

@@ -1,6 +1,5 @@
 package io.evenkeel.admin;
 
-import java.util.Objects;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.cluster.ClusterId;
@@ -14,6 +13,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,8 +1,8 @@
 package io.evenkeel.admin;
 
-import io.evenkeel.admin.past.Approval;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.admin.past.Approval;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.FailoverTransition;

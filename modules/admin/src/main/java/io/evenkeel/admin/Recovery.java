@@ -151,7 +151,8 @@ public final class Recovery {
         // restored.
         var state = decisionState();
         var orders = fleet.orders().all();
-        if (state.clusters().values().isEmpty() && policies.decision().armed() && hasWorked() && isOverridesTopicEmpty()) {
+        if (state.clusters().values().isEmpty() && policies.decision().armed() && hasWorked()
+                && isOverridesTopicEmpty()) {
             disarm("the state of DECISION is lost, and " + topics.standingOrders() + " is empty");
         }
         orders.stream().filter(order -> !state.standingOrders().contains(order.key())).forEach(state::put);

@@ -1,14 +1,15 @@
 package io.evenkeel.admin;
 
-import java.time.Instant;
-import io.evenkeel.core.decision.event.OperationProgress;
-import io.evenkeel.core.decision.event.Decision;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.evenkeel.core.action.Action;
-import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationProgress.Status;
+import io.evenkeel.core.decision.event.OperationStep;
+import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class BlockedPeriodTest {
 

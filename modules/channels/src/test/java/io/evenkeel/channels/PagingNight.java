@@ -1,35 +1,35 @@
 package io.evenkeel.channels;
 
+import io.evenkeel.channels.http.Receiver;
+import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertInput;
+import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.AlertRules;
 import io.evenkeel.core.alert.AlertState;
-import java.util.ArrayList;
+import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.delivery.ChannelQueue;
 import io.evenkeel.core.delivery.ChannelState;
-import io.evenkeel.core.decision.DecisionInput;
-import java.time.Duration;
-import java.util.HashSet;
-import java.time.Instant;
-import io.evenkeel.core.alert.Labels;
-import java.util.List;
+import io.evenkeel.core.delivery.RateLimit;
+import io.evenkeel.core.delivery.Receipt;
+import io.evenkeel.core.notification.Matcher;
+import io.evenkeel.core.notification.Notification.Kind;
 import io.evenkeel.core.notification.NotificationInput;
 import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.core.notification.NotificationRules;
 import io.evenkeel.core.notification.NotificationState;
+import io.evenkeel.core.notification.Route;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
-import io.evenkeel.core.delivery.RateLimit;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import io.evenkeel.channels.http.Receiver;
-import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.alert.RunProblems;
-import io.evenkeel.core.delivery.Receipt;
-import io.evenkeel.core.notification.Matcher;
-import io.evenkeel.core.notification.Notification.Kind;
-import io.evenkeel.core.notification.Route;
-import io.evenkeel.core.alert.Delivery;
 
 /**
  * The real rules of alerts, notifications and delivery, with a clock that the test sets. Pages go to the channel

@@ -1,8 +1,8 @@
 package io.evenkeel.cli;
 
-import io.evenkeel.cli.agent.ResetConnectionsCommand;
 import io.evenkeel.cli.agent.AgentCommand;
 import io.evenkeel.cli.agent.NodeHealthCommand;
+import io.evenkeel.cli.agent.ResetConnectionsCommand;
 import io.evenkeel.cli.alerts.AlertsCommand;
 import io.evenkeel.cli.drill.DrillCommand;
 import io.evenkeel.cli.explain.ReplayCommand;

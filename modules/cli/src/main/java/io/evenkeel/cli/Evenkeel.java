@@ -1,7 +1,5 @@
 package io.evenkeel.cli;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.CommandRejectedException;
 import io.evenkeel.core.action.Author;
@@ -14,8 +12,10 @@ import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AdminSessions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

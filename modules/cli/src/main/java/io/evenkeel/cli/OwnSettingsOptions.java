@@ -45,7 +45,8 @@ public final class OwnSettingsOptions {
      * @throws ParameterException if a setting is malformed, or the settings of the two clusters are inconsistent
      */
     public PerClusterSettings primary() {
-        var settings = new PerClusterSettings(ofPrimary.stream().map(text -> parse("--setting", text)).toList(), ignored);
+        var settings =
+                new PerClusterSettings(ofPrimary.stream().map(text -> parse("--setting", text)).toList(), ignored);
         settings.findMismatch(standby()).ifPresent(mismatch -> {
             throw new ParameterException(spec.commandLine(), mismatch + ", with --setting or --standby-setting");
         });

@@ -1,12 +1,12 @@
 package io.evenkeel.client;
 
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import co.elastic.clients.elasticsearch.core.bulk.BulkResponseItem;
-import co.elastic.clients.elasticsearch.core.bulk.BulkOperation;
 import static io.evenkeel.client.TwoClusters.python;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import co.elastic.clients.elasticsearch.core.bulk.BulkOperation;
+import co.elastic.clients.elasticsearch.core.bulk.BulkResponseItem;
 import io.evenkeel.testkit.process.FreePorts;
 import java.io.IOException;
 import java.net.Socket;

@@ -1,30 +1,30 @@
 package io.evenkeel.drills;
 
-import io.evenkeel.core.decision.policy.DirectIndices;
-import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.admin.BlockedPeriod;
-import java.util.Map;
-import java.util.stream.Stream;
-import io.evenkeel.core.alert.AlertName;
-import java.util.LinkedHashMap;
-import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.actions.CallFailure;
 import io.evenkeel.actions.TrafficSwitch;
+import io.evenkeel.admin.BlockedPeriod;
 import io.evenkeel.admin.OperationDraft;
 import io.evenkeel.admin.OperationState;
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.drills.stage.StageFailure;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

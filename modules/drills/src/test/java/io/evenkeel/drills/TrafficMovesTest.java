@@ -1,11 +1,5 @@
 package io.evenkeel.drills;
 
-import io.evenkeel.core.decision.policy.DirectIndices;
-import io.evenkeel.core.decision.event.ServicePhase;
-import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.decision.policy.DirectIndex;
-import io.evenkeel.core.drill.DrillRun;
 import static io.evenkeel.drills.TestService.PRIMARY;
 import static io.evenkeel.drills.TestService.STANDBY;
 import static io.evenkeel.drills.TestService.TOPICS;
@@ -14,11 +8,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.Verdict;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
+import io.evenkeel.core.drill.DrillRun;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.evenkeel.lab;
 
-import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.Attribution;
 import io.evenkeel.admin.CommandRejectedException;
@@ -25,6 +24,7 @@ import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
 import io.evenkeel.testkit.elasticsearch.Engine;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.kafka.KafkaBroker;
+import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.testkit.process.FreePorts;
 import io.evenkeel.testkit.process.LabException;

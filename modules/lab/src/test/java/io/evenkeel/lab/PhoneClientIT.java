@@ -2,9 +2,9 @@ package io.evenkeel.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.integration.Browser;
+import io.evenkeel.testkit.elasticsearch.Indices;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

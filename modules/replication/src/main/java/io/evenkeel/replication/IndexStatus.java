@@ -1,7 +1,7 @@
 package io.evenkeel.replication;
 
-import io.evenkeel.core.facts.Tolerance;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.evenkeel.core.facts.Tolerance;
 import io.evenkeel.replication.rules.Failure;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.evenkeel.replication;
 
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.ConcurrencyLimits;
 import io.evenkeel.replication.cluster.Counters;
 import io.evenkeel.replication.rules.Failure;

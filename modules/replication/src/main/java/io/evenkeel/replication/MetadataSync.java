@@ -1,16 +1,15 @@
 package io.evenkeel.replication;
 
-import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
-import java.util.ArrayList;
-import io.evenkeel.replication.definition.IsmPolicies;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
+import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.definition.AliasCopy;
+import io.evenkeel.replication.definition.IsmPolicies;
 import io.evenkeel.replication.definition.RetiredCopies;
 import io.evenkeel.replication.definition.TemplateCopy;
 import io.evenkeel.replication.definition.TemporaryTemplates;
@@ -20,6 +19,7 @@ import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Step;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -200,11 +200,15 @@ final class MetadataSync {
         var source = clusters.source();
         var target = clusters.target();
         var lines = new ArrayList<String>();
-        for (var found : UncopiedDefinitions.read(source.client(), source.ownSettings(), target.client(), target.ownSettings()).found()) {
-            lines.add(found.describe(target.client().name()) + ". If no application needs it, add --ignore-definition. To copy it: " + found.command());
+        for (var found : UncopiedDefinitions
+                .read(source.client(), source.ownSettings(), target.client(), target.ownSettings())
+                .found()) {
+            lines.add(found.describe(target.client().name())
+                    + ". If no application needs it, add --ignore-definition. To copy it: " + found.command());
         }
         for (var difference : new DefinitionComparison(source.client(), target.client()).findAccountDifferences()) {
-            lines.add(difference.describe(SOURCE, TARGET) + ". Replication does not copy this. If the target needs it, change it there");
+            lines.add(difference.describe(SOURCE, TARGET)
+                    + ". Replication does not copy this. If the target needs it, change it there");
         }
         return lines;
     }

@@ -1,7 +1,7 @@
 package io.evenkeel.replication;
 
-import io.evenkeel.replication.IndexStatus.State;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.evenkeel.replication.IndexStatus.State;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import java.time.Instant;

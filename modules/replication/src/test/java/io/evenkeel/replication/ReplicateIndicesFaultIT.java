@@ -1,21 +1,21 @@
 package io.evenkeel.replication;
 
-import io.evenkeel.elasticsearch.testing.TwoClusters;
-import io.evenkeel.testkit.elasticsearch.NodeCredentials;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.BOTH;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static io.evenkeel.replication.ReplicationStatus.Outcome.INCOMPLETE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.evenkeel.core.facts.DefinitionDifference;
+import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopFixture;
+import io.evenkeel.testkit.elasticsearch.NodeCredentials;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -76,8 +76,15 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
 
     private void copyAsReported(String finding) throws Exception {
         var warnings = replication.catchUp().warnings();
-        assertThat(warnings).filteredOn(warning -> warning.contains(shop.name)).singleElement().asString().startsWith(finding);
-        String command = warnings.stream().filter(warning -> warning.startsWith(finding)).findFirst().orElseThrow().replaceFirst(".*To copy it: ", "")
+        assertThat(warnings).filteredOn(warning -> warning.contains(shop.name))
+                .singleElement()
+                .asString()
+                .startsWith(finding);
+        String command = warnings.stream()
+                .filter(warning -> warning.startsWith(finding))
+                .findFirst()
+                .orElseThrow()
+                .replaceFirst(".*To copy it: ", "")
                 .replace("curl ", "curl -k -H 'Authorization: " + NodeCredentials.HEADER + "' ");
 
         assertThat(new ProcessBuilder("bash", "-o", "pipefail", "-c", command).start().waitFor()).isZero();
@@ -243,7 +250,10 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
         // Case 244.
         shop.changeStatic(PRIMARY, "@", "{'analysis.analyzer.own.tokenizer': null}");
         assertThat(replication.once(ReplicationStatus.Outcome.INCOMPLETE).indices()).flatMap(IndexStatus::differences)
-                .singleElement().asString().contains("--allow-close").doesNotContain("--resync");
+                .singleElement()
+                .asString()
+                .contains("--allow-close")
+                .doesNotContain("--resync");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.evenkeel.replication;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +17,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the target deletes after the source has, and what it never deletes. Case 224. */
 @Tag("long")
@@ -210,7 +210,8 @@ final class ReplicateRetentionFaultIT extends ShopFixture {
         shop.write("@-1", IntStream.range(0, 10), 1);
         replication.catchUp();
         shop.write("@-2", IntStream.range(firstId, firstId + 10), 1);
-        shop.call(PRIMARY, "POST", "/_aliases", "{'actions': [{'add': {'index': '@-2', 'alias': '@-now'}}, {'remove_index': {'index': '@-1'}}]}");
+        shop.call(PRIMARY, "POST", "/_aliases",
+                "{'actions': [{'add': {'index': '@-2', 'alias': '@-now'}}, {'remove_index': {'index': '@-1'}}]}");
         replication.catchUp();
 
         replication.onceAfter(Duration.ofHours(25));
@@ -238,12 +239,15 @@ final class ReplicateRetentionFaultIT extends ShopFixture {
     void anIndexWithAnIsmPolicyIsCopiedWithAWarning() throws IOException {
         try (var proxy = new FaultyProxy(shop.source)) {
             shop.source = proxy.url();
-            proxy.answers.put("/_plugins/_ism/explain", new FaultyProxy.Answer(200, shop.expand("""
-                    {'@-stays': {'index.plugins.index_state_management.policy_id': 'delete-old', 'enabled': true},
-                     '@-other': {'index.plugins.index_state_management.policy_id': null}, 'total_managed_indices': 1}""")));
+            proxy.answers.put("/_plugins/_ism/explain", new FaultyProxy.Answer(200, shop
+                    .expand("""
+                            {'@-stays': {'index.plugins.index_state_management.policy_id': 'delete-old', 'enabled': true},
+                             '@-other': {'index.plugins.index_state_management.policy_id': null}, 'total_managed_indices': 1}""")));
 
             assertThat(replication.catchUp().warnings()).filteredOn(warning -> warning.contains("ISM"))
-                    .singleElement().asString().contains(shop.name + "-stays", "delete-old");
+                    .singleElement()
+                    .asString()
+                    .contains(shop.name + "-stays", "delete-old");
         }
         shop.assertEqual("@-stays");
     }

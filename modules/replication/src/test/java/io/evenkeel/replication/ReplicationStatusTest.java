@@ -1,7 +1,5 @@
 package io.evenkeel.replication;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.replication.rules.FailureCode;
@@ -9,6 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ReplicationStatusTest {
 
@@ -32,7 +32,8 @@ final class ReplicationStatusTest {
 
     private static IndexStatus index(IndexStatus.State state) {
         var shards = List.of(new IndexStatus.ShardLag(0, NOW, NOW));
-        return new IndexStatus(state.name(), state, new IndexStatus.Progress(1, 1, 1, shards, 0, List.of()), null, List.of());
+        return new IndexStatus(state.name(), state, new IndexStatus.Progress(1, 1, 1, shards, 0, List.of()), null,
+                List.of());
     }
 
     private static ReplicationStatus status(IndexStatus... indices) {
@@ -41,7 +42,8 @@ final class ReplicationStatusTest {
 
     /** Case 241. */
     @ParameterizedTest
-    @CsvSource({"FOLLOWING, true", "INCOMPLETE, true", "WAITING, true", "CLOSED, true", "DELETED, true", "FILLING, false", "REFUSED, false", "STOPPED, false"})
+    @CsvSource({"FOLLOWING, true", "INCOMPLETE, true", "WAITING, true", "CLOSED, true", "DELETED, true",
+            "FILLING, false", "REFUSED, false", "STOPPED, false"})
     void anIndexThatIsNotCopiedLeavesNoLagForAllIndices(IndexStatus.State state, boolean hasLag) {
         var status = status(index(IndexStatus.State.FOLLOWING), index(state));
 
@@ -61,6 +63,7 @@ final class ReplicationStatusTest {
         var status = status(index(IndexStatus.State.FOLLOWING));
 
         assertThat(status.settledIfCompleteAsOf(NOW).outcome()).isEqualTo(ReplicationStatus.Outcome.CAUGHT_UP);
-        assertThat(status.settledIfCompleteAsOf(NOW.plusSeconds(1)).outcome()).isEqualTo(ReplicationStatus.Outcome.SYNCING);
+        assertThat(status.settledIfCompleteAsOf(NOW.plusSeconds(1)).outcome())
+                .isEqualTo(ReplicationStatus.Outcome.SYNCING);
     }
 }

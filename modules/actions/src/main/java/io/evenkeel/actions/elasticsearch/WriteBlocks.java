@@ -71,9 +71,9 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
     }
 
     /**
-     * Both engines refuse {@code _block/write} for the write index of a data stream. The setting has the same effect, but
-     * does not wait for writes in flight. Each of those has a task, so this waits for the bulk tasks that run once all
-     * nodes have acknowledged the setting.
+     * Both engines refuse {@code _block/write} for the write index of a data stream. The setting has the same effect,
+     * but does not wait for writes in flight. Each of those has a task, so this waits for the bulk tasks that run once
+     * all nodes have acknowledged the setting.
      */
     private void blockDataStreams(List<String> backingIndices) throws CallFailedException {
         if (backingIndices.isEmpty()) {
@@ -84,7 +84,8 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
         }
         var tasks = session.get("/_tasks?actions=indices:data/write/bulk*&wait_for_completion=true");
         if (!tasks.path("node_failures").isEmpty() || !tasks.path("task_failures").isEmpty()) {
-            throw new CallFailedException(new CallResult.NoResponse(session.cluster() + " has not finished the writes in flight"));
+            throw new CallFailedException(
+                    new CallResult.NoResponse(session.cluster() + " has not finished the writes in flight"));
         }
     }
 

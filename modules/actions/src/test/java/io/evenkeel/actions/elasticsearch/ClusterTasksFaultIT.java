@@ -1,11 +1,8 @@
 package io.evenkeel.actions.elasticsearch;
 
-import static org.awaitility.Awaitility.await;
-import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.Executors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.actions.Effect;
@@ -38,6 +35,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
@@ -244,7 +244,10 @@ final class ClusterTasksFaultIT {
         };
         try (var threads = Executors.newSingleThreadExecutor()) {
             assertThat(bulk.call()).isTrue();
-            var writing = threads.submit(() -> await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1)).until(() -> !bulk.call()));
+            var writing = threads.submit(() -> await().pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(1))
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> !bulk.call()));
             await().atMost(Duration.ofMinutes(1)).until(() -> acknowledged.get() > 5_000);
 
             assertThat(effect(Kind.BLOCK_WRITES).call()).isInstanceOf(CallResult.Done.class);

@@ -1,6 +1,5 @@
 package io.evenkeel.admin.past;
 
-import java.util.stream.Stream;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.IncidentId;
@@ -9,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package io.evenkeel.admin.past;
 
-import org.jspecify.annotations.Nullable;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.data.Comparisons;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the replication lag of the last hour. It replays the readings that the DECISION application has received, so

@@ -1,20 +1,20 @@
 package io.evenkeel.admin.past;
 
-import io.evenkeel.core.facts.ReplicationReading;
-import java.util.HashMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.facts.ReplicationReading;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The uptime of a service, which at each moment is the uptime of its active cluster. */
 final class ServiceUptime {

@@ -1,7 +1,7 @@
 package io.evenkeel.admin.status;
 
-import io.evenkeel.core.alert.StartProblems;
 import io.evenkeel.admin.DataAge;
+import io.evenkeel.core.alert.StartProblems;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.remedy.CommandLine;

@@ -1,8 +1,8 @@
 package io.evenkeel.channels.aws;
 
+import io.evenkeel.channels.content.TextLimits;
 import io.evenkeel.channels.http.HttpPoster;
 import io.evenkeel.core.delivery.Receipt;
-import io.evenkeel.channels.content.TextLimits;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,10 +1,10 @@
 package io.evenkeel.channels.aws;
 
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.channels.content.NotificationJson;
 import io.evenkeel.channels.content.TextLimits;
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.notification.Notification;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.evenkeel.channels.aws;
 
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.notification.Notification;
 import java.time.Duration;
 import java.util.List;

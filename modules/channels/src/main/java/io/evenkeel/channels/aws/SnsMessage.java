@@ -1,6 +1,5 @@
 package io.evenkeel.channels.aws;
 
-import io.evenkeel.core.alert.Titles;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.evenkeel.channels.content.Content;
@@ -9,6 +8,7 @@ import io.evenkeel.channels.content.PlainText;
 import io.evenkeel.channels.content.ShortIds;
 import io.evenkeel.channels.content.TextLimits;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.alert.Titles;
 import io.evenkeel.core.notification.Notification;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.evenkeel.channels.content;
 
-import java.util.stream.Stream;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.notification.Link;
@@ -10,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

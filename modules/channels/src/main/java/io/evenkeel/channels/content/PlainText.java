@@ -1,8 +1,8 @@
 package io.evenkeel.channels.content;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Renders a notification as plain text, for SNS and webhooks. Lines end with a line feed. */
 public final class PlainText {

@@ -1,10 +1,10 @@
 package io.evenkeel.channels.delivery;
 
-import io.evenkeel.core.delivery.ChannelState;
-import io.evenkeel.core.delivery.ChannelQueue;
 import io.evenkeel.channels.Channel;
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.delivery.ChannelQueue;
+import io.evenkeel.core.delivery.ChannelState;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaClients;
 import io.evenkeel.events.kafka.RestartingWorker;

@@ -1,6 +1,6 @@
 package io.evenkeel.channels.delivery;
 
-import java.util.stream.Collectors;
+import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.delivery.ChannelQueue;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.events.UndecodableEventException;
@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -26,10 +27,9 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
-import org.apache.kafka.common.errors.TimeoutException;
-import io.evenkeel.core.alert.Delivery;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,11 +1,11 @@
 package io.evenkeel.channels.heartbeat;
 
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.channels.http.HttpCall;
 import io.evenkeel.channels.http.HttpPoster;
 import io.evenkeel.channels.http.ReceiverResponse;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.notification.Notification;
 import java.util.List;
 

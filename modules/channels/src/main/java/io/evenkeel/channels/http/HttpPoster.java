@@ -1,7 +1,7 @@
 package io.evenkeel.channels.http;
 
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Redactor;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.events.proxy.EnvironmentProxy;
 import io.evenkeel.events.url.HttpUrl;
 import java.io.IOException;

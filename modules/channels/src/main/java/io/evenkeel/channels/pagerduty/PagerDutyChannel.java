@@ -1,6 +1,5 @@
 package io.evenkeel.channels.pagerduty;
 
-import io.evenkeel.core.delivery.Receipt;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +10,7 @@ import io.evenkeel.channels.content.TextLimits;
 import io.evenkeel.channels.http.HttpCall;
 import io.evenkeel.channels.http.HttpPoster;
 import io.evenkeel.channels.http.ReceiverResponse;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.notification.Notification;
 import java.net.URI;
 import java.util.List;

@@ -1,19 +1,19 @@
 package io.evenkeel.channels.slack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Optional;
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.channels.content.NotificationJson;
 import io.evenkeel.channels.http.HttpCall;
 import io.evenkeel.channels.http.HttpPoster;
 import io.evenkeel.channels.http.ReceiverResponse;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.notification.Notification;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Posts to a webhook of Slack or a compatible service. An incoming webhook confirms a message with the body {@code ok},

@@ -1,6 +1,5 @@
 package io.evenkeel.channels.slack;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,6 +7,7 @@ import io.evenkeel.channels.content.Content;
 import io.evenkeel.channels.content.TextLimits;
 import io.evenkeel.core.notification.Notification;
 import java.util.ArrayList;
+import java.util.stream.Stream;
 
 /**
  * Formats a notification as a Block Kit message. The limits come from Slack's reference pages for the blocks "header"

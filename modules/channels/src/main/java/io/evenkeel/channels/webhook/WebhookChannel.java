@@ -1,6 +1,5 @@
 package io.evenkeel.channels.webhook;
 
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.channels.Secret;
 import io.evenkeel.channels.content.Content;
@@ -10,6 +9,7 @@ import io.evenkeel.channels.content.TextLimits;
 import io.evenkeel.channels.http.HttpCall;
 import io.evenkeel.channels.http.HttpPoster;
 import io.evenkeel.channels.http.ReceiverResponse;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.notification.Notification;
 import java.time.InstantSource;
 import java.util.List;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.channels.Channel;
+import io.evenkeel.channels.Notifications;
+import io.evenkeel.channels.http.Receiver;
+import io.evenkeel.channels.http.Receiver.Answer;
 import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.delivery.Receipt.Accepted;
 import io.evenkeel.core.delivery.Receipt.Rejected;
 import io.evenkeel.core.delivery.Receipt.RetryLater;
-import io.evenkeel.channels.Notifications;
-import io.evenkeel.channels.http.Receiver;
-import io.evenkeel.channels.http.Receiver.Answer;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.Notification.Kind;
 import java.net.URI;

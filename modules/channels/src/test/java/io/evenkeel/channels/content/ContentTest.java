@@ -1,6 +1,5 @@
 package io.evenkeel.channels.content;
 
-import io.evenkeel.core.notification.CommandHost;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.channels.Golden;
 import io.evenkeel.channels.Notifications;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.notification.CommandHost;
 import io.evenkeel.core.notification.Notification.Kind;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.core.delivery.RateLimit;
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.delivery.Deliverer.ConfiguredChannel;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.delivery.RateLimit;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.Notification.Kind;
 import io.evenkeel.events.TopicSpec;

@@ -1,7 +1,7 @@
 package io.evenkeel.channels.delivery;
 
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.notification.Notification;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -3,12 +3,12 @@ package io.evenkeel.channels.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.channels.Channel;
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Notifications;
 import io.evenkeel.channels.http.HttpContract;
 import io.evenkeel.channels.http.HttpPoster;
 import io.evenkeel.channels.http.Receiver;
 import io.evenkeel.channels.http.Receiver.Answer;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.Notification.Kind;
 import org.junit.jupiter.params.ParameterizedTest;

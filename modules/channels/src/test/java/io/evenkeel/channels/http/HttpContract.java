@@ -3,9 +3,9 @@ package io.evenkeel.channels.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.channels.Channel;
+import io.evenkeel.channels.http.Receiver.Answer;
 import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.delivery.Receipt.RetryLater;
-import io.evenkeel.channels.http.Receiver.Answer;
 import io.evenkeel.core.notification.Notification;
 import java.time.Duration;
 import java.util.Optional;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.channels.Channel;
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Golden;
 import io.evenkeel.channels.Notifications;
 import io.evenkeel.channels.http.HttpContract;
@@ -14,6 +13,7 @@ import io.evenkeel.channels.http.Receiver;
 import io.evenkeel.channels.http.Receiver.Answer;
 import io.evenkeel.channels.http.Receiver.Request;
 import io.evenkeel.channels.webhook.WebhookVerifier.Verdict;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.Notification.Kind;
 import java.time.Instant;

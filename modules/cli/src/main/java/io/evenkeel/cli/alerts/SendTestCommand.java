@@ -1,9 +1,9 @@
 package io.evenkeel.cli.alerts;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.server.run.ChannelAdapters;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.evenkeel.cli.explain;
 
-import io.evenkeel.core.action.GateName;
 import io.evenkeel.cli.TextTable;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.text.ReportTimes;

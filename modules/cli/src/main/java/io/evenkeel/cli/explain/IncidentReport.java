@@ -1,14 +1,14 @@
 package io.evenkeel.cli.explain;
 
-import io.evenkeel.core.action.GateName;
-import io.evenkeel.core.decision.event.Verdict;
-import io.evenkeel.core.text.Printable;
 import io.evenkeel.admin.past.Approval;
 import io.evenkeel.cli.TextTable;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.Stop;
+import io.evenkeel.core.decision.event.Verdict;
+import io.evenkeel.core.text.Printable;
 import io.evenkeel.core.text.ReportTimes;
 import java.io.PrintWriter;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.evenkeel.cli.orders;
 
-import io.evenkeel.admin.BlockedPeriod;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.actions.DirectSwitch;
 import io.evenkeel.actions.RoutingCheck;
 import io.evenkeel.admin.AdminSession;
+import io.evenkeel.admin.BlockedPeriod;
 import io.evenkeel.admin.History;
 import io.evenkeel.admin.OperationDraft;
 import io.evenkeel.admin.OperationState;

@@ -1,11 +1,9 @@
 package io.evenkeel.cli.platform;
 
 import io.evenkeel.cli.AuthOptions;
-import picocli.CommandLine.ParameterException;
-import org.jspecify.annotations.Nullable;
-import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
+import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.doctor.Doctor;
 import io.evenkeel.server.doctor.Finding;
 import io.evenkeel.server.doctor.Finding.Level;
@@ -14,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 @Command(name = "doctor", header = "Check the whole installation, and suggest fixes", description = """

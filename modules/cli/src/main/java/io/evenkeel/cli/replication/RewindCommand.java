@@ -64,9 +64,10 @@ public final class RewindCommand implements Callable<Integer> {
         var active = status.get().active();
         var inactive = service.service().other(active);
         if (confirmed) {
-        for (var cluster : service.clusters().values()) {
-            new CopyReopener(cluster, service.selection(), options::print).finishAbandoned(true);
-        }}
+            for (var cluster : service.clusters().values()) {
+                new CopyReopener(cluster, service.selection(), options::print).finishAbandoned(true);
+            }
+        }
         var rewind = new Rewind(service.from(active, InstantSource.system()), service.id(), service.selection(),
                 options::print);
         var plan = rewind.plan(resync, showProgress(), () -> {});

@@ -1,6 +1,5 @@
 package io.evenkeel.cli.status;
 
-import io.evenkeel.server.config.EvenkeelConfig;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -13,6 +12,7 @@ import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.TerminalWriter;
 import io.evenkeel.events.json.Json;
+import io.evenkeel.server.config.EvenkeelConfig;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Map;

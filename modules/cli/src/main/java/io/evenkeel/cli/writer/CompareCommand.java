@@ -1,6 +1,5 @@
 package io.evenkeel.cli.writer;
 
-import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.AuthOptions;
 import io.evenkeel.cli.BatchSizeOption;
@@ -16,6 +15,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.elasticsearch.compare.DirectComparisons;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
+import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.process.ShutdownSignal;
@@ -40,11 +40,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(name = "compare", header = "Check whether the standby would return the same results", description = """
-        Compares mappings, settings, aliases, templates, pipelines, scripts, synonym sets, users, roles, document counts, and a \
-        random sample of the documents. Applications can keep writing. With two URLs, it only reads, and needs \
-        neither Kafka nor a configuration file. The report calls the first URL primary and the second standby. For \
-        the queued indices of a service, the gates also use the result.""", exitCodeListHeading = "%nExit codes:%n",
+@Command(name = "compare", header = "Check whether the standby would return the same results",
+        description = """
+                Compares mappings, settings, aliases, templates, pipelines, scripts, synonym sets, users, roles, document counts, and a \
+                random sample of the documents. Applications can keep writing. With two URLs, it only reads, and needs \
+                neither Kafka nor a configuration file. The report calls the first URL primary and the second standby. For \
+                the queued indices of a service, the gates also use the result.""",
+        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:no difference was found", " 1:the clusters differ, or too much was left out",
                 " 2:wrong command line or configuration", " 4:a cluster or an index could not be compared"},
         footer = """
@@ -145,7 +147,8 @@ public final class CompareCommand implements Callable<Integer> {
         var names = indices.isEmpty() ? List.of("*") : indices;
         try (var clusters = ClusterPair.of(new ClusterId(primary.id()), new ClusterId(standby.id()),
                 id -> batchSize.applyTo(authOptions.connect(id.value().equals(primary.id()) ? primary : standby)))) {
-            Function<ClusterId, PerClusterSettings> own = id -> id.value().equals(primary.id()) ? ownSettings.primary() : ownSettings.standby();
+            Function<ClusterId, PerClusterSettings> own =
+                    id -> id.value().equals(primary.id()) ? ownSettings.primary() : ownSettings.standby();
             var definitions = clusters.compareDefinitions(names, own);
             return CompareReport.of(clusters, definitions, clusters.findUncopied(own),
                     compareDirectly(clusters, definitions, names, _ -> DEFAULT_MAX_LAG, progress));
@@ -173,7 +176,8 @@ public final class CompareCommand implements Callable<Integer> {
             var definitions = clusters.compareDefinitions(names, id -> read.cluster(id).indexSettings());
             var rows = new ArrayList<>(new QueueComparison(read, config, repair, isFull, progress).compare(queued));
             rows.addAll(compareDirectly(clusters, definitions, direct, service::maxLag, progress));
-            return CompareReport.of(clusters, definitions, clusters.findUncopied(id -> read.cluster(id).indexSettings()), rows);
+            return CompareReport.of(clusters, definitions,
+                    clusters.findUncopied(id -> read.cluster(id).indexSettings()), rows);
         }
     }
 

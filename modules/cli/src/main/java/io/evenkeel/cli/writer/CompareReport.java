@@ -1,6 +1,5 @@
 package io.evenkeel.cli.writer;
 
-import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.DefinitionDifference;
@@ -9,6 +8,7 @@ import io.evenkeel.core.text.Printable;
 import io.evenkeel.elasticsearch.compare.DirectComparisons;
 import io.evenkeel.elasticsearch.compare.IndexResult;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
+import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import io.evenkeel.server.writer.ClusterPair;
 import io.evenkeel.writer.repair.Repair;
 import io.evenkeel.writer.repair.RepairCounts;
@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param notCompared the definitions that were skipped, and why
  */
 record CompareReport(Verdict verdict, String primary, String standby, List<Row> indices,
-        List<DefinitionDifference> definitions, List<UncopiedDefinitions.Definition> uncopied, List<String> notCompared) {
+        List<DefinitionDifference> definitions, List<UncopiedDefinitions.Definition> uncopied,
+        List<String> notCompared) {
 
     private static final int SHOWN_DEFINITIONS = 20;
     private static final int SHOWN_IDS = 20;
@@ -92,10 +93,12 @@ record CompareReport(Verdict verdict, String primary, String standby, List<Row> 
         }
     }
 
-    static CompareReport of(ClusterPair clusters, DefinitionComparison.Result definitions, UncopiedDefinitions uncopied, List<Row> rows) {
+    static CompareReport of(ClusterPair clusters, DefinitionComparison.Result definitions, UncopiedDefinitions uncopied,
+            List<Row> rows) {
         boolean areDefinitionsEqual = definitions.differences().isEmpty() && uncopied.found().isEmpty();
-        return new CompareReport(judge(areDefinitionsEqual, rows), clusters.primary().name(), clusters.standby().name(), rows,
-                definitions.differences(), uncopied.found(), Stream.concat(definitions.notCompared().stream(), uncopied.notCompared().stream()).toList());
+        return new CompareReport(judge(areDefinitionsEqual, rows), clusters.primary().name(), clusters.standby().name(),
+                rows, definitions.differences(), uncopied.found(),
+                Stream.concat(definitions.notCompared().stream(), uncopied.notCompared().stream()).toList());
     }
 
     private static Verdict judge(boolean areDefinitionsEqual, List<Row> rows) {
@@ -156,7 +159,8 @@ record CompareReport(Verdict verdict, String primary, String standby, List<Row> 
             out.println(Printable.line("  " + found.command()));
         }
         if (!uncopied.isEmpty()) {
-            out.println("If no application needs one of them, name it in --ignore-definition, or for a service in ignoreDefinitions of a cluster.");
+            out.println(
+                    "If no application needs one of them, name it in --ignore-definition, or for a service in ignoreDefinitions of a cluster.");
         }
         notCompared.forEach(what -> out.println(Printable.line("Not compared: " + what)));
     }

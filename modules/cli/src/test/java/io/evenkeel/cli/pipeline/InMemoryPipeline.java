@@ -2,7 +2,6 @@ package io.evenkeel.cli.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.evenkeel.admin.History;
 import io.evenkeel.actions.ActionHandlers;
 import io.evenkeel.actions.ClusterTasks;
 import io.evenkeel.actions.DnsStrategy;
@@ -18,6 +17,7 @@ import io.evenkeel.actions.testing.InMemoryTrafficSwitch;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.Connection;
 import io.evenkeel.admin.FleetView;
+import io.evenkeel.admin.History;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
 import io.evenkeel.admin.past.LastMonth;

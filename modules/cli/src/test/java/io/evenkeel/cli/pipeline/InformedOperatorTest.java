@@ -3,27 +3,27 @@ package io.evenkeel.cli.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.facts.DataComparison;
-import io.evenkeel.core.facts.IndexData;
-import java.util.stream.Stream;
-import io.evenkeel.core.decision.event.ActionVerdict;
-import io.evenkeel.core.probe.ClusterView;
-import io.evenkeel.core.facts.CopiedIndices;
-import io.evenkeel.admin.status.Overview;
-import io.evenkeel.admin.past.RecentLag;
-import io.evenkeel.admin.Preview;
 import io.evenkeel.admin.Change;
+import io.evenkeel.admin.Preview;
 import io.evenkeel.admin.past.PastEntry;
+import io.evenkeel.admin.past.RecentLag;
+import io.evenkeel.admin.status.Overview;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.facts.CopiedIndices;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.testing.SampleReadings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -174,8 +174,10 @@ final class InformedOperatorTest {
 
         String loss = "may lack every write that standby has accepted since the traffic moved";
         assertThat(pipeline.call(1, "can-failover search")).contains("--force catch-up", loss);
-        assertThat(pipeline.call(1, "switch search --to primary --reason r")).as("the standby works, so waiting loses nothing")
-                .contains(loss, "catches up when its rewind has ended").doesNotContain("--force catch-up");
+        assertThat(pipeline.call(1, "switch search --to primary --reason r"))
+                .as("the standby works, so waiting loses nothing")
+                .contains(loss, "catches up when its rewind has ended")
+                .doesNotContain("--force catch-up");
     }
 
     @Test

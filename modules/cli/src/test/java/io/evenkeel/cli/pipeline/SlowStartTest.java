@@ -1,24 +1,25 @@
 package io.evenkeel.cli.pipeline;
 
-import java.time.Instant;
-import io.evenkeel.server.config.StartFile;
-import io.evenkeel.core.alert.StartProblems;
-import io.evenkeel.core.alert.Alert;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
-import io.evenkeel.core.cluster.ClusterId;
-import java.time.Duration;
-import java.io.IOException;
-import io.evenkeel.core.alert.Labels;
-import java.util.List;
-import io.evenkeel.core.cluster.NodeId;
-import io.evenkeel.core.notification.Notification;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static io.evenkeel.cli.pipeline.InMemoryPipeline.TOPICS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.alert.StartProblems;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.notification.Notification;
+import io.evenkeel.server.config.StartFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator of {@code standalone} sees and receives while it starts, and after it has started. */
 final class SlowStartTest {

@@ -19,7 +19,8 @@ final class CompareReportTest {
 
     private static String print(CompareReport.Row row, DefinitionDifference... definitions) {
         var out = new StringWriter();
-        new CompareReport(CompareReport.Verdict.DIFFERENT, "blue", "green", List.of(row), List.of(definitions), List.of(), List.of("users and roles")).print(new PrintWriter(out));
+        new CompareReport(CompareReport.Verdict.DIFFERENT, "blue", "green", List.of(row), List.of(definitions),
+                List.of(), List.of("users and roles")).print(new PrintWriter(out));
         return out.toString().replaceAll(" +", " ");
     }
 

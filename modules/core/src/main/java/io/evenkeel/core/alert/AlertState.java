@@ -1,18 +1,18 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.data.Strictness;
-import io.evenkeel.core.remedy.CommandLine;
-import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.data.Comparisons;
+import io.evenkeel.core.data.Strictness;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.Readiness;
 import io.evenkeel.core.decision.event.ServiceStatus;
-import io.evenkeel.core.data.Comparisons;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.HealthWatermarks;
 import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;

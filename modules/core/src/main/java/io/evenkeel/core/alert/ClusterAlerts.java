@@ -1,6 +1,5 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert.Severity;
@@ -9,6 +8,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.TrafficMove;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.TrafficCheck;

@@ -1,10 +1,10 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.SearchQuality;
+import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.ArrayList;

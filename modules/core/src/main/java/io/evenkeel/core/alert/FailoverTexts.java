@@ -1,9 +1,5 @@
 package io.evenkeel.core.alert;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.function.Function;
-import java.util.LinkedHashMap;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.GateAnswer;
@@ -13,7 +9,11 @@ import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Describes the plan for a service that is down: it fails over now, later, or only after an operator acts.

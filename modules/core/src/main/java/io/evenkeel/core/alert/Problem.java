@@ -1,9 +1,9 @@
 package io.evenkeel.core.alert;
 
-import java.util.TreeMap;
 import io.evenkeel.core.alert.Alert.Severity;
 import java.time.Instant;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * What is currently wrong with a subject: the content that its alert should have.

@@ -1,7 +1,5 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.decision.event.ServiceStatus;
-import io.evenkeel.core.data.Strictness;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.action.GateName;
@@ -9,9 +7,11 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.decision.event.Readiness;
-import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.data.DataVerdict;
+import io.evenkeel.core.data.Strictness;
+import io.evenkeel.core.decision.event.Readiness;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.CommandLine;

@@ -1,11 +1,11 @@
 package io.evenkeel.core.alert;
 
-import java.util.stream.Collectors;
-import java.util.List;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.health.event.ClusterState;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The role of a cluster for one service, with the facts that the alert about this cluster needs.

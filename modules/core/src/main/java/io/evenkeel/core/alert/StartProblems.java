@@ -1,9 +1,9 @@
 package io.evenkeel.core.alert;
 
+import io.evenkeel.core.alert.Alert.Severity;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.util.List;
-import io.evenkeel.core.remedy.Remedy;
-import io.evenkeel.core.alert.Alert.Severity;
 
 /**
  * Builds the reports of a {@code run} or {@code standalone} process about its start. The progress reports go to the

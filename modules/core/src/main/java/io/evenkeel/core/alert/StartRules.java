@@ -1,9 +1,10 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.health.event.ClusterCause;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Defers the alerts that a start of the pipeline explains. While Evenkeel starts, it has not probed, evaluated or
  * replicated anything yet, and these alerts would blame something for that.

@@ -1,8 +1,9 @@
 package io.evenkeel.core.alert;
 
-import java.util.stream.Collectors;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** Fits the titles of alerts and notifications into one short line, without losing what they say. */
 public final class Titles {
 

@@ -1,10 +1,5 @@
 package io.evenkeel.core.data;
 
-import io.evenkeel.core.facts.WriteAttempts;
-import java.util.stream.Stream;
-import io.evenkeel.core.health.event.ClusterState;
-import java.util.SortedMap;
-import io.evenkeel.core.facts.WriteActivity;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
@@ -14,6 +9,9 @@ import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.WriteActivity;
+import io.evenkeel.core.facts.WriteAttempts;
+import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
 import io.evenkeel.core.time.Gaps;
@@ -24,7 +22,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

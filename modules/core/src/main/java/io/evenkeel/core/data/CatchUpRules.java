@@ -1,9 +1,9 @@
 package io.evenkeel.core.data;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.data.AgentComparisons.PartialReadings;
 import io.evenkeel.core.data.AgentComparisons.Reading;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.core.time.Gaps;

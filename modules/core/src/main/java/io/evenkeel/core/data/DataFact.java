@@ -1,6 +1,7 @@
 package io.evenkeel.core.data;
 
 import java.time.Duration;
+
 /**
  * One fact about the data of a cluster. Queued, replicated and external indices are all described by these kinds of
  * fact, and {@link Strictness} judges them.

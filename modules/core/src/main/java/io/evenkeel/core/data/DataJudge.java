@@ -1,17 +1,18 @@
 package io.evenkeel.core.data;
 
-import io.evenkeel.core.health.event.ClusterState;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import java.util.ArrayList;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.DefinitionDifference;
+import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.time.Gaps;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /**
  * Answers whether a cluster has the data of the service's other cluster. It collects the facts of all indices, and lets
  * a {@link Strictness} judge them. The gates, the fallback alias, the rewind permit, the status and the alerts all use

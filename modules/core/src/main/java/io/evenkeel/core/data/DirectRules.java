@@ -1,19 +1,19 @@
 package io.evenkeel.core.data;
 
-import java.util.ArrayList;
-import io.evenkeel.core.time.Gaps;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.policy.DirectIndex;
-import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.data.AgentComparisons.PartialReadings;
 import io.evenkeel.core.data.AgentComparisons.Reading;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.text.Times;
+import io.evenkeel.core.time.Gaps;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,10 +1,11 @@
 package io.evenkeel.core.data;
 
-import java.util.Optional;
-import java.time.Instant;
-import io.evenkeel.core.time.Gaps;
-import org.jspecify.annotations.Nullable;
 import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.core.time.Gaps;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The periods that do not count as lag, because the source was at fault and accepted no writes. The state of a cluster
  * alone does not show that, so each period needs evidence:

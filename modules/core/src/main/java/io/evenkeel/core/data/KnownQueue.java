@@ -1,10 +1,10 @@
 package io.evenkeel.core.data;
 
-import io.evenkeel.core.facts.Tolerance;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.Tolerance;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Plural;

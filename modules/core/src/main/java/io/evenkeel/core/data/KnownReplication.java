@@ -1,10 +1,9 @@
 package io.evenkeel.core.data;
 
-import io.evenkeel.core.facts.CopiedIndices;
-import java.util.Objects;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.facts.CopiedIndices;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ReplicationReading.State;
@@ -12,6 +11,7 @@ import io.evenkeel.core.facts.SyncProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

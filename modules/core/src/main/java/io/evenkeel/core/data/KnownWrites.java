@@ -1,12 +1,12 @@
 package io.evenkeel.core.data;
 
+import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.time.Gaps;
+import io.evenkeel.core.time.Gaps.Gap;
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.stream.Stream;
-import io.evenkeel.core.facts.WriteActivity;
-import io.evenkeel.core.time.Gaps.Gap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The evidence of one vantage point on when a cluster accepted no writes to the direct indices of a service.

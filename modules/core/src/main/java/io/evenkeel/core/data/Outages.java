@@ -1,16 +1,17 @@
 package io.evenkeel.core.data;
 
-import java.util.ArrayList;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
-import io.evenkeel.core.time.Gaps;
-import java.time.Instant;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
+import io.evenkeel.core.time.Gaps;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /** The most recent periods in which each cluster was FAILED, QUORUM_LOST or OVERLOADED. */
 public final class Outages {
 

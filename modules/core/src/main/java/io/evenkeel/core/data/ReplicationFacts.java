@@ -1,24 +1,25 @@
 package io.evenkeel.core.data;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import io.evenkeel.core.text.Counts;
-import io.evenkeel.core.decision.policy.DirectIndex;
-import java.time.Duration;
-import java.util.function.Function;
-import java.time.Instant;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import java.util.stream.Stream;
-import io.evenkeel.core.text.Times;
 import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicatedData.Lag;
 import io.evenkeel.core.facts.ReplicationReading.Problem;
+import io.evenkeel.core.text.Counts;
+import io.evenkeel.core.text.Times;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the facts about the replicated indices of a service from the writer's report.

@@ -1,9 +1,10 @@
 package io.evenkeel.core.data;
 
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.stream.Stream;
 import io.evenkeel.core.facts.Tolerance;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * How much a cluster may lack for each kind of move. The less urgent a move is, the less it tolerates.
  *

@@ -1,15 +1,15 @@
 package io.evenkeel.core.decision;
 
-import io.evenkeel.core.data.Strictness;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Mark;
-import io.evenkeel.core.decision.gate.GateContext;
-import io.evenkeel.core.decision.gate.Gates;
-import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.data.Comparisons;
 import io.evenkeel.core.data.DataVerdict;
 import io.evenkeel.core.data.KnownQueue;
 import io.evenkeel.core.data.KnownReplication;
+import io.evenkeel.core.data.Strictness;
+import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.gate.GateContext;
+import io.evenkeel.core.decision.gate.Gates;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.state.MarkHistory;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.order.StandingOrder;

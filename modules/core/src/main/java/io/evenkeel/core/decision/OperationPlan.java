@@ -1,12 +1,12 @@
 package io.evenkeel.core.decision;
 
-import io.evenkeel.core.decision.gate.UnblockGates;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
+import io.evenkeel.core.decision.gate.UnblockGates;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.order.Instruction;

@@ -1,15 +1,15 @@
 package io.evenkeel.core.decision;
 
-import io.evenkeel.core.data.Strictness;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.data.KnownReplication;
+import io.evenkeel.core.data.Strictness;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.operation.OperationCause;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.data.KnownReplication;
 import io.evenkeel.core.decision.state.LastMove;
 import io.evenkeel.core.decision.state.WriteBlock;
 import io.evenkeel.core.health.event.ClusterState;

@@ -1,10 +1,10 @@
 package io.evenkeel.core.delivery;
 
+import io.evenkeel.core.notification.Notification;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import io.evenkeel.core.notification.Notification;
 
 /**
  * Remembers which receivers may show an incident as open, so that each of them is sent its resolution. Otherwise an

@@ -1,15 +1,15 @@
 package io.evenkeel.core.delivery;
 
-import java.util.HashMap;
-import java.util.HashSet;
-import java.time.Instant;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Set;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.Notification.Kind;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A notification that still has to be sent to a channel or to one of its backups, and what each has responded. */
 public final class QueuedNotification {

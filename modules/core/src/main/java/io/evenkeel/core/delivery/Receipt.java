@@ -1,9 +1,9 @@
 package io.evenkeel.core.delivery;
 
-import java.time.Duration;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.evenkeel.core.notification.Notification;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The result of one attempt to send a notification. A {@code detail} is one line, and contains no secret. */
 public sealed interface Receipt {

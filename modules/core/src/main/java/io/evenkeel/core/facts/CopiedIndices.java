@@ -1,8 +1,8 @@
 package io.evenkeel.core.facts;
 
-import io.evenkeel.core.facts.ReplicatedData.Cause;
 import static java.util.Objects.requireNonNull;
 
+import io.evenkeel.core.facts.ReplicatedData.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

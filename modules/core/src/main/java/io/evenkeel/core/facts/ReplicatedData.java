@@ -1,6 +1,5 @@
 package io.evenkeel.core.facts;
 
-import java.util.function.UnaryOperator;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.event.TrafficMove;
@@ -9,6 +8,7 @@ import io.evenkeel.core.time.Gaps.Gap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,15 @@
 package io.evenkeel.core.facts;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.cluster.ClusterId;
-import java.util.Comparator;
+import io.evenkeel.core.cluster.ServiceId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.evenkeel.core.cluster.ServiceId;
-import static java.util.Objects.requireNonNull;
+
 /**
  * The report on the replication of a service into one cluster, as stored in that cluster.
  *

@@ -2,6 +2,7 @@ package io.evenkeel.core.facts;
 
 import io.evenkeel.core.cluster.ClusterId;
 import org.jspecify.annotations.Nullable;
+
 /**
  * What an agent has seen of the writes to the direct indices of a service in one cluster. It is also read from a
  * cluster without a master, because OpenSearch accepts writes in that state and Elasticsearch does not.

@@ -2,6 +2,7 @@ package io.evenkeel.core.notification;
 
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.remedy.CommandLine;
+
 /**
  * Where and how an operator can run the commands of a notification.
  *

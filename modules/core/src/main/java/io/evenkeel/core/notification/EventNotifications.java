@@ -1,11 +1,11 @@
 package io.evenkeel.core.notification;
 
-import io.evenkeel.core.alert.Titles;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.alert.Titles;
 import io.evenkeel.core.notification.Notification.Kind;
 import java.time.Instant;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.evenkeel.core.notification;
 
-import io.evenkeel.core.alert.Titles;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.alert.Titles;
 import io.evenkeel.core.state.Table;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package io.evenkeel.core.notification;
 
-import io.evenkeel.core.alert.Titles;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.AlertPolicy;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.alert.Titles;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.notification.Notification.Kind;

@@ -1,14 +1,14 @@
 package io.evenkeel.core.time;
 
-import java.util.Collections;
-import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Periods that do not count toward delays. During a gap, Kafka or Evenkeel was down, or a clock jumped ahead. The

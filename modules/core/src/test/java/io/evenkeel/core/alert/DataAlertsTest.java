@@ -1,8 +1,5 @@
 package io.evenkeel.core.alert;
 
-import io.evenkeel.core.facts.WriteAttempts;
-import io.evenkeel.core.facts.WriteActivity;
-import io.evenkeel.core.text.Times;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,6 +33,8 @@ import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.facts.WriteActivity;
+import io.evenkeel.core.facts.WriteAttempts;
 import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -43,6 +42,7 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.SearchQuality;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.testing.SampleReadings;
+import io.evenkeel.core.text.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

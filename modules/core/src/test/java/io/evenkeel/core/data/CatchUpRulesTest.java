@@ -1,18 +1,18 @@
 package io.evenkeel.core.data;
 
-import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.facts.DataComparison;
-import io.evenkeel.core.decision.policy.DirectIndex;
-import io.evenkeel.core.decision.policy.DirectIndices;
-import io.evenkeel.core.time.Gaps;
-import io.evenkeel.core.facts.IndexData;
-import java.util.List;
-import io.evenkeel.core.cluster.ServiceId;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
+import io.evenkeel.core.time.Gaps;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,10 +1,12 @@
 package io.evenkeel.core.data;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** The table of {@link Strictness}. */
 final class StrictnessTest {
 

@@ -1,7 +1,5 @@
 package io.evenkeel.core.decision;
 
-import io.evenkeel.core.facts.DataComparison;
-import io.evenkeel.core.facts.WriteActivity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionOutcome;
@@ -24,7 +22,9 @@ import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.Cause;
 import io.evenkeel.core.health.event.ClusterCause;

@@ -1,8 +1,5 @@
 package io.evenkeel.core.decision;
 
-import io.evenkeel.core.facts.WriteAttempts;
-import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.facts.WriteActivity;
 import static io.evenkeel.core.decision.DecisionWorld.POLICY;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static io.evenkeel.core.decision.DecisionWorld.SERVICE;
@@ -15,6 +12,7 @@ import io.evenkeel.core.action.Author;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
@@ -25,6 +23,8 @@ import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.facts.WriteActivity;
+import io.evenkeel.core.facts.WriteAttempts;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;

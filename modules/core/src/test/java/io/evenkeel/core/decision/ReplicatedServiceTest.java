@@ -1,6 +1,5 @@
 package io.evenkeel.core.decision;
 
-import io.evenkeel.core.data.Strictness;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static io.evenkeel.core.decision.DecisionWorld.SERVICE;
 import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
@@ -9,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.data.DataVerdict;
+import io.evenkeel.core.data.Strictness;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.event.OperationStep;
@@ -20,7 +21,6 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.DirectIndices;
-import io.evenkeel.core.data.DataVerdict;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.ReplicatedData;

@@ -1,27 +1,27 @@
 package io.evenkeel.core.notification;
 
-import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.health.event.ClusterState;
-import java.util.Collections;
-import java.time.Duration;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.stream.IntStream;
-import java.util.LinkedHashSet;
-import java.util.List;
-import io.evenkeel.core.health.event.NodeState;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.evenkeel.core.alert.RunProblems;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-import io.evenkeel.core.alert.Titles;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.evenkeel.core.notification.NightWorld.PRIMARY;
 import static io.evenkeel.core.notification.NightWorld.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.core.alert.Titles;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.NodeState;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The title of a notification states the worst impact, and agrees with what Evenkeel does. */
 class HeadlineTest {

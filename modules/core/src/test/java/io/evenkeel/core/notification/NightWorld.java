@@ -1,7 +1,5 @@
 package io.evenkeel.core.notification;
 
-import io.evenkeel.core.alert.ProblemReported;
-import java.util.function.Consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionOutcome;
@@ -12,11 +10,11 @@ import io.evenkeel.core.alert.AlertInput;
 import io.evenkeel.core.alert.AlertPolicy;
 import io.evenkeel.core.alert.AlertRules;
 import io.evenkeel.core.alert.AlertState;
+import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.DecisionInput;
@@ -27,6 +25,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.Cause;
 import io.evenkeel.core.health.event.ClusterState;
@@ -51,6 +50,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Three masters and two data nodes of {@code primary}, its {@code standby}, and a person on call. What HEALTH reports

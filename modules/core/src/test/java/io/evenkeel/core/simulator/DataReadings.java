@@ -1,11 +1,11 @@
 package io.evenkeel.core.simulator;
 
-import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.simulator.world.Cluster;
 import io.evenkeel.core.simulator.world.ServiceData;
 import io.evenkeel.core.simulator.world.World;

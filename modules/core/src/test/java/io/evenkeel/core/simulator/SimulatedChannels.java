@@ -1,22 +1,22 @@
 package io.evenkeel.core.simulator;
 
+import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.delivery.ChannelQueue;
 import io.evenkeel.core.delivery.ChannelState;
-import java.util.function.Consumer;
-import java.time.Duration;
-import java.util.HashMap;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import io.evenkeel.core.notification.Notification;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import io.evenkeel.core.simulator.rule.PipelineEvent;
 import io.evenkeel.core.delivery.RateLimit;
 import io.evenkeel.core.delivery.Receipt;
+import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.simulator.rule.PipelineEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
-import io.evenkeel.core.alert.Delivery;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The real delivery rule for the channel {@code pager} and its backup. Their receivers accept, reject and time out in

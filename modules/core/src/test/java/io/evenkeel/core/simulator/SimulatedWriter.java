@@ -1,8 +1,8 @@
 package io.evenkeel.core.simulator;
 
-import io.evenkeel.core.facts.ReplicatedData.Activity;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.core.facts.ReplicatedData.Activity;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicatedData.Lag;

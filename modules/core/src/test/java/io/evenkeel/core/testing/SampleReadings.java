@@ -1,6 +1,5 @@
 package io.evenkeel.core.testing;
 
-import java.util.stream.Stream;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.ReplicatedData;
@@ -8,6 +7,7 @@ import io.evenkeel.core.facts.ReplicationReading;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Readings of the replication of the index {@code orders} of the service {@code search}. */

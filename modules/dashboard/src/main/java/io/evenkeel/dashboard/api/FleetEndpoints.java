@@ -1,6 +1,5 @@
 package io.evenkeel.dashboard.api;
 
-import java.util.stream.Stream;
 import io.evenkeel.admin.past.Approval;
 import io.evenkeel.admin.status.ClusterDetail;
 import io.evenkeel.admin.status.Overview;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The endpoints that correspond to {@code status}, {@code why}, {@code can-failover} and {@code what-if}. */
 record FleetEndpoints(ApiPorts ports, LiveFeed feed) {

@@ -1,7 +1,7 @@
 package io.evenkeel.dashboard.api;
 
-import io.evenkeel.admin.past.RecentLag;
 import io.evenkeel.admin.past.LastMonth;
+import io.evenkeel.admin.past.RecentLag;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.dashboard.api.RequestInput.Keys;
 import java.util.List;

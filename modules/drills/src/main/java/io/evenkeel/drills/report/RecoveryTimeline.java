@@ -1,8 +1,7 @@
 package io.evenkeel.drills.report;
 
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.admin.past.Approval;
 import io.evenkeel.admin.PastEvent;
+import io.evenkeel.admin.past.Approval;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
@@ -22,6 +21,7 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.order.OneTimeOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

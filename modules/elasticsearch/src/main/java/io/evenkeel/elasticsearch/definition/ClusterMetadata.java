@@ -82,8 +82,7 @@ public record ClusterMetadata(JsonNode metadata) {
         if (!isPipeline(path)) {
             return templates(kindOf(path)).path(nameOf(path));
         }
-        return pipelines(kindOf(path))
-                .filter(pipeline -> pipeline.path("id").asText().equals(nameOf(path)))
+        return pipelines(kindOf(path)).filter(pipeline -> pipeline.path("id").asText().equals(nameOf(path)))
                 .map(pipeline -> pipeline.path("config"))
                 .findFirst()
                 .orElse(JsonNodeFactory.instance.missingNode());
@@ -96,7 +95,8 @@ public record ClusterMetadata(JsonNode metadata) {
 
     /** Returns the paths of all ingest pipelines and search pipelines. */
     Stream<String> listPipelines() {
-        return Stream.of(INGEST, SEARCH).flatMap(kind -> pipelines(kind).map(pipeline -> kind + "." + pipeline.path("id").asText()));
+        return Stream.of(INGEST, SEARCH)
+                .flatMap(kind -> pipelines(kind).map(pipeline -> kind + "." + pipeline.path("id").asText()));
     }
 
     private Stream<JsonNode> pipelines(String kind) {

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * them.
  *
  * @param entries if two entries set the same name for an index, the later one applies
- * @param ignoredDefinitions the pipelines, stored scripts and synonym sets that may differ, such as {@code pipelines.old-*}
+ * @param ignoredDefinitions the pipelines, stored scripts and synonym sets that may differ, such as
+ *     {@code pipelines.old-*}
  */
 public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefinitions) {
 

@@ -1,15 +1,17 @@
 package io.evenkeel.elasticsearch.definition;
 
 import static java.util.Objects.requireNonNull;
-import io.evenkeel.elasticsearch.index.IndexClient;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.List;
-import java.util.ArrayList;
-import io.evenkeel.elasticsearch.client.ClusterClient;
+
+import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.UnreadableResponseException;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.index.IndexClient;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import io.evenkeel.elasticsearch.client.ClusterException;
+import java.util.Set;
+import java.util.TreeMap;
+
 /**
  * The pipelines, stored scripts and synonym sets that a source cluster has, and that a target cluster lacks or has
  * differently. An application can name any of them in a request, as in {@code ?pipeline=attachment}, so the settings of
@@ -44,8 +46,8 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
 
     private static final String PIPELINE = ".[] | del(.created_date_millis, .modified_date_millis)";
     private static final Map<String, Api> APIS = Map.of("pipelines", new Api("/_ingest/pipeline/", "", PIPELINE),
-            "search_pipelines", new Api("/_search/pipeline/", "", PIPELINE), "scripts", new Api("/_scripts/", "", "{script}"),
-            "synonyms", new Api("/_synonyms/", ALL, "{synonyms_set}"));
+            "search_pipelines", new Api("/_search/pipeline/", "", PIPELINE), "scripts",
+            new Api("/_scripts/", "", "{script}"), "synonyms", new Api("/_synonyms/", ALL, "{synonyms_set}"));
 
     /** Reads the definitions of a cluster by path, in a form that is equal if they have the same effect. */
     private interface Reader {
@@ -56,8 +58,10 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
     private record Part(Reader reader, String description) {}
 
     private static final List<Part> PARTS = List.of(
-            new Part(UncopiedDefinitions::readClusterState, "pipelines that no index names, which need the cluster privilege monitor"),
-            new Part(UncopiedDefinitions::readSynonyms, "synonym sets, which need the cluster privilege manage_search_synonyms"));
+            new Part(UncopiedDefinitions::readClusterState,
+                    "pipelines that no index names, which need the cluster privilege monitor"),
+            new Part(UncopiedDefinitions::readSynonyms,
+                    "synonym sets, which need the cluster privilege manage_search_synonyms"));
 
     /** Reads both clusters. A definition that the settings of either cluster ignore is left out. */
     public static UncopiedDefinitions read(ClusterClient source, PerClusterSettings ownOfSource, ClusterClient target,
@@ -75,7 +79,8 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
                     }
                 });
             } catch (ClusterException failed) {
-                if (failed.kind() != ClusterException.Kind.REFUSED && !(failed instanceof UnreadableResponseException)) {
+                if (failed.kind() != ClusterException.Kind.REFUSED
+                        && !(failed instanceof UnreadableResponseException)) {
                     throw failed;
                 }
                 notCompared.add(part.description());
@@ -88,7 +93,8 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
         var metadata = ClusterMetadata.read(cluster);
         var definitions = new TreeMap<String, Object>();
         metadata.listPipelines()
-                .filter(path -> !Canonical.isBuiltIn(metadata.find(path)) && !ReservedNames.contains(ClusterMetadata.nameOf(path)))
+                .filter(path -> !Canonical.isBuiltIn(metadata.find(path))
+                        && !ReservedNames.contains(ClusterMetadata.nameOf(path)))
                 .forEach(path -> definitions.put(path, Canonical.pipeline(metadata.find(path))));
         metadata.scripts().forEachEntry((id, script) -> definitions.put("scripts." + id, script));
         return definitions;

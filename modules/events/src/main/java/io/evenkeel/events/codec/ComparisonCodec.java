@@ -1,7 +1,5 @@
 package io.evenkeel.events.codec;
 
-import io.evenkeel.core.facts.WriteAttempts;
-import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.Coverage;
@@ -13,6 +11,8 @@ import io.evenkeel.core.facts.IndexCheck;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.facts.QueueReading;
+import io.evenkeel.core.facts.WriteActivity;
+import io.evenkeel.core.facts.WriteAttempts;
 import io.evenkeel.events.avro.ComparedIndex;
 import io.evenkeel.events.avro.ComparedSide;
 import io.evenkeel.events.avro.DifferentDefinition;

@@ -1,19 +1,19 @@
 package io.evenkeel.events.codec;
 
-import io.evenkeel.events.avro.CopiedIndex;
-import io.evenkeel.core.facts.CopiedIndices;
-import java.util.Arrays;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.time.Gaps;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.CopiedIndices;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
-import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.facts.ReplicationReading.State;
+import io.evenkeel.core.facts.SyncProgress;
+import io.evenkeel.core.time.Gaps;
+import io.evenkeel.events.avro.CopiedIndex;
 import io.evenkeel.events.avro.CopyFlaw;
 import io.evenkeel.events.avro.ReplicationLag;
 import io.evenkeel.events.avro.ReplicationProblem;
 import io.evenkeel.events.avro.WritePause;
+import java.util.Arrays;
 
 /** Converts the readings of replication to and from Avro. */
 final class ReplicationCodec {

@@ -1,8 +1,5 @@
 package io.evenkeel.events.testing;
 
-import io.evenkeel.core.facts.WriteAttempts;
-import io.evenkeel.core.facts.CopiedIndices;
-import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
@@ -38,6 +35,7 @@ import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
+import io.evenkeel.core.facts.CopiedIndices;
 import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DefinitionDifference;
@@ -54,6 +52,8 @@ import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.facts.WriteActivity;
+import io.evenkeel.core.facts.WriteAttempts;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.event.Cause;
 import io.evenkeel.core.health.event.ClusterCause;

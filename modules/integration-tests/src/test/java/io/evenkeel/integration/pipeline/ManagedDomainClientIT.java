@@ -1,9 +1,5 @@
 package io.evenkeel.integration.pipeline;
 
-import io.evenkeel.server.config.EvenkeelConfig;
-import io.evenkeel.testkit.process.ChildCommand;
-import java.util.concurrent.TimeUnit;
-import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.BOTH;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
@@ -12,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
@@ -46,10 +43,12 @@ import io.evenkeel.replication.rules.UnreplicatedWrite;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.doctor.Doctor;
 import io.evenkeel.server.doctor.Finding.Level;
 import io.evenkeel.testkit.dns.DnsServer;
 import io.evenkeel.testkit.kafka.SharedKafka;
+import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.testkit.process.ChildProcess;
 import java.io.IOException;
 import java.net.URI;
@@ -62,6 +61,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;

@@ -1,33 +1,22 @@
 package io.evenkeel.integration.pipeline;
 
-import io.evenkeel.events.Topics;
-import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
-import io.evenkeel.testkit.dns.DnsServer;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicReference;
-import io.evenkeel.testkit.elasticsearch.Engine;
-import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
-import io.evenkeel.testkit.elasticsearch.Indices;
-import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
-import java.io.IOException;
-import java.util.concurrent.atomic.AtomicInteger;
-import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
+import static io.evenkeel.integration.pipeline.PipelineBench.call;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ScheduledExecutorService;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
 import static org.awaitility.Awaitility.await;
+
+import io.evenkeel.events.Topics;
+import io.evenkeel.testkit.dns.DnsServer;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.elasticsearch.Engine;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.kafka.SharedKafka;
 import io.evenkeel.testkit.process.FreePorts;
 import io.evenkeel.testkit.process.LabProcesses;
-import io.evenkeel.testkit.kafka.SharedKafka;
+import java.io.IOException;
 import java.net.URI;
-import org.junit.jupiter.api.Tag;
-import static io.evenkeel.integration.pipeline.PipelineBench.call;
-
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -37,6 +26,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Case 252: after a switch, an application keeps its connection to the old cluster. */
 @Tag("long")

@@ -1,8 +1,7 @@
 package io.evenkeel.integration.platform;
 
-import io.evenkeel.elasticsearch.testing.TestJson;
-import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.evenkeel.actions.FallbackAlias;
 import io.evenkeel.actions.elasticsearch.AdminAccess;
@@ -13,6 +12,7 @@ import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
+import io.evenkeel.elasticsearch.testing.TestJson;
 import io.evenkeel.server.access.ClusterRole;
 import io.evenkeel.server.access.Preparation;
 import io.evenkeel.server.config.ClusterCredentials;

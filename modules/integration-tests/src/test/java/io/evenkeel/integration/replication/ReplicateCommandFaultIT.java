@@ -147,7 +147,7 @@ final class ReplicateCommandFaultIT extends ShopFixture {
             proxy.fault = FaultyProxy.NONE;
             await().atMost(Shop.LIMIT)
                     .until(() -> Double.isFinite(readMetric(port, "write_lag_seconds"))
- && Double.isFinite(readMetric(port, "delete_lag_seconds")));
+                            && Double.isFinite(readMetric(port, "delete_lag_seconds")));
             assertThat(readMetric(port, "documents_total")).isEqualTo(10);
             assertThat(readMetric(port, "bytes_total")).isGreaterThan(100);
             assertThat(readMetric(port, "rejected_documents")).isZero();

@@ -10,8 +10,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.data.DataVerdict;
+import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;

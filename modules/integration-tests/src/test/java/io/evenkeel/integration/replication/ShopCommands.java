@@ -78,7 +78,8 @@ record ShopCommands(Shop shop, TwoClusters clusters) {
         try (var body = URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
             return new String(body.readAllBytes(), UTF_8).lines()
                     .filter(line -> line.startsWith("evenkeel_replication_" + name + "{"))
-                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1).replace("Inf", "Infinity")))
+                    .mapToDouble(line -> Double
+                            .parseDouble(line.substring(line.lastIndexOf(' ') + 1).replace("Inf", "Infinity")))
                     .filter(value -> !Double.isNaN(value))
                     .reduce(Double::sum)
                     .orElse(Double.NaN);

@@ -1,17 +1,5 @@
 package io.evenkeel.integration.replication;
 
-import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.health.event.ClusterTransition;
-import io.evenkeel.core.data.Comparisons;
-import io.evenkeel.core.facts.DataComparison;
-import io.evenkeel.core.data.DataVerdict;
-import io.evenkeel.core.facts.IndexData;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import io.evenkeel.core.data.Strictness;
-import io.evenkeel.core.state.Tables;
-import io.evenkeel.core.health.event.Voters;
-import io.evenkeel.core.facts.ReplicatedData;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,12 +10,22 @@ import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.data.Comparisons;
+import io.evenkeel.core.data.DataVerdict;
+import io.evenkeel.core.data.Strictness;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.IndexData;
+import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.state.Tables;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.json.Json;
@@ -59,8 +57,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.jspecify.annotations.Nullable;
 
 /** A service whose indices are those of a {@link Shop}, with real writers. The test plays DECISION. */
 final class ShopService implements AutoCloseable {

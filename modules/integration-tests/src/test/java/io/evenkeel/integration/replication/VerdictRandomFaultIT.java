@@ -1,35 +1,36 @@
 package io.evenkeel.integration.replication;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import org.junit.jupiter.api.AutoClose;
-import io.evenkeel.testkit.process.ChildProcess;
-import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.health.event.ClusterState;
-import java.util.Collections;
-import java.time.Duration;
-import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
-import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
-import io.evenkeel.replication.testing.FaultyProxy;
-import java.nio.file.Files;
-import io.evenkeel.testkit.process.FreePorts;
-import java.io.IOException;
-import io.evenkeel.testkit.process.LabException;
-import java.util.List;
-import java.util.Map;
-import java.util.Random;
-import io.evenkeel.replication.testing.Shop;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-import static java.util.Objects.requireNonNull;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static io.evenkeel.integration.replication.WritingApplication.ITEMS;
 import static io.evenkeel.integration.replication.WritingApplication.LIVE;
 import static io.evenkeel.integration.replication.WritingApplication.LOG;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.replication.testing.FaultyProxy;
+import io.evenkeel.replication.testing.Shop;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.process.ChildProcess;
+import io.evenkeel.testkit.process.FreePorts;
+import io.evenkeel.testkit.process.LabException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Breaks real servers in a random order while an application writes, and checks each verdict against the application's

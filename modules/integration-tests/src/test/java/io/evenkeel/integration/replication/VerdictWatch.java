@@ -1,35 +1,36 @@
 package io.evenkeel.integration.replication;
 
-import java.util.function.BooleanSupplier;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static java.util.Objects.requireNonNull;
+import static org.awaitility.Awaitility.await;
+
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.probe.http.ClusterIdentity;
+import io.evenkeel.core.data.Comparisons;
+import io.evenkeel.core.data.DataVerdict;
+import io.evenkeel.core.data.Strictness;
+import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
-import java.util.Comparator;
-import io.evenkeel.core.data.Comparisons;
+import io.evenkeel.core.health.event.Voters;
+import io.evenkeel.core.state.Tables;
+import io.evenkeel.elasticsearch.testing.TwoClusters;
+import io.evenkeel.integration.replication.WritingApplication.Lack;
 import io.evenkeel.probe.data.DataProbe;
-import io.evenkeel.core.data.DataVerdict;
+import io.evenkeel.probe.http.ClusterIdentity;
+import io.evenkeel.probe.http.Credentials;
+import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.replication.testing.Shop;
 import java.time.Duration;
-import java.util.HashMap;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.evenkeel.probe.http.ProbeHttp;
-import io.evenkeel.core.facts.ReplicatedData;
-import io.evenkeel.replication.testing.Shop;
-import io.evenkeel.core.data.Strictness;
-import io.evenkeel.core.state.Tables;
-import io.evenkeel.elasticsearch.testing.TwoClusters;
-import io.evenkeel.core.health.event.Voters;
-import static java.util.Objects.requireNonNull;
-import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
-import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
-import io.evenkeel.integration.replication.WritingApplication.Lack;
-import io.evenkeel.probe.http.Credentials;
-import static org.awaitility.Awaitility.await;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Feeds the real judge with the readings of a real agent and a real writer, and checks each verdict against the ledger

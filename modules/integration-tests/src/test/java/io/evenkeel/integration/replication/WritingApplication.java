@@ -1,19 +1,20 @@
 package io.evenkeel.integration.replication;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.HashMap;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import io.evenkeel.testkit.process.LabException;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ScheduledExecutorService;
-import io.evenkeel.replication.testing.Shop;
-import java.util.concurrent.TimeUnit;
-import static java.util.Objects.requireNonNull;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.replication.testing.Shop;
+import io.evenkeel.testkit.process.LabException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * An application that keeps writing to the primary, and a ledger of the writes that were acknowledged. It finds out

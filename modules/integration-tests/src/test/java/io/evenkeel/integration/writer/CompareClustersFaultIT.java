@@ -1,6 +1,5 @@
 package io.evenkeel.integration.writer;
 
-import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.BOTH;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
@@ -14,6 +13,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.elasticsearch.compare.IndexResult;
+import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import java.io.IOException;
@@ -281,7 +281,8 @@ final class CompareClustersFaultIT {
                 tuple(shop + ": settings.max_result_window", "50000", "10000", false),
                 tuple(shop + ": settings.default_pipeline", shop, "_none", false),
                 tuple("pipelines." + shop, "present", null, false),
-                tuple("component_template." + shop + ".settings.analysis.analyzer.own.filter[0]", "lowercase", "stop", false));
+                tuple("component_template." + shop + ".settings.analysis.analyzer.own.filter[0]", "lowercase", "stop",
+                        false));
         call(PRIMARY, "PUT", "/" + shop + "/_settings", "{'default_pipeline': null}");
         call(PRIMARY, "DELETE", "/_ingest/pipeline/" + shop, "");
     }
@@ -292,7 +293,8 @@ final class CompareClustersFaultIT {
         fill(1);
         call(PRIMARY, "PUT", "/_ingest/pipeline/" + shop, "{'processors': []}");
         try {
-            assertThat(report(1).uncopied()).extracting(UncopiedDefinitions.Definition::path).containsExactly("pipelines." + shop);
+            assertThat(report(1).uncopied()).extracting(UncopiedDefinitions.Definition::path)
+                    .containsExactly("pipelines." + shop);
             assertThat(report(0, "--ignore-definition", "pipelines." + shop + "*").uncopied()).isEmpty();
         } finally {
             call(PRIMARY, "DELETE", "/_ingest/pipeline/" + shop, "");

@@ -1,6 +1,5 @@
 package io.evenkeel.integration.writer;
 
-import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.elasticsearch.compare.IndexResult;
+import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.writer.repair.Repair;
 import io.evenkeel.writer.repair.RepairCounts;

@@ -1,11 +1,11 @@
 package io.evenkeel.lab.command;
 
-import io.evenkeel.lab.LabTimes;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabDnsStrategy;
 import io.evenkeel.lab.LabLayout;
 import io.evenkeel.lab.LabOptions;
 import io.evenkeel.lab.LabSize;
+import io.evenkeel.lab.LabTimes;
 import io.evenkeel.lab.scenario.Scenario;
 import io.evenkeel.testkit.elasticsearch.Engine;
 import io.evenkeel.testkit.process.LabProcesses;

@@ -1,20 +1,20 @@
 package io.evenkeel.lab.command;
 
-import java.util.concurrent.Callable;
-import io.evenkeel.lab.measure.RecoveryMeasurement;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import io.evenkeel.lab.LabTimes;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Model.CommandSpec;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import io.evenkeel.events.json.Json;
 import io.evenkeel.drills.stage.StageFailure;
+import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.LabDirectory;
+import io.evenkeel.lab.LabTimes;
+import io.evenkeel.lab.measure.RecoveryMeasurement;
 import io.evenkeel.testkit.process.LabException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(name = "measure", header = "Measure how long four applications pause in a fault", description = """
         Starts a lab, and prints the figures as JSON. It needs root and HAProxy. deploy/comparison/run.sh repeats \

@@ -1,11 +1,12 @@
 package io.evenkeel.lab.measure;
 
-import java.util.stream.Stream;
 import java.time.Duration;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.time.Instant;
 import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
 /** The times at which an application's calls of one kind have succeeded. Thread-safe. */
 public final class Calls {
 

@@ -1,25 +1,26 @@
 package io.evenkeel.lab.measure;
 
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
-import java.util.Map;
-import java.time.Duration;
-import io.evenkeel.testkit.elasticsearch.Indices;
-import co.elastic.clients.elasticsearch.ElasticsearchClient;
-import io.evenkeel.events.json.Json;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ConcurrentHashMap;
-import java.net.URI;
-import java.io.IOException;
 import static java.util.Objects.requireNonNull;
-import java.time.Instant;
-import java.util.stream.Gatherers;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.Executors;
-import java.util.Set;
+
+import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import co.elastic.clients.elasticsearch.core.BulkRequest;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An application that writes 200 documents per second, in bulk requests of ten, and searches five times per second. It

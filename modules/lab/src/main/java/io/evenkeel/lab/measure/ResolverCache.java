@@ -1,14 +1,14 @@
 package io.evenkeel.lab.measure;
 
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.Map;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.HashMap;
 import io.evenkeel.testkit.aws.PublishedZone;
 import io.evenkeel.testkit.aws.PublishedZones;
 import io.evenkeel.testkit.aws.ResourceRecordSet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Shows the zones as the caching resolver of a VPC does: a failover becomes visible when the TTL has expired, and each

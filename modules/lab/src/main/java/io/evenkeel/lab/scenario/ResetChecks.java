@@ -1,26 +1,27 @@
 package io.evenkeel.lab.scenario;
 
-import java.net.URI;
-import io.evenkeel.drills.load.ServiceAccess;
-import io.evenkeel.drills.load.Round;
-import java.util.Optional;
-import io.evenkeel.drills.load.DrillClient;
-import io.evenkeel.drills.load.WriteKind;
-import java.time.Duration;
-import io.evenkeel.testkit.elasticsearch.Indices;
-import io.evenkeel.lab.Lab;
-import io.evenkeel.core.alert.Labels;
-import io.evenkeel.lab.PrimaryResets;
 import io.evenkeel.core.alert.Alert;
-import java.util.stream.Stream;
 import io.evenkeel.core.alert.AlertName;
-import java.io.IOException;
+import io.evenkeel.core.alert.Labels;
+import io.evenkeel.drills.load.DrillClient;
+import io.evenkeel.drills.load.Round;
+import io.evenkeel.drills.load.ServiceAccess;
+import io.evenkeel.drills.load.WriteKind;
 import io.evenkeel.drills.stage.StageRunner;
-import java.time.Instant;
+import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
+import io.evenkeel.lab.PrimaryResets;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * Resets the connections of the primary during a scenario, and checks that a plain client then follows the traffic. It
  * does nothing if the lab cannot reset connections.

@@ -1,12 +1,12 @@
 package io.evenkeel.lab.scenario;
 
-import io.evenkeel.lab.LabTimes;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabDirectory;
 import io.evenkeel.lab.LabDnsStrategy;
 import io.evenkeel.lab.LabLayout;
 import io.evenkeel.lab.LabOptions;
 import io.evenkeel.lab.LabSize;
+import io.evenkeel.lab.LabTimes;
 import io.evenkeel.testkit.aws.CallJournal;
 import io.evenkeel.testkit.elasticsearch.Engine;
 import java.util.List;

@@ -1,9 +1,6 @@
 package io.evenkeel.probe.data;
 
-import io.evenkeel.core.facts.WriteAttempts;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
@@ -13,6 +10,8 @@ import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.IndexCheck;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
+import io.evenkeel.core.facts.WriteActivity;
+import io.evenkeel.core.facts.WriteAttempts;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.Elasticsearch;
@@ -31,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that both clusters of a service can search its indices, and reads the document counts and timestamps of its

@@ -1,13 +1,14 @@
 package io.evenkeel.probe.data;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.text.Counts;
 import io.evenkeel.core.decision.policy.DirectIndex;
-import java.util.HashMap;
+import io.evenkeel.core.facts.Tolerance;
+import io.evenkeel.core.text.Counts;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
-import io.evenkeel.core.facts.Tolerance;
+
 /**
  * Checks the documents of external indices that are dated in the future. Their timestamps do not show when they were
  * written, so they are counted instead: what one cluster has now, the other one must have after {@code maxLag}. A few

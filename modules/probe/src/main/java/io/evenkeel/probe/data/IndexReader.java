@@ -1,7 +1,5 @@
 package io.evenkeel.probe.data;
 
-import io.evenkeel.core.facts.WriteActivity;
-import java.util.TreeMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -10,6 +8,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.facts.IndexData.Documents;
+import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.http.Elasticsearch;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

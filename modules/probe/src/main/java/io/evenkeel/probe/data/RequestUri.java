@@ -1,11 +1,12 @@
 package io.evenkeel.probe.data;
 
-import java.util.List;
-import io.evenkeel.core.facts.WriteAttempts;
 import io.evenkeel.core.decision.policy.DirectIndices;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
 import io.evenkeel.core.decision.policy.IndexPattern;
+import io.evenkeel.core.facts.WriteAttempts;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** What the URI of a request means for the direct indices of a service. Elasticsearch does not report the method. */
 enum RequestUri {
     /** A write. This includes a bulk request that names its indices only in its body. */

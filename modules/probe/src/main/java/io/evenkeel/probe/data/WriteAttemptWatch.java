@@ -1,23 +1,24 @@
 package io.evenkeel.probe.data;
 
-import java.util.List;
-import java.util.HashMap;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.decision.policy.DirectIndices;
+import io.evenkeel.core.facts.WriteAttempts;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.OneLine;
 import io.evenkeel.probe.http.ProbeHttp;
-import java.util.Map;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.regex.Pattern;
-import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 import io.evenkeel.probe.http.ProbeResponse;
-import io.evenkeel.core.facts.WriteAttempts;
-import java.time.Duration;
-import io.evenkeel.probe.http.Elasticsearch;
 import java.io.IOException;
-import io.evenkeel.core.decision.policy.DirectIndices;
-import java.util.function.BinaryOperator;
-import io.evenkeel.events.json.Json;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Finds out whether applications try to write to the direct indices of a service in one cluster. Not thread-safe.
  *

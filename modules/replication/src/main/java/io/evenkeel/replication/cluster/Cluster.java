@@ -1,7 +1,7 @@
 package io.evenkeel.replication.cluster;
 
-import io.evenkeel.core.facts.WriteAttempts;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.facts.WriteAttempts;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
@@ -50,7 +50,8 @@ public final class Cluster {
     private static final String CATALOG = Stream
             .of("state", "aliases", "rollover_info.*.time", "primary_terms", "routing_num_shards", "mapping_version",
                     "settings_version", "settings.index.uuid", "settings.index.creation_date",
-                    "settings.index.number_of_shards", "settings.index.hidden", "settings.index.blocks.metadata", "settings.index.blocks.read")
+                    "settings.index.number_of_shards", "settings.index.hidden", "settings.index.blocks.metadata",
+                    "settings.index.blocks.read")
             .collect(Collectors.joining(",metadata.indices.*.", "metadata.indices.*.", ""));
     private static final String ROUTING =
             "routing_table.indices.*.shards.*.primary,routing_table.indices.*.shards.*.state";
@@ -255,7 +256,8 @@ public final class Cluster {
         return new IndexMetadata(name, settings.path("uuid").asText(),
                 Instant.ofEpochMilli(settings.path("creation_date").asLong()), shards,
                 index.path("routing_num_shards").asInt(), index.path("state").asText().equals("open"),
-                settings.path("hidden").asBoolean(), settings.at("/blocks/metadata").asBoolean(), settings.at("/blocks/read").asBoolean(),
+                settings.path("hidden").asBoolean(), settings.at("/blocks/metadata").asBoolean(),
+                settings.at("/blocks/read").asBoolean(),
                 IntStream.range(0, shards).mapToObj(shard -> index.at("/primary_terms/" + shard).asLong()).toList(),
                 index.path("mapping_version").asLong() + index.path("settings_version").asLong(),
                 index.path("aliases").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),

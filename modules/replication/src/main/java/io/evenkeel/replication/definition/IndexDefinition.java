@@ -1,7 +1,5 @@
 package io.evenkeel.replication.definition;
 
-import java.util.ArrayList;
-import java.util.Map;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,7 +14,9 @@ import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -124,9 +124,11 @@ public final class IndexDefinition {
 
     private static List<String> describeDifferences(Definition wanted, Definition actual) {
         var unknown = wanted.findUnknownSettings(actual).stream().map("settings."::concat).toList();
-        var onlyWhileClosed = wanted.changesForClosed(actual).remove(wanted.changesFor(actual).propertyStream().map(Map.Entry::getKey).toList());
+        var onlyWhileClosed = wanted.changesForClosed(actual)
+                .remove(wanted.changesFor(actual).propertyStream().map(Map.Entry::getKey).toList());
         var descriptions = new ArrayList<String>();
-        for (var difference : DefinitionComparison.compare(wanted.tree(), wanted.mapping(), actual.tree(), actual.mapping())) {
+        for (var difference : DefinitionComparison.compare(wanted.tree(), wanted.mapping(), actual.tree(),
+                actual.mapping())) {
             String setting = difference.path().replaceFirst("^settings", "index");
             String advice = "Make the same change in both clusters, or resync the index with --resync";
             if (unknown.contains(difference.path())) {

@@ -1,16 +1,17 @@
 package io.evenkeel.replication.definition;
 
 import io.evenkeel.elasticsearch.ClusterException;
-import java.util.Collection;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.SortedSet;
-import java.util.ArrayList;
-import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Cluster;
-import java.util.TreeSet;
+import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Selection;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
 /**
  * Finds the indices that OpenSearch's Index State Management (ISM) manages. Their settings do not show the policy, so
  * replication copies them like any other index, and only warns.
@@ -22,15 +23,18 @@ public final class IsmPolicies {
     private IsmPolicies() {}
 
     /**
-     * Returns a warning for each policy that manages some of these indices in one of the clusters. It finds nothing in a
-     * cluster that has no ISM, or whose user may not call its explain API.
+     * Returns a warning for each policy that manages some of these indices in one of the clusters. It finds nothing in
+     * a cluster that has no ISM, or whose user may not call its explain API.
      */
-    public static List<String> findWarnings(Clusters clusters, Selection selection, Collection<String> indices) throws ClusterException {
+    public static List<String> findWarnings(Clusters clusters, Selection selection, Collection<String> indices)
+            throws ClusterException {
         var warnings = new ArrayList<String>();
-        read(clusters.source(), selection, indices).forEach((policy, names) -> warnings.add(
-                describe(clusters.source(), policy, names) + ". Replication copies the documents, but not the policy or its progress, so nothing manages these indices after a failover"));
-        read(clusters.target(), selection, indices).forEach((policy, names) -> warnings.add(
-                describe(clusters.target(), policy, names) + ". These are copies, and replication stops if the policy changes or deletes one. Remove the policy from them"));
+        read(clusters.source(), selection, indices).forEach((policy, names) -> warnings.add(describe(clusters.source(),
+                policy, names)
+                + ". Replication copies the documents, but not the policy or its progress, so nothing manages these indices after a failover"));
+        read(clusters.target(), selection, indices).forEach((policy, names) -> warnings.add(describe(clusters.target(),
+                policy, names)
+                + ". These are copies, and replication stops if the policy changes or deletes one. Remove the policy from them"));
         return warnings;
     }
 
@@ -40,7 +44,8 @@ public final class IsmPolicies {
     }
 
     /** Returns the managed indices by policy. */
-    private static Map<String, SortedSet<String>> read(Cluster cluster, Selection selection, Collection<String> indices) throws ClusterException {
+    private static Map<String, SortedSet<String>> read(Cluster cluster, Selection selection, Collection<String> indices)
+            throws ClusterException {
         var managed = new TreeMap<String, SortedSet<String>>();
         for (String pattern : selection.patterns()) {
             var response = cluster.client().get("/_plugins/_ism/explain" + Cluster.path(pattern));

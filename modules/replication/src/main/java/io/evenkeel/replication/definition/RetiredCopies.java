@@ -1,7 +1,5 @@
 package io.evenkeel.replication.definition;
 
-import java.util.TreeSet;
-import java.util.List;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.time.Durations;
@@ -14,8 +12,10 @@ import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.RetiredCopy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

@@ -194,7 +194,8 @@ public final class TemplateCopy {
                 .stream()
                 .filter(path -> !handled.contains(path) && differs(path, findWanted(path)))
                 .toList();
-        var outside = source.patternsOf(template).stream().filter(pattern -> !selection.coversTemplate(pattern)).toList();
+        var outside =
+                source.patternsOf(template).stream().filter(pattern -> !selection.coversTemplate(pattern)).toList();
         if (!differing.isEmpty()) {
             result.problems()
                     .add(template + " is not copied, because it also applies to indices outside the selection: "

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
  *
  * <p>
  * After a rebuild, the index has a <em>successor</em>, which has taken over its name or its alias. The old copy then
- * expires after a day, or earlier if disk space is low. If the user has configured a longer retention, that applies unless the successor has the same ids. Without a successor, the copy may be the only place where its
- * documents still exist. It then expires only after a retention that the user has configured, and never earlier.
+ * expires after a day, or earlier if disk space is low. If the user has configured a longer retention, that applies
+ * unless the successor has the same ids. Without a successor, the copy may be the only place where its documents still
+ * exist. It then expires only after a retention that the user has configured, and never earlier.
  */
 public final class Expiry {
 

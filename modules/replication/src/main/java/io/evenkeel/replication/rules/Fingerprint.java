@@ -1,14 +1,15 @@
 package io.evenkeel.replication.rules;
 
-import java.util.UUID;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.evenkeel.elasticsearch.index.ShardStats;
-import java.util.TreeMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
+import io.evenkeel.elasticsearch.index.ShardStats;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the statistics of an index show about its contents. After a planned switch, the positions that prove the old

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * @param rolledOver the aliases that a rollover has moved on from this index
  */
 public record IndexMetadata(String name, String uuid, Instant createdAt, int shards, int routingShards, boolean isOpen,
-        boolean isHidden, boolean hidesMetadata, boolean blocksReads, List<Long> primaryTerms, long version, Set<String> aliases,
-        Set<String> rolledOver) {
+        boolean isHidden, boolean hidesMetadata, boolean blocksReads, List<Long> primaryTerms, long version,
+        Set<String> aliases, Set<String> rolledOver) {
 
     /** Returns the name of the index and its aliases. */
     public Stream<String> names() {

@@ -1,22 +1,23 @@
 package io.evenkeel.replication.rules;
 
-import java.util.ArrayList;
-import io.evenkeel.core.cluster.ClusterId;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.evenkeel.core.facts.ReplicatedData;
-import io.evenkeel.core.facts.ReplicationReading;
-import io.evenkeel.core.cluster.ServiceId;
-import java.util.Set;
-import io.evenkeel.core.text.Times;
 import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ReplicationReading.Problem;
 import io.evenkeel.core.facts.ReplicationReading.State;
+import io.evenkeel.core.text.Times;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The report on the replication of a service. A writer stores it in the target every second, so that the surviving

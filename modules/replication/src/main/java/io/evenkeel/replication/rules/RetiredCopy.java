@@ -1,11 +1,11 @@
 package io.evenkeel.replication.rules;
 
-import java.util.stream.Stream;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.definition.ReservedNames;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

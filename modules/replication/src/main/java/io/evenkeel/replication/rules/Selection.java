@@ -102,8 +102,8 @@ public record Selection(List<String> expressions, Set<String> queued) {
     }
 
     /**
-     * Returns whether a template with this index pattern belongs to the selection. An exclusion counts only if it covers
-     * the whole pattern: {@code shop-*,-shop-tmp-*} has the template for {@code shop-*}, but not that for
+     * Returns whether a template with this index pattern belongs to the selection. An exclusion counts only if it
+     * covers the whole pattern: {@code shop-*,-shop-tmp-*} has the template for {@code shop-*}, but not that for
      * {@code shop-tmp-*}.
      */
     public boolean coversTemplate(String pattern) {
@@ -126,7 +126,8 @@ public record Selection(List<String> expressions, Set<String> queued) {
     /** Returns whether the pattern that selected a deleted index still exists, and does not exclude that index. */
     private boolean isStillSelected(RetiredCopy copy) {
         var deleted = copy.deleted();
-        return deleted != null && parsed().anyMatch(pattern -> pattern.inclusion().equals(deleted.selectedBy()) && !pattern.excludes(copy.name()));
+        return deleted != null && parsed().anyMatch(
+                pattern -> pattern.inclusion().equals(deleted.selectedBy()) && !pattern.excludes(copy.name()));
     }
 
     /**

@@ -1,15 +1,16 @@
 package io.evenkeel.replication.service;
 
-import java.util.HashMap;
-import java.util.ArrayList;
+import io.evenkeel.elasticsearch.definition.ReservedNames;
 import io.evenkeel.replication.rules.Catalog;
-import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.evenkeel.elasticsearch.definition.ReservedNames;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Compares the aliases of both clusters at one poll, to find out what clients would reach in the target. No I/O. */
 final class Aliases {
 

@@ -1,12 +1,11 @@
 package io.evenkeel.replication.service;
 
-import java.util.function.BiConsumer;
-import io.evenkeel.core.facts.Tolerance;
-import io.evenkeel.core.facts.ReplicatedData.Cause;
-import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.ReplicationProblems;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.ReplicatedData.Cause;
+import io.evenkeel.core.facts.ReplicatedData.Flaw;
+import io.evenkeel.core.facts.Tolerance;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.Progress;
@@ -28,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

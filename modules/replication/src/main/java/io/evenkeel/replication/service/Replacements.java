@@ -1,29 +1,30 @@
 package io.evenkeel.replication.service;
 
-import java.util.function.BiPredicate;
-import java.util.Comparator;
-import java.util.List;
-import io.evenkeel.replication.rules.Report;
-import java.util.stream.Stream;
-import java.util.function.BiConsumer;
-import java.util.Collections;
-import java.time.Duration;
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.facts.ReplicatedData.Cause;
+import io.evenkeel.core.facts.ReplicatedData.Flaw;
+import io.evenkeel.core.facts.Tolerance;
 import io.evenkeel.replication.rules.FollowedIndex;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.HashSet;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.Report;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import io.evenkeel.core.facts.Tolerance;
-import static java.util.Objects.requireNonNull;
-import io.evenkeel.core.facts.ReplicatedData.Cause;
-import io.evenkeel.core.facts.ReplicatedData.Flaw;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Watches the indices that have replaced another one, under the same name or by taking over its alias. The last minute

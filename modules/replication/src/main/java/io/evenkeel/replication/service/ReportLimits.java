@@ -1,27 +1,28 @@
 package io.evenkeel.replication.service;
 
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.core.facts.ReplicatedData.Activity;
+import io.evenkeel.core.facts.ReplicatedData.Flaw;
+import io.evenkeel.core.facts.ReplicatedData.Lag;
+import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.core.facts.ReplicationReading.Problem;
+import io.evenkeel.core.facts.Tolerance;
+import io.evenkeel.core.time.Gaps;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.function.Function;
-import io.evenkeel.core.time.Gaps;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import io.evenkeel.core.facts.ReplicatedData;
-import io.evenkeel.core.facts.ReplicationReading;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import io.evenkeel.core.facts.Tolerance;
-import static java.util.Objects.requireNonNull;
-import io.evenkeel.core.facts.ReplicatedData.Activity;
-import io.evenkeel.core.facts.ReplicatedData.Flaw;
-import io.evenkeel.core.facts.ReplicatedData.Lag;
-import io.evenkeel.core.facts.ReplicationReading.Problem;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a report small, even with thousands of shards. What it leaves out is never worse than what it keeps, so the

@@ -1,9 +1,5 @@
 package io.evenkeel.replication.service;
 
-import java.util.Set;
-import io.evenkeel.replication.rules.Fingerprint;
-import java.time.Instant;
-import java.util.stream.Stream;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.event.RewindPermit;
@@ -22,13 +18,17 @@ import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FailureCode.Effect;
+import io.evenkeel.replication.rules.Fingerprint;
 import io.evenkeel.replication.rules.Report;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

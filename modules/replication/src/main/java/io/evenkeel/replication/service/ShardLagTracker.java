@@ -1,18 +1,18 @@
 package io.evenkeel.replication.service;
 
-import java.util.stream.Stream;
+import io.evenkeel.core.facts.ReplicatedData.Activity;
+import io.evenkeel.core.facts.ReplicatedData.Lag;
+import io.evenkeel.core.time.Gaps;
+import io.evenkeel.replication.rules.LagTracker;
+import io.evenkeel.replication.rules.Position;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.time.Duration;
-import io.evenkeel.core.time.Gaps;
-import java.time.Instant;
-import io.evenkeel.replication.rules.LagTracker;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import io.evenkeel.replication.rules.Position;
-import io.evenkeel.core.facts.ReplicatedData.Activity;
-import io.evenkeel.core.facts.ReplicatedData.Lag;
 
 /**
  * Tracks the lag of one shard for the report. Unlike the lag that the replicator reports, it keeps running while an

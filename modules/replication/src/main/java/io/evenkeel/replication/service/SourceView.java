@@ -1,7 +1,7 @@
 package io.evenkeel.replication.service;
 
-import java.util.UUID;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.IndexStatus;
@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;

@@ -1,19 +1,20 @@
 package io.evenkeel.replication.service;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import io.evenkeel.core.text.Counts;
-import io.evenkeel.replication.rules.Failure;
-import io.evenkeel.replication.rules.FailureCode;
-import io.evenkeel.replication.IndexStatus;
-import java.util.List;
-import java.util.Optional;
-import io.evenkeel.replication.ReplicationStatus;
-import java.util.Set;
-import java.util.stream.Stream;
 import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.facts.ReplicationReading.Problem;
 import io.evenkeel.core.facts.ReplicationReading.State;
+import io.evenkeel.core.text.Counts;
+import io.evenkeel.replication.IndexStatus;
+import io.evenkeel.replication.ReplicationStatus;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Lists why the indices of a running replication are stopped or waiting. */
 final class StatusProblems {

@@ -1,8 +1,5 @@
 package io.evenkeel.replication.service;
 
-import java.util.Set;
-import java.util.stream.Collectors;
-import io.evenkeel.replication.rules.Fingerprint;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.facts.ReplicatedData.Cause;
@@ -14,6 +11,7 @@ import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.PrimaryShard;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.StateStore.Stored;
+import io.evenkeel.replication.rules.Fingerprint;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
@@ -25,7 +23,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,33 +1,34 @@
 package io.evenkeel.replication.service;
 
-import io.evenkeel.core.facts.CopiedIndices;
-import java.util.function.Predicate;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import io.evenkeel.core.decision.policy.DirectIndex;
-import java.time.Duration;
-import io.evenkeel.replication.rules.FailureCode;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.evenkeel.replication.rules.Position;
-import io.evenkeel.core.facts.ReplicatedData;
-import io.evenkeel.replication.rules.Report;
-import io.evenkeel.replication.rules.Selection;
-import java.util.Set;
-import java.util.stream.Stream;
 import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.facts.CopiedIndices;
+import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicatedData.Lag;
 import io.evenkeel.core.facts.ReplicationReading.Problem;
 import io.evenkeel.core.facts.ReplicationReading.State;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.Selection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Determines what the target lacks: the lag of each selected pattern, and defects such as an unfinished initial sync or

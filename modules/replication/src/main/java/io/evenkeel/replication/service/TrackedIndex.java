@@ -1,25 +1,25 @@
 package io.evenkeel.replication.service;
 
-import java.util.stream.Stream;
-import java.util.Comparator;
 import io.evenkeel.core.facts.CopiedIndices;
-import java.time.Duration;
-import io.evenkeel.replication.rules.FailureCode;
-import io.evenkeel.replication.rules.IndexMetadata;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import io.evenkeel.replication.rules.Position;
-import io.evenkeel.replication.rules.Selection;
-import io.evenkeel.elasticsearch.index.ShardStats;
-import java.util.TreeMap;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicatedData.Lag;
+import io.evenkeel.elasticsearch.index.ShardStats;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.service.SourceView.Content;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What is known about one index of the source across polls: the lag of each shard, and the UUIDs that reveal a

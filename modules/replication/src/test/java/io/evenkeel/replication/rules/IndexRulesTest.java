@@ -26,8 +26,8 @@ final class IndexRulesTest {
     private static final Registry LINKED = Registry.EMPTY.replaceLink("shop-1", null, LINK);
 
     private static IndexMetadata index(String name, String uuid, int days, String... aliases) {
-        return new IndexMetadata(name, uuid, CREATED.plus(Duration.ofDays(days)), 1, 1, true, false, false, false, List.of(1L),
-                1, Set.of(aliases), Set.of());
+        return new IndexMetadata(name, uuid, CREATED.plus(Duration.ofDays(days)), 1, 1, true, false, false, false,
+                List.of(1L), 1, Set.of(aliases), Set.of());
     }
 
     private static Catalog cluster(String uuid, IndexMetadata... indices) {

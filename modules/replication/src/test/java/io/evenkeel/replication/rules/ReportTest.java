@@ -1,16 +1,18 @@
 package io.evenkeel.replication.rules;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.evenkeel.core.cluster.ClusterId;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Instant;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
-import io.evenkeel.core.cluster.ServiceId;
+import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 final class ReportTest {
 
     private static ReplicationReading read(String reported, String current, int second) {

@@ -1,19 +1,20 @@
 package io.evenkeel.replication.service;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.evenkeel.replication.rules.FailureCode;
-import io.evenkeel.replication.IndexStatus;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.evenkeel.replication.ReplicationStatus;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.evenkeel.core.facts.ReplicationReading.Problem;
 import io.evenkeel.core.facts.ReplicationReading.State;
+import io.evenkeel.replication.IndexStatus;
+import io.evenkeel.replication.ReplicationStatus;
+import io.evenkeel.replication.rules.FailureCode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class StatusProblemsTest {
 

@@ -1,16 +1,11 @@
 package io.evenkeel.replication.service;
 
-import io.evenkeel.core.facts.CopiedIndices;
-import java.util.stream.Collectors;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DirectIndex;
-import io.evenkeel.replication.rules.IndexRules;
-import io.evenkeel.replication.rules.Registry;
-import io.evenkeel.replication.rules.RetiredCopy;
-import io.evenkeel.replication.rules.Selection;
-import static org.assertj.core.api.Assertions.tuple;
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.evenkeel.core.facts.CopiedIndices;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
@@ -23,13 +18,18 @@ import io.evenkeel.replication.rules.Claims;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.RetiredCopy;
+import io.evenkeel.replication.rules.Selection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -427,8 +427,8 @@ final class TargetInventoryTest {
         data = new ReplicatedData(at(500), List.of(Lag.completeAsOf(entry, at(500))),
                 List.of(new Flaw(Cause.INITIAL_SYNC, "shop").withAlias(false)), null);
         restart();
-        var copy = new IndexMetadata("shop", "copy", Instant.EPOCH, 1, 1, true, false, false, false, List.of(1L), 1, Set.of(),
-                Set.of());
+        var copy = new IndexMetadata("shop", "copy", Instant.EPOCH, 1, 1, true, false, false, false, List.of(1L), 1,
+                Set.of(), Set.of());
 
         poll(510, source(OPEN, 999), copy(copy, position(-1)));
 

@@ -328,7 +328,8 @@ public final class Shop implements AutoCloseable {
             get(cluster, "/@*,evenkeel-*/_settings/index.uuid?expand_wildcards=all").forEachEntry(
                     (index, _) -> Indices.send(url(cluster), "DELETE", "/" + URLEncoder.encode(index, UTF_8), ""));
             // Replication and comparisons would report these in later tests.
-            Stream.of("/_ingest/pipeline/@*", "/_search/pipeline/@*", "/_scripts/@").forEach(path -> Indices.send(url(cluster), "DELETE", expand(path), ""));
+            Stream.of("/_ingest/pipeline/@*", "/_search/pipeline/@*", "/_scripts/@")
+                    .forEach(path -> Indices.send(url(cluster), "DELETE", expand(path), ""));
         }
     }
 }

@@ -1,7 +1,5 @@
 package io.evenkeel.server.config;
 
-import org.apache.kafka.common.KafkaException;
-import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.action.ActionTimes;
 import io.evenkeel.core.cluster.AwsPlace;
@@ -17,6 +15,7 @@ import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import io.evenkeel.events.Topics;
+import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.events.signing.Admission;
 import io.evenkeel.events.signing.Signer;
 import io.evenkeel.probe.ProbePace;
@@ -31,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,22 +1,23 @@
 package io.evenkeel.server.config;
 
-import java.time.format.DateTimeParseException;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.time.Instant;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import java.nio.file.Path;
 import io.evenkeel.core.alert.ProblemReported;
-import java.util.Properties;
+import io.evenkeel.core.alert.StartProblems;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import io.evenkeel.core.alert.StartProblems;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * The file in which a process describes its unfinished start. Commands read it while the embedded broker is not
  * available. The next process reads it too, so that a process which crashes at each start still pages, and only once.

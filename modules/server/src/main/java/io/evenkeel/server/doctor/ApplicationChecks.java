@@ -1,31 +1,32 @@
 package io.evenkeel.server.doctor;
 
-import java.util.ArrayList;
-import io.evenkeel.server.access.Privileges;
-import java.util.Set;
-import io.evenkeel.probe.http.Elasticsearch;
-import io.evenkeel.actions.aws.SigV4Credentials;
-import io.evenkeel.writer.QueuedIndex;
-import io.evenkeel.elasticsearch.auth.AwsRefusal;
-import io.evenkeel.server.config.EvenkeelConfig;
-import io.evenkeel.core.cluster.ClusterId;
-import java.net.URLEncoder;
-import io.evenkeel.events.json.Json;
-import io.evenkeel.core.decision.event.Mark;
-import java.time.Duration;
-import io.evenkeel.probe.http.Credentials;
-import io.evenkeel.probe.http.ProbeResponse;
-import java.util.List;
-import java.net.URI;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
-import io.evenkeel.probe.http.ProbeHttp;
-import java.util.TreeSet;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.actions.aws.SigV4Credentials;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.elasticsearch.auth.AwsRefusal;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.probe.http.Credentials;
+import io.evenkeel.probe.http.Elasticsearch;
+import io.evenkeel.probe.http.ProbeHttp;
+import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.server.access.Privileges;
+import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.EvenkeelConfig.Cluster;
 import io.evenkeel.server.config.EvenkeelConfig.Service;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import io.evenkeel.writer.QueuedIndex;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that both clusters of a service would serve an application. Evenkeel copies no users, and its probes have

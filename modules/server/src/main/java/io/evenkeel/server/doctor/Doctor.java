@@ -1,10 +1,9 @@
 package io.evenkeel.server.doctor;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.probe.http.Credentials;
-import org.jspecify.annotations.Nullable;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.SecretCheck;
 import io.evenkeel.server.writer.WriterSetup;
@@ -20,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The implementation of {@code evenkeel doctor}: checks a whole installation without changing anything.

@@ -1,17 +1,17 @@
 package io.evenkeel.server.doctor;
 
-import java.util.LinkedHashSet;
-import java.util.ArrayList;
-import io.evenkeel.server.writer.ClusterPair;
-import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.replication.cluster.ApiCheck;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.writer.ClusterPair;
 import io.evenkeel.server.writer.WriterSetup;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -44,16 +44,25 @@ record ReplicationChecks(EvenkeelConfig config) {
     /** Reports the pipelines, stored scripts and synonym sets that a standby lacks. They block no failover. */
     List<Finding> definitions() {
         var findings = new LinkedHashSet<Finding>();
-        config.policies().decision().services().stream().filter(Service::checksData).forEach(service -> findings.addAll(definitions(service)));
+        config.policies()
+                .decision()
+                .services()
+                .stream()
+                .filter(Service::checksData)
+                .forEach(service -> findings.addAll(definitions(service)));
         return findings.isEmpty() ? List.of(Finding.OK) : List.copyOf(findings);
     }
 
     private List<Finding> definitions(Service service) {
         var findings = new ArrayList<Finding>();
-        try (var clusters = ClusterPair.of(service.primary(), service.standby(), id -> WriterSetup.readAccess(config, id))) {
+        try (var clusters =
+                ClusterPair.of(service.primary(), service.standby(), id -> WriterSetup.readAccess(config, id))) {
             var uncopied = clusters.findUncopied(id -> config.cluster(id).indexSettings());
             for (var found : uncopied.found()) {
-                findings.add(Finding.warning(found.describe(service.standby().value()) + ". If no application needs it, list it in ignoreDefinitions of that cluster", found.command()));
+                findings.add(Finding.warning(
+                        found.describe(service.standby().value())
+                                + ". If no application needs it, list it in ignoreDefinitions of that cluster",
+                        found.command()));
             }
             uncopied.notCompared().forEach(what -> findings.add(Finding.skipped("not compared: " + what)));
         } catch (ClusterException failed) {

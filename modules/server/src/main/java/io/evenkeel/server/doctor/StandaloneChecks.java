@@ -1,13 +1,13 @@
 package io.evenkeel.server.doctor;
 
-import java.util.Optional;
-import io.evenkeel.core.alert.StartProblems;
 import io.evenkeel.core.action.Action;
+import io.evenkeel.core.alert.StartProblems;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.Standalone;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The checks that are specific to {@code evenkeel standalone}: its process, its disk, and the risks of running only one

@@ -1,7 +1,5 @@
 package io.evenkeel.server.run;
 
-import io.evenkeel.core.notification.CommandHost;
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.channels.aws.AwsChannels;
 import io.evenkeel.channels.delivery.Deliverer;
@@ -11,6 +9,8 @@ import io.evenkeel.channels.pagerduty.PagerDutyChannel;
 import io.evenkeel.channels.slack.SlackChannel;
 import io.evenkeel.channels.webhook.WebhookChannel;
 import io.evenkeel.core.alert.Alert;
+import io.evenkeel.core.delivery.Receipt;
+import io.evenkeel.core.notification.CommandHost;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.server.config.Alerts;
 import io.evenkeel.server.config.ChannelConfig;

@@ -1,14 +1,14 @@
 package io.evenkeel.server.run;
 
-import io.evenkeel.core.delivery.Backoff;
-import java.nio.file.Path;
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.delivery.Backoff;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.server.config.EvenkeelConfig;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

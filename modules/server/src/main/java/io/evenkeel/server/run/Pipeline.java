@@ -1,16 +1,13 @@
 package io.evenkeel.server.run;
 
-import java.util.concurrent.atomic.AtomicReference;
-import io.evenkeel.admin.FleetView;
-import java.time.Instant;
-import java.util.Locale;
-import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.actions.ActionConsumer;
 import io.evenkeel.actions.ActionHandlers;
 import io.evenkeel.actions.MetricPublishers;
 import io.evenkeel.actions.RoutingCheckLoop;
 import io.evenkeel.actions.ServiceStates;
 import io.evenkeel.admin.AdminSession;
+import io.evenkeel.admin.FleetView;
+import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.admin.status.Protection;
 import io.evenkeel.channels.delivery.Deliverer;
 import io.evenkeel.core.alert.RunProblems;
@@ -61,15 +58,17 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +105,7 @@ public final class Pipeline implements AutoCloseable {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final TopologyMeters meters = new TopologyMeters(registry);
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
-    
+
     private volatile @Nullable Watchdog watchdog;
     private final String instance = ProcessHandle.current().pid() + "-" + UUID.randomUUID();
 

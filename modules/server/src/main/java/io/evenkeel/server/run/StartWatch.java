@@ -1,29 +1,30 @@
 package io.evenkeel.server.run;
 
 import io.evenkeel.core.alert.Alert;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Duration;
-import io.evenkeel.server.config.EvenkeelConfig;
-import java.util.concurrent.Executors;
+import io.evenkeel.core.alert.ProblemReported;
+import io.evenkeel.core.alert.StartProblems;
 import io.evenkeel.events.Host;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.config.StartFile;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import java.nio.file.Path;
-import io.evenkeel.core.alert.ProblemReported;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.Set;
-import io.evenkeel.server.config.StartFile;
-import io.evenkeel.core.alert.StartProblems;
-import java.util.function.Supplier;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Follows the start of a {@code run} or {@code standalone} process. It reports the progress, and pages once if the
  * start does not finish in time. It sends that page directly, because the ALERT application may be what has not

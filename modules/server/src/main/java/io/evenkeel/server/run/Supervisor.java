@@ -1,11 +1,8 @@
 package io.evenkeel.server.run;
 
-import java.nio.file.Path;
-import java.util.function.BooleanSupplier;
-import io.evenkeel.events.Host;
-import org.jspecify.annotations.Nullable;
-import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.admin.AdminSession;
+import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.events.Host;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaSettings;
@@ -15,8 +12,11 @@ import io.evenkeel.server.process.Readiness;
 import io.evenkeel.topology.decision.DecisionTopology;
 import io.evenkeel.topology.run.StreamsRunner;
 import io.evenkeel.topology.run.TickWriter;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the ticks, the HEALTH, DECISION and ALERT applications under a {@link StallWatch}. It watches for open

@@ -2,13 +2,13 @@ package io.evenkeel.server.run;
 
 import io.evenkeel.core.notification.CommandHost;
 import io.evenkeel.core.remedy.CommandLine;
-import java.nio.file.Files;
 import io.evenkeel.events.Host;
-import java.io.IOException;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Finds out how an operator runs commands against this process, so that pages contain commands that work as pasted. */
 final class ThisHost {

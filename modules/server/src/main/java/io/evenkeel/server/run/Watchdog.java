@@ -78,7 +78,8 @@ final class Watchdog implements AutoCloseable {
     /**
      * Restores any state that Kafka has lost. Call this before the Kafka Streams applications start.
      *
-     * @return false if the state of DECISION could not be checked. The caller must then try again, because that state cannot be restored once DECISION runs
+     * @return false if the state of DECISION could not be checked. The caller must then try again, because that state
+     *     cannot be restored once DECISION runs
      */
     boolean restore(PolicySet policies) {
         attempt(this::checkTopics);

@@ -1,7 +1,5 @@
 package io.evenkeel.server.standalone;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.action.Author;
@@ -24,7 +22,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

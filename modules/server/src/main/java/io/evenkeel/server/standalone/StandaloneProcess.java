@@ -1,8 +1,5 @@
 package io.evenkeel.server.standalone;
 
-import java.util.Optional;
-import io.evenkeel.server.process.Readiness;
-import io.evenkeel.server.run.StartWatch;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.Recovery;
 import io.evenkeel.admin.log.ReadFailedException;
@@ -25,9 +22,11 @@ import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AdminSessions;
 import io.evenkeel.server.process.AgentSetup;
 import io.evenkeel.server.process.EmbeddedServers;
+import io.evenkeel.server.process.Readiness;
 import io.evenkeel.server.process.ShutdownSignal;
 import io.evenkeel.server.run.DirectPager;
 import io.evenkeel.server.run.Pipeline;
+import io.evenkeel.server.run.StartWatch;
 import io.evenkeel.server.writer.WriterProcess;
 import io.evenkeel.server.writer.WriterSetup;
 import java.io.IOException;
@@ -36,6 +35,7 @@ import java.net.BindException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -71,7 +71,7 @@ public final class StandaloneProcess {
     private final DataDirectory directory;
     private final StartWatch start;
     private final ShutdownSignal signal;
-    
+
     private volatile boolean isDirectionChecked;
 
     private StandaloneProcess(Path file, DataDirectory directory, StartWatch start, ShutdownSignal signal) {

@@ -1,6 +1,5 @@
 package io.evenkeel.server.writer;
 
-import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
@@ -8,6 +7,7 @@ import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.compare.DirectComparison;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;
+import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import java.util.List;
 import java.util.function.Function;
 

@@ -43,7 +43,8 @@ public record ReplicationMeters(String service, String cluster, Counters counter
         gauge(registry, "rejected.documents", "Documents that the target lacks because they are rejected",
                 found -> found.indices().stream().mapToDouble(index -> (double) index.progress().rejected()).sum());
         for (var state : IndexStatus.State.values()) {
-            gauge(registry, "indices", "Selected indices in this state", found -> (double) found.count(state), "state", state.name());
+            gauge(registry, "indices", "Selected indices in this state", found -> (double) found.count(state), "state",
+                    state.name());
         }
     }
 
@@ -78,7 +79,8 @@ public record ReplicationMeters(String service, String cluster, Counters counter
             Function<ReplicationStatus, Double> value, String... tags) {
         Gauge.builder("evenkeel.replication." + name,
                 () -> status.get().filter(found -> found.polledAt() != null).map(value).orElse(Double.NaN))
-.description(description).tags(tags)
+                .description(description)
+                .tags(tags)
                 .tags("service", service, "cluster", cluster)
                 .register(registry);
     }

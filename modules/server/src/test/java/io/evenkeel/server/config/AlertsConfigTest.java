@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.channels.aws.AwsChannels;
 import io.evenkeel.channels.delivery.DeliveryPolicy;
-import io.evenkeel.core.delivery.RateLimit;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.delivery.RateLimit;
 import io.evenkeel.core.notification.LinkTemplate;
 import io.evenkeel.core.notification.Matcher;
 import io.evenkeel.core.notification.NotificationPolicy;

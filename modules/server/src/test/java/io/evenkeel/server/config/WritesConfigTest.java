@@ -1,12 +1,12 @@
 package io.evenkeel.server.config;
 
-import io.evenkeel.core.decision.policy.DirectIndex;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;

@@ -1,17 +1,17 @@
 package io.evenkeel.server.doctor;
 
-import java.time.Instant;
-import java.nio.file.Path;
-import io.evenkeel.admin.log.ReadFailedException;
-import io.evenkeel.server.config.StartFile;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.apache.kafka.common.errors.TimeoutException;
 
+import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.server.config.ConfigFile;
+import io.evenkeel.server.config.StartFile;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class StandaloneChecksTest {
 

@@ -1,13 +1,12 @@
 package io.evenkeel.server.run;
 
-import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.channels.Channel;
 import io.evenkeel.core.alert.RunProblems;
+import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.notification.Notification;
 import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.embedded.registry.SchemaRegistry;
@@ -40,6 +39,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;

@@ -1,21 +1,22 @@
 package io.evenkeel.server.run;
 
-import io.evenkeel.core.delivery.Receipt;
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.evenkeel.channels.Channel;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import io.evenkeel.core.notification.NotificationPolicy;
-import java.util.Optional;
-import java.nio.file.Path;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.alert.StartProblems;
-import org.junit.jupiter.api.io.TempDir;
+import io.evenkeel.core.delivery.Receipt;
+import io.evenkeel.core.notification.NotificationPolicy;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
 
 final class StartWatchTest {
     private static final String PAGE = "FIRING evenkeel.PipelineStalled/start/host";

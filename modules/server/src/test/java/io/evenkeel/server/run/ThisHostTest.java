@@ -1,8 +1,10 @@
 package io.evenkeel.server.run;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class ThisHostTest {
 
     @Test

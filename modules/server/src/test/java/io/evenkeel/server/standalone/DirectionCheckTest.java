@@ -1,12 +1,12 @@
 package io.evenkeel.server.standalone;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.server.standalone.DirectionCheck.Finding;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.evenkeel.server.standalone.DirectionCheck.Finding;
 
 final class DirectionCheckTest {
     private static final Optional<ClusterId> PRIMARY = Optional.of(new ClusterId("primary"));

@@ -1,8 +1,8 @@
 package io.evenkeel.writer.verify;
 
-import io.evenkeel.writer.bulk.RecordFormat;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.compare.Difference;
+import io.evenkeel.writer.bulk.RecordFormat;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

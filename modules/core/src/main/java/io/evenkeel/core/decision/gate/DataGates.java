@@ -1,7 +1,7 @@
 package io.evenkeel.core.decision.gate;
 
-import io.evenkeel.core.data.Strictness;
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.data.Strictness;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.Remedy;

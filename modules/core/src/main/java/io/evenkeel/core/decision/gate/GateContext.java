@@ -1,9 +1,5 @@
 package io.evenkeel.core.decision.gate;
 
-import io.evenkeel.core.decision.state.WriteBlock;
-import io.evenkeel.core.remedy.Remedy;
-import io.evenkeel.core.facts.ReplicationReading;
-import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.GateName;
@@ -19,12 +15,16 @@ import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.decision.state.NodeSituation;
+import io.evenkeel.core.decision.state.WriteBlock;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.order.OverridesInForce;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.time.Gaps;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,14 +1,15 @@
 package io.evenkeel.core.decision.gate;
 
-import java.util.List;
+import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.facts.WriteAttempts;
+import io.evenkeel.core.time.Durations;
 import java.time.Instant;
 import java.util.Collections;
-import io.evenkeel.core.facts.WriteAttempts;
-import io.evenkeel.core.decision.event.ServiceStatus;
-import io.evenkeel.core.decision.event.GateAnswer;
+import java.util.List;
 import java.util.Optional;
-import io.evenkeel.core.time.Durations;
-import io.evenkeel.core.action.GateName;
+
 /** The gates of the command that removes a write block from the passive cluster, which is {@code move.to()}. */
 public final class UnblockGates {
 

@@ -1,10 +1,10 @@
 package io.evenkeel.core.decision.state;
 
-import io.evenkeel.core.data.Comparisons;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.data.Comparisons;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.KnownFacts;

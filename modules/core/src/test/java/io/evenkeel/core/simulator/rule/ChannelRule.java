@@ -1,13 +1,13 @@
 package io.evenkeel.core.simulator.rule;
 
+import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.decision.DecisionInput;
+import io.evenkeel.core.notification.Notification;
+import io.evenkeel.core.notification.Notification.Kind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import io.evenkeel.core.notification.Notification;
 import java.util.Set;
-import io.evenkeel.core.alert.Alert.Severity;
-import io.evenkeel.core.notification.Notification.Kind;
 
 /**
  * Rule 10, for channels: each page, or a newer notification of its incident, reaches a receiver that works. No receiver
