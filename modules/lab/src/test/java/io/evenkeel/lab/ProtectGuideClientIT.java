@@ -1,5 +1,6 @@
 package io.evenkeel.lab;
 
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs the code blocks of docs/start/protect.md, in their order, against two secured clusters, and then those of
- * distributed.md, which moves that installation to its own Kafka. It replaces the example addresses, and plays the part
+ * distributed.md, which moves that installation to its own Kafka. A second test runs those of docs/operate/maintain.md. It replaces the example addresses, and plays the part
  * of systemd. It needs .ci/install.sh.
  */
 @Tag("long")
@@ -56,7 +57,7 @@ final class ProtectGuideClientIT {
             apt-get() { :; }
             install() { cp "${@:3}"; }
             ssh() { cat >/dev/null; }
-            systemctl() { for unit in "${@:3}"; do echo "$1 ${unit#evenkeel-}"; done >>units; }
+            systemctl() { for unit in "${@:2}"; do [ $unit = --now ] || echo "$1 ${unit#evenkeel-}"; done >>units; }
             """;
     private static final String DJANGO = """
             import django, django.conf
@@ -164,6 +165,71 @@ final class ProtectGuideClientIT {
         }
     }
 
+    /** Cases 260 and 262. The guide supplies the installation, with a DNS name that exists beforehand. */
+    @ParameterizedTest
+    @EnumSource(value = Engine.class, names = {"ELASTICSEARCH_8", "OPENSEARCH_2_SECURED"})
+    void theRoutineChangesKeepTheServiceProtected(Engine engine) throws IOException {
+        startWhatTheReaderHas(engine);
+        String ofOtherEngine = engine.isOpenSearch() ? "/_security/user" : "/_plugins/";
+        var blocks = readBlocks("../operate/maintain.md").stream().map(block -> block.group(2)).filter(text -> !text.contains(ofOtherEngine)).toList();
+        installWithExistingName(find(blocks, "create-health-check"));
+        Indices.call(clusters.primary().url(), "PUT", "/blog-posts/_doc/1?refresh=true", "{}");
+
+        run(adapted(find(blocks, "sed -i")));
+        assertThat(run(adapted("evenkeel doctor --config /etc/evenkeel/next.yaml --timeout 1m || true")))
+                .contains("search can neither fail over nor fall back until standby has synced blog-posts", "evenkeel prepare");
+        assertThat(run(adapted(find(blocks, "--index 'blog-*'")))).contains("standby already has copies of blog-*");
+        var restartedAt = Instant.now();
+        runAndStartServices(adapted(find(blocks, "systemctl restart")));
+        awaitReady();
+        System.out.println("ready again after " + Duration.between(restartedAt, Instant.now()));
+        assertThat(run("evenkeel config check")).doesNotContainIgnoringCase("dry");
+
+        String es = adapted(find(blocks, "es() {")).replace("elastic:", NodeCredentials.USER + ":");
+        String old = Files.readString(home.resolve("etc/primary-agent.password"));
+        run(es + adapted(find(blocks, "openssl rand")));
+        assertThat(home.resolve("etc/primary-agent.password")).content().isNotEqualTo(old);
+        run("evenkeel doctor --timeout 1m");
+
+        for (String text : blocks.subList(blocks.indexOf(find(blocks, "systemctl disable")), blocks.size())) {
+            runAndStartServices(es + adapted(text));
+        }
+        for (var node : clusters.both()) {
+            assertThat(Indices.call(node.url(), "GET", "/_alias?expand_wildcards=all", "")).contains("blog-posts").doesNotContain("evenkeel");
+            assertThat(Indices.call(node.url(), "GET", clusters.rolePath(""), "")).doesNotContain("\"evenkeel-");
+        }
+    }
+
+    private static String find(List<String> blocks, String part) {
+        return blocks.stream().filter(text -> text.contains(part)).findFirst().orElseThrow();
+    }
+
+    /** Follows the guide until Evenkeel runs, and arms it. */
+    private void installWithExistingName(String replaceRecord) throws IOException {
+        run(adapted("""
+                aws route53 change-resource-record-sets --hosted-zone-id Z0123456789EXAMPLE --change-batch '{"Changes": [
+                  {"Action": "CREATE", "ResourceRecordSet": {"Name": "search.example.com", "Type": "CNAME", "TTL": 300,
+                   "ResourceRecords": [{"Value": "primary.example.com"}]}}]}'"""));
+        for (var block : readBlocks("protect.md")) {
+            String text = adapted(block.group(2).contains("create-health-check") ? replaceRecord : block.group(2));
+            if (block.group(1).equals("yaml")) {
+                writeConfig(text);
+                continue;
+            }
+            runBlock(text);
+            if (text.contains("evenkeel doctor")) {
+                break;
+            }
+        }
+        run("evenkeel arm search failover --reason test");
+        awaitReady();
+    }
+
+    /** A single host always needs an approval, so that is the best that its status can say. */
+    private void awaitReady() {
+        await().atMost(LIMIT).until(() -> run("evenkeel status --output json || true").contains("\"NEEDS_APPROVAL\""));
+    }
+
     private void assertAllChanges(ChildProcess application, String kind, int status) throws IOException {
         assertThat(Files.readAllLines(application.log())).filteredOn(line -> line.startsWith(kind + " "))
                 .isNotEmpty()
@@ -246,7 +312,7 @@ final class ProtectGuideClientIT {
         // A single node cannot hold a replica.
         Indices.call(node.url(), "PUT", "/_index_template/single",
                 """
-                        {"index_patterns": ["shop-*", "evenkeel-drill"], "template": {"settings": {"auto_expand_replicas": "0-1"}}}""");
+                        {"index_patterns": ["shop-*", "blog-*", "evenkeel-drill"], "template": {"settings": {"auto_expand_replicas": "0-1"}}}""");
         if (node.engine().isOpenSearch()) {
             Indices.call(node.url(), "PUT", clusters.rolePath("shop"),
                     "{\"index_permissions\": [{\"index_patterns\": [\"shop-*\"], \"allowed_actions\": [\"crud\"]}]}");
@@ -315,9 +381,10 @@ final class ProtectGuideClientIT {
         String printed = run(text);
         for (String line : Files.readAllLines(units)) {
             String service = line.substring(line.indexOf(' ') + 1);
-            if (line.startsWith("disable")) {
+            if (!line.startsWith("enable")) {
                 services.get(service).stop(LIMIT);
-            } else {
+            }
+            if (!line.startsWith("disable")) {
                 services.put(service,
                         start(service, "set -a; EVENKEEL_LOG_LEVEL=INFO; touch default; . ./default; exec " + evenkeel()
                                 + " " + service));

@@ -29,6 +29,7 @@ final class CheckConfigCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
+    /** @param armed whether the file arms all actions. If not, an operator may still have armed some */
     record Summary(String file, String revision, int clusters, int services, int vantages, boolean armed) {}
 
     @Override
@@ -82,6 +83,9 @@ final class CheckConfigCommand implements Callable<Integer> {
         var out = spec.commandLine().getOut();
         out.println(summary.file() + " is valid: revision " + summary.revision() + ", "
                 + Counts.exact(summary.clusters(), "cluster") + ", " + Counts.exact(summary.services(), "service")
-                + ", " + Counts.exact(summary.vantages(), "vantage") + ", " + (summary.armed() ? "ARMED" : "dry-run"));
+                + ", " + Counts.exact(summary.vantages(), "vantage") + (summary.armed() ? ", ARMED by this file" : ""));
+        if (summary.services() > 0) {
+            out.println("If Evenkeel is running, check what a restart with this file would change: evenkeel doctor --config " + summary.file());
+        }
     }
 }

@@ -22,6 +22,7 @@ import picocli.CommandLine.Spec;
 
 @Command(name = "doctor", header = "Check the whole installation, and suggest fixes", description = """
         Runs all checks in parallel, and prints a fix for each problem that it finds. It changes nothing. \
+        With an edited configuration, it says which service a restart would leave unprotected. \
         With the credentials of an application, it also checks that both clusters of its service would serve it.""",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:nothing failed", " 1:a check failed, or could not run because a component did not respond",

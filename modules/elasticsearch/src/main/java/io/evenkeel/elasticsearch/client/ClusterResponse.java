@@ -73,7 +73,9 @@ public record ClusterResponse(int status, JsonNode body, String cluster) {
         // and needs an operator. A missing master is a block with status 503, and so is retried.
         boolean isBusy = status == 429 && !errorType().equals("cluster_block_exception");
         var kind = status / 100 == 4 && !isBusy ? ClusterException.Kind.REFUSED : ClusterException.Kind.UNAVAILABLE;
-        return new ClusterException(kind, cluster, cluster + " responds with " + error(), null);
+        // The remedy comes first, because the engine's text is long, and some places shorten it.
+        String remedy = status == 403 && errorType().equals("security_exception") ? " denies a privilege, which 'evenkeel prepare --yes' grants to Evenkeel's own users. It" : "";
+        return new ClusterException(kind, cluster, cluster + remedy + " responds with " + error(), null);
     }
 
     /** Returns the body of a successful response, and throws {@link #failure} otherwise. */

@@ -81,6 +81,7 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
         boolean checksProcesses = !isBeforeStart && hasKafka;
         if (checksProcesses) {
             groups.put("pipeline", () -> pipeline.pipeline(InstantSource.system()));
+            groups.put("changes", new ChangeChecks(config, kafka)::check);
             groups.put("vantages", pipeline::vantages);
             groups.put("failovers", pipeline::failovers);
             groups.put("replacements", pipeline::replacements);
