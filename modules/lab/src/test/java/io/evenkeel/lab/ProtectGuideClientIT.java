@@ -1,6 +1,5 @@
 package io.evenkeel.lab;
 
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -25,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,8 +39,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs the code blocks of docs/start/protect.md, in their order, against two secured clusters, and then those of
- * distributed.md, which moves that installation to its own Kafka. A second test runs those of docs/operate/maintain.md. It replaces the example addresses, and plays the part
- * of systemd. It needs .ci/install.sh.
+ * distributed.md, which moves that installation to its own Kafka. A second test runs those of docs/operate/maintain.md.
+ * It replaces the example addresses, and plays the part of systemd. It needs .ci/install.sh.
  */
 @Tag("long")
 @Tag("protect")
@@ -171,13 +171,16 @@ final class ProtectGuideClientIT {
     void theRoutineChangesKeepTheServiceProtected(Engine engine) throws IOException {
         startWhatTheReaderHas(engine);
         String ofOtherEngine = engine.isOpenSearch() ? "/_security/user" : "/_plugins/";
-        var blocks = readBlocks("../operate/maintain.md").stream().map(block -> block.group(2)).filter(text -> !text.contains(ofOtherEngine)).toList();
+        var blocks = readBlocks("../operate/maintain.md").stream()
+                .map(block -> block.group(2))
+                .filter(text -> !text.contains(ofOtherEngine))
+                .toList();
         installWithExistingName(find(blocks, "create-health-check"));
         Indices.call(clusters.primary().url(), "PUT", "/blog-posts/_doc/1?refresh=true", "{}");
 
         run(adapted(find(blocks, "sed -i")));
-        assertThat(run(adapted("evenkeel doctor --config /etc/evenkeel/next.yaml --timeout 1m || true")))
-                .contains("search can neither fail over nor fall back until standby has synced blog-posts", "evenkeel prepare");
+        assertThat(run(adapted("evenkeel doctor --config /etc/evenkeel/next.yaml --timeout 1m || true"))).contains(
+                "search can neither fail over nor fall back until standby has synced blog-posts", "evenkeel prepare");
         assertThat(run(adapted(find(blocks, "--index 'blog-*'")))).contains("standby already has copies of blog-*");
         var restartedAt = Instant.now();
         runAndStartServices(adapted(find(blocks, "systemctl restart")));
@@ -195,7 +198,8 @@ final class ProtectGuideClientIT {
             runAndStartServices(es + adapted(text));
         }
         for (var node : clusters.both()) {
-            assertThat(Indices.call(node.url(), "GET", "/_alias?expand_wildcards=all", "")).contains("blog-posts").doesNotContain("evenkeel");
+            assertThat(Indices.call(node.url(), "GET", "/_alias?expand_wildcards=all", "")).contains("blog-posts")
+                    .doesNotContain("evenkeel");
             assertThat(Indices.call(node.url(), "GET", clusters.rolePath(""), "")).doesNotContain("\"evenkeel-");
         }
     }
@@ -206,10 +210,11 @@ final class ProtectGuideClientIT {
 
     /** Follows the guide until Evenkeel runs, and arms it. */
     private void installWithExistingName(String replaceRecord) throws IOException {
-        run(adapted("""
-                aws route53 change-resource-record-sets --hosted-zone-id Z0123456789EXAMPLE --change-batch '{"Changes": [
-                  {"Action": "CREATE", "ResourceRecordSet": {"Name": "search.example.com", "Type": "CNAME", "TTL": 300,
-                   "ResourceRecords": [{"Value": "primary.example.com"}]}}]}'"""));
+        run(adapted(
+                """
+                        aws route53 change-resource-record-sets --hosted-zone-id Z0123456789EXAMPLE --change-batch '{"Changes": [
+                          {"Action": "CREATE", "ResourceRecordSet": {"Name": "search.example.com", "Type": "CNAME", "TTL": 300,
+                           "ResourceRecords": [{"Value": "primary.example.com"}]}}]}'"""));
         for (var block : readBlocks("protect.md")) {
             String text = adapted(block.group(2).contains("create-health-check") ? replaceRecord : block.group(2));
             if (block.group(1).equals("yaml")) {

@@ -33,12 +33,14 @@ public final class SyncMeter {
 
     /**
      * Measures the progress of copying, in sequence numbers of the source. New writes in the source add to the backlog,
-     * so the estimate accounts for them. Returns empty if no index is catching up, if the polls fail, or if the rate is not known yet.
+     * so the estimate accounts for them. Returns empty if no index is catching up, if the polls fail, or if the rate is
+     * not known yet.
      *
      * @param documents the number of documents that this process has written so far
      */
     public synchronized Optional<SyncProgress> measure(ReplicationStatus status, long documents, Instant now) {
-        if (status.failure() != null || status.indices().stream().noneMatch(index -> index.state() == IndexStatus.State.FILLING)) {
+        if (status.failure() != null
+                || status.indices().stream().noneMatch(index -> index.state() == IndexStatus.State.FILLING)) {
             task = null;
             return Optional.empty();
         }

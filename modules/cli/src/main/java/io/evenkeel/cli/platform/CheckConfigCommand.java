@@ -85,7 +85,9 @@ final class CheckConfigCommand implements Callable<Integer> {
                 + Counts.exact(summary.clusters(), "cluster") + ", " + Counts.exact(summary.services(), "service")
                 + ", " + Counts.exact(summary.vantages(), "vantage") + (summary.armed() ? ", ARMED by this file" : ""));
         if (summary.services() > 0) {
-            out.println("If Evenkeel is running, check what a restart with this file would change: evenkeel doctor --config " + summary.file());
+            out.println(
+                    "If Evenkeel is running, check what a restart with this file would change: evenkeel doctor --config "
+                            + summary.file());
         }
     }
 }

@@ -65,7 +65,10 @@ public final class PublishPolicyCommand implements Callable<Integer> {
         }
         spec.commandLine()
                 .getOut()
-                .println("policy " + read.policies().revision() + " is in force" + (read.policies().decision().armed() ? ", ARMED by this file" : ". Only what an operator has armed is armed"));
+                .println("policy " + read.policies().revision() + " is in force"
+                        + (read.policies().decision().armed()
+                                ? ", ARMED by this file"
+                                : ". Only what an operator has armed is armed"));
         return 0;
     }
 

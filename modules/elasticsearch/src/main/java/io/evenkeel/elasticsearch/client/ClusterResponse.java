@@ -74,7 +74,9 @@ public record ClusterResponse(int status, JsonNode body, String cluster) {
         boolean isBusy = status == 429 && !errorType().equals("cluster_block_exception");
         var kind = status / 100 == 4 && !isBusy ? ClusterException.Kind.REFUSED : ClusterException.Kind.UNAVAILABLE;
         // The remedy comes first, because the engine's text is long, and some places shorten it.
-        String remedy = status == 403 && errorType().equals("security_exception") ? " denies a privilege, which 'evenkeel prepare --yes' grants to Evenkeel's own users. It" : "";
+        String remedy = status == 403 && errorType().equals("security_exception")
+                ? " denies a privilege, which 'evenkeel prepare --yes' grants to Evenkeel's own users. It"
+                : "";
         return new ClusterException(kind, cluster, cluster + remedy + " responds with " + error(), null);
     }
 

@@ -135,7 +135,8 @@ final class AnswersIT {
         agent.report(node, false);
         agent.report(node, false);
         assertThat(call(0, "config publish", fileWith("failureThreshold: 1", "failureThreshold: 2")))
-                .contains("is in force").doesNotContain("ARMED");
+                .contains("is in force")
+                .doesNotContain("ARMED");
         try {
             eventually(() -> assertThat(call(0, "why explained/n1")).contains("2 in a row"));
         } finally {

@@ -1,20 +1,21 @@
 package io.evenkeel.server.doctor;
 
-import io.evenkeel.core.decision.policy.DirectIndex;
-import io.evenkeel.server.writer.WriterSetup;
-import io.evenkeel.core.decision.event.ServiceStatus;
-import java.util.stream.Collectors;
-import java.util.List;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.elasticsearch.ClusterException;
-import java.util.ArrayList;
-import io.evenkeel.server.config.EvenkeelConfig;
-import io.evenkeel.replication.rules.Selection;
-import io.evenkeel.replication.cluster.StateStore;
-import io.evenkeel.server.writer.ClusterPair;
-import java.util.Set;
-import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.StateStore;
+import io.evenkeel.replication.rules.Selection;
+import io.evenkeel.server.config.EvenkeelConfig;
+import io.evenkeel.server.writer.ClusterPair;
+import io.evenkeel.server.writer.WriterSetup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
 /**
  * Says what a restart with this configuration would do to the protection of each service. It compares the configuration
  * with the policy of the running pipeline.
@@ -34,7 +35,11 @@ record ChangeChecks(EvenkeelConfig config, KafkaAccess kafka) {
             for (var service : config.policies().decision().services()) {
                 var before = inForce.decision().service(service.id().value());
                 if (before.isPresent()) {
-                    var active = session.fleet().service(service.id()).map(ServiceStatus::active).filter(service::uses).orElse(service.primary());
+                    var active = session.fleet()
+                            .service(service.id())
+                            .map(ServiceStatus::active)
+                            .filter(service::uses)
+                            .orElse(service.primary());
                     findings.addAll(checkNewEntries(service, before.get(), active));
                 }
             }
@@ -51,7 +56,8 @@ record ChangeChecks(EvenkeelConfig config, KafkaAccess kafka) {
                 findings.add(checkCopies(service, entry, active));
             } else if (!before.indexNames().contains(entry)) {
                 findings.add(Finding.warning(describeGap(service, service.other(active) + " has the data of " + entry),
-                        "before the restart, run '" + AccessChecks.PREPARE + "' with this file, and check that both clusters have the data"));
+                        "before the restart, run '" + AccessChecks.PREPARE
+                                + "' with this file, and check that both clusters have the data"));
             }
         }
         return findings;
@@ -62,7 +68,8 @@ record ChangeChecks(EvenkeelConfig config, KafkaAccess kafka) {
         var passive = service.other(active);
         try (var clusters = ClusterPair.of(active, passive, id -> WriterSetup.readAccess(config, id))) {
             var selection = new Selection(List.of(entry), Set.of());
-            var unsynced = selection.findNames(new Cluster(clusters.primary()).readCatalog(Set.copyOf(selection.patterns())));
+            var unsynced =
+                    selection.findNames(new Cluster(clusters.primary()).readCatalog(Set.copyOf(selection.patterns())));
             unsynced.removeAll(new StateStore(clusters.standby()).readRegistry().links().keySet());
             if (unsynced.isEmpty()) {
                 return Finding.ok(passive + " already has copies of " + entry);
@@ -70,15 +77,18 @@ record ChangeChecks(EvenkeelConfig config, KafkaAccess kafka) {
             String names = unsynced.stream().limit(NAMED).collect(Collectors.joining(", "))
                     + (unsynced.size() > NAMED ? " and " + (unsynced.size() - NAMED) + " more" : "");
             return Finding.warning(describeGap(service, passive + " has synced " + names),
-                    "before the restart, run '" + AccessChecks.PREPARE + "' with this file. Then, with the credentials of an administrator: evenkeel replicate "
-                            + clusters.primary().url() + " " + clusters.standby().url() + " --index '" + entry + "' --once");
+                    "before the restart, run '" + AccessChecks.PREPARE
+                            + "' with this file. Then, with the credentials of an administrator: evenkeel replicate "
+                            + clusters.primary().url() + " " + clusters.standby().url() + " --index '" + entry
+                            + "' --once");
         } catch (ClusterException failed) {
-            return Finding.warning(describeGap(service, passive + " has synced " + entry) + ". Its copies cannot be checked: " + failed.getMessage(),
-                    "see docs/operate/maintain.md");
+            return Finding.warning(describeGap(service, passive + " has synced " + entry)
+                    + ". Its copies cannot be checked: " + failed.getMessage(), "see docs/operate/maintain.md");
         }
     }
 
     private static String describeGap(Service service, String until) {
-        return "after a restart with this file, " + service.id() + " can neither fail over nor fall back until " + until;
+        return "after a restart with this file, " + service.id() + " can neither fail over nor fall back until "
+                + until;
     }
 }
