@@ -6,7 +6,6 @@ import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static io.evenkeel.replication.ReplicationStatus.Outcome.INCOMPLETE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.evenkeel.core.facts.DefinitionDifference;
@@ -104,20 +103,31 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
         copyAsReported("scripts." + shop.name + " differs");
     }
 
+    /** The responses are those of Elastic's documentation, because our builds cannot store a synonym set. */
     @Test
     @Tag("long")
     @Tag("replication")
-    void aSynonymSetThatDiffersIsReportedWithTheCommandThatCopiesIt() throws Exception {
-        assumeFalse(clusters.engine(PRIMARY).isOpenSearch() || shop.apiKey(PRIMARY).isPresent());
+    void aSynonymSetIsComparedByItsRules() throws Exception {
         replication.createAndCatchUp(1);
-        try {
-            shop.call(PRIMARY, "PUT", "/_synonyms/@", "{'synonyms_set': [{'synonyms': 'tv, television'}]}");
-            shop.call(STANDBY, "PUT", "/_synonyms/@", "{'synonyms_set': [{'synonyms': 'tv, telly'}]}");
+        try (var source = new FaultyProxy(shop.source); var target = new FaultyProxy(shop.target)) {
+            shop.source = source.url();
+            shop.target = target.url();
+            serveSynonyms(source, "a", "tv, television");
+            assertThat(replication.catchUp().warnings()).anyMatch(line -> line.startsWith("synonyms.words is missing"));
 
-            copyAsReported("synonyms." + shop.name + " differs");
-        } finally {
-            TwoClusters.BOTH.forEach(cluster -> shop.call(cluster, "DELETE", "/_synonyms/@", ""));
+            serveSynonyms(target, "b", "tv, telly");
+            assertThat(replication.catchUp().warnings()).anyMatch(line -> line.startsWith("synonyms.words differs"));
+
+            serveSynonyms(target, "b", "tv, television");
+            assertThat(replication.catchUp().warnings()).noneMatch(line -> line.startsWith("synonyms."));
         }
+    }
+
+    private void serveSynonyms(FaultyProxy cluster, String id, String rule) {
+        cluster.answers.put("/_synonyms?", new FaultyProxy.Answer(200,
+                shop.expand("{'count': 1, 'results': [{'synonyms_set': 'words', 'count': 1}]}")));
+        cluster.answers.put("/_synonyms/words", new FaultyProxy.Answer(200,
+                shop.expand("{'count': 1, 'synonyms_set': [{'id': '%s', 'synonyms': '%s'}]}".formatted(id, rule))));
     }
 
     private void setRuntimeField(String definition) {

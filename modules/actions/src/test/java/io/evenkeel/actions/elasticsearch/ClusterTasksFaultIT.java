@@ -66,6 +66,7 @@ final class ClusterTasksFaultIT {
     private final SSLContext tls = SSLContext.getDefault();
     private final ElasticsearchNode node;
     private final String nodeId;
+    private String pattern = "orders-*";
 
     ClusterTasksFaultIT() throws Exception {
         int port = FreePorts.find(List.of(HOST));
@@ -87,6 +88,7 @@ final class ClusterTasksFaultIT {
 
     @AfterEach
     void reset() {
+        pattern = "orders-*";
         call("PUT", "/_component_template/evenkeel-none", "{'template': {}}");
         call("DELETE", "/_component_template/evenkeel-*", "");
         call("PUT", "/_cluster/settings", "{'persistent': {'cluster.*': null}, 'transient': {'cluster.*': null}}");
@@ -112,7 +114,7 @@ final class ClusterTasksFaultIT {
                 .map(cluster -> new AdminAccess(cluster, urls, RequestCredentials.NONE, () -> tls))
                 .toList();
         var service = new DecisionPolicy.Service(SERVICE, REAL, TWIN,
-                DirectIndices.of(new DirectIndex("orders-*", "at", DecisionPolicy.MAX_LAG)));
+                DirectIndices.of(new DirectIndex(pattern, "at", DecisionPolicy.MAX_LAG)));
         Command change = switch (kind) {
             case BLOCK_WRITES, AWAIT_CATCH_UP, UNBLOCK_WRITES -> new Command.FailOver(SERVICE, REAL, TWIN, 1);
             case EXCLUDE_NODE, AWAIT_DRAINED, REMOVE_EXCLUSION ->
@@ -234,11 +236,13 @@ final class ClusterTasksFaultIT {
     /** Case 244. Each write that is acknowledged must be stored by the time at which the block is reported. */
     @Test
     void aDataStreamIsBlockedWhileWritesAreInFlight() throws Exception {
-        call("PUT", "/_index_template/stream", "{'index_patterns': ['orders-stream'], 'data_stream': {}}");
+        // Our build of Elasticsearch cannot delete a data stream, so this one stays outside the pattern of other tests.
+        pattern = "stream";
+        call("PUT", "/_index_template/stream", "{'index_patterns': ['stream'], 'data_stream': {}}");
         String lines = "{'create': {}}\n{'@timestamp': 1, 'at': '2026-12-25T10:00:00Z'}\n".repeat(5_000);
         var acknowledged = new AtomicLong();
         Callable<Boolean> bulk = () -> {
-            var response = call("POST", "/orders-stream/_bulk", lines);
+            var response = call("POST", "/stream/_bulk", lines);
             acknowledged.addAndGet(response.findValues("_seq_no").size());
             return !response.path("errors").asBoolean();
         };
@@ -251,15 +255,13 @@ final class ClusterTasksFaultIT {
             await().atMost(Duration.ofMinutes(1)).until(() -> acknowledged.get() > 5_000);
 
             assertThat(effect(Kind.BLOCK_WRITES).call()).isInstanceOf(CallResult.Done.class);
-            call("POST", "/orders-stream/_refresh", "");
-            long stored = call("GET", "/orders-stream/_count", "").path("count").asLong();
+            call("POST", "/stream/_refresh", "");
+            long stored = call("GET", "/stream/_count", "").path("count").asLong();
             writing.get();
 
             assertThat(stored).isEqualTo(acknowledged.get());
             carryOut(Kind.UNBLOCK_WRITES);
             assertThat(bulk.call()).isTrue();
-        } finally {
-            call("DELETE", "/_data_stream/orders-stream", "");
         }
     }
 
