@@ -192,7 +192,7 @@ final class ProtectGuideClientIT {
         String old = Files.readString(home.resolve("etc/primary-agent.password"));
         run(es + adapted(find(blocks, "openssl rand")));
         assertThat(home.resolve("etc/primary-agent.password")).content().isNotEqualTo(old);
-        run("evenkeel doctor --timeout 1m");
+        run(find(blocks, "evenkeel doctor --timeout"));
 
         for (String text : blocks.subList(blocks.indexOf(find(blocks, "systemctl disable")), blocks.size())) {
             runAndStartServices(es + adapted(text));

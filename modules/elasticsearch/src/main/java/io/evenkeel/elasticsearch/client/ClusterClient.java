@@ -1,5 +1,6 @@
 package io.evenkeel.elasticsearch.client;
 
+import java.nio.channels.ClosedSelectorException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import co.elastic.clients.transport.rest5_client.low_level.HttpAsyncResponseConsumerFactory.BasicAsyncResponseConsumerFactory;
@@ -103,9 +104,17 @@ public final class ClusterClient implements AutoCloseable {
                         .setMaxConnPerRoute(MAX_CONNECTIONS)
                         .setMaxConnTotal(MAX_CONNECTIONS))
                 // Callers do their own retries, after checking that a write is still current.
-                .setHttpClientConfigCallback(http -> http.disableAutomaticRetries().disableRedirectHandling())
+                .setHttpClientConfigCallback(http -> http.disableAutomaticRetries().disableRedirectHandling().setIoReactorExceptionCallback(ClusterClient::reportReactorFailure))
                 .setNodeSelector(ClusterClient::select)
                 .build();
+    }
+
+    /** {@link #close} may close the selector while the client's threads still use it. That is no error. */
+    private static void reportReactorFailure(Exception failure) {
+        if (!(failure instanceof ClosedSelectorException)) {
+            var thread = Thread.currentThread();
+            thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
+        }
     }
 
     private static void select(Iterable<Node> nodes) {
