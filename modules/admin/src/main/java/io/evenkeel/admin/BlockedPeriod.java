@@ -43,9 +43,9 @@ public record BlockedPeriod(Instant from, Instant to, boolean isOver) {
 
     /** Says what to reindex. The times are rounded outwards to whole seconds. */
     public String describe() {
-        return "The write block rejected writes from " + from.truncatedTo(ChronoUnit.SECONDS) + " to "
-                + to.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1)
-                + (isOver ? "" : ", and does so until each application has left the blocked cluster")
+        var end = to.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+        return "The write block rejected writes from " + from.truncatedTo(ChronoUnit.SECONDS)
+                + (isOver ? " to " + end : " until each application has left the blocked cluster. That is no earlier than " + end + ", and much later for an application that keeps its connections")
                 + ". Unless your application retries rejected writes, reindex what it changed or deleted in that period.";
     }
 }

@@ -168,7 +168,7 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
         var gates = UnblockGates.answers(move, status);
         var warnings = new ArrayList<String>();
         gates.stream().filter(GateAnswer::isSkipped).forEach(gate -> warnings.add(gate.detail() + "."));
-        warnings.add("Clients with old connections can write to " + move.to() + " again.");
+        warnings.add("Without the block, clients with old connections can write to " + move.to() + " again.");
         return new OperationPlan(move, start, gates, List.of(OperationStep.UNBLOCKING), warnings);
     }
 

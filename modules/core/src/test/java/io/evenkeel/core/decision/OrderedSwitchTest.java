@@ -179,13 +179,19 @@ class OrderedSwitchTest {
     }
 
     @Test
+    void requestsForSingleDocumentsKeepTheBlockBecauseTheyMayBeWrites() {
+        moveToStandby();
+        see("a", new WriteAttempts(List.of(), List.of("10.0.0.8"), false, null));
+
+        assertThat(tryToUnblock().detail()).contains("may have tried to write", "10.0.0.8");
+        assertThat(world.requested()).doesNotContain(UNBLOCK_PRIMARY);
+    }
+
+    @Test
     void anUnblockSaysWhenEvenkeelCannotTellAndContinues() {
         moveToStandby();
-        for (var attempts : List.of(WriteAttempts.unknown("403"),
-                new WriteAttempts(List.of(), List.of("10.0.0.8"), false, null))) {
-            see("a", attempts);
-            assertThat(tryToUnblock().isSkipped()).isTrue();
-        }
+        see("a", WriteAttempts.unknown("403"));
+        assertThat(tryToUnblock().isSkipped()).isTrue();
 
         see("a", writtenBy("10.0.0.7"));
         world.later(600);

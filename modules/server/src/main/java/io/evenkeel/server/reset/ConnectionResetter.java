@@ -72,6 +72,9 @@ public final class ConnectionResetter {
         // The services come last, so that a slow lookup of a cluster does not leave their addresses outdated.
         var services = settings.services().stream().map(name -> resolve(List.of(name), errors)).toList();
         var location = TrafficLocation.of(services, thisCluster, otherCluster);
+        if (logged == null && location == TrafficLocation.AWAY) {
+            LOG.info("this cluster is passive, so nothing is reset until traffic has come here and left again");
+        }
         if (location != logged) {
             logged = location;
             (location == TrafficLocation.UNKNOWN ? LOG.atWarn() : LOG.atInfo()).addKeyValue("location", location)

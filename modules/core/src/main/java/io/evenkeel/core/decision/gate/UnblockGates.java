@@ -50,6 +50,11 @@ public final class UnblockGates {
             return GateAnswer.notYet(GateName.WRITE_ATTEMPTS, "applications have recently tried to write to "
                     + move.to() + ". " + seen.describeClients().orElseThrow() + advice);
         }
+        // Any read by id, even one of Evenkeel, makes the writes of single documents look like this.
+        if (!seen.possibleWriters().isEmpty()) {
+            return GateAnswer.notYet(GateName.WRITE_ATTEMPTS, "applications may have tried to write to " + move.to()
+                    + ", which does not report the method of a request. " + seen.describeClients().orElseThrow() + advice);
+        }
         if (seen.hasRejections() && isUsedOtherwise(move)) {
             return cannotTell(move,
                     "it has recently rejected writes, but they may be queued writes or belong to another service");
@@ -58,12 +63,11 @@ public final class UnblockGates {
             return GateAnswer.notYet(GateName.WRITE_ATTEMPTS, move.to()
                     + " has recently rejected writes. It reports neither their clients nor their indices" + advice);
         }
-        return seen.describeClients()
-                .map(clients -> "it does not report the method of a request. " + clients)
-                .or(() -> Optional.ofNullable(seen.problem()))
-                .map(why -> cannotTell(move, why))
-                .orElseGet(() -> GateAnswer.yes(GateName.WRITE_ATTEMPTS, "the agents saw no write attempt on "
-                        + move.to() + " in the " + period + " before their last check"));
+        if (seen.problem() != null) {
+            return cannotTell(move, seen.problem());
+        }
+        return GateAnswer.yes(GateName.WRITE_ATTEMPTS,
+                "the agents saw no write attempt on " + move.to() + " in the " + period + " before their last check");
     }
 
     /** Returns whether the queue writer, or the clients or the replication of another service, write to the cluster. */
