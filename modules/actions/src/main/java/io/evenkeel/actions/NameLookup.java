@@ -1,7 +1,9 @@
 package io.evenkeel.actions;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,18 +23,19 @@ import org.xbill.DNS.Type;
 public record NameLookup(@Nullable String resolver) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    /** Shared, because it remembers which name servers have failed, and queries those last. */
+    private static final Resolver OF_HOST = inTurn(new ExtendedResolver());
 
     /**
-     * Returns the addresses of a name. An IP address is returned unchanged.
+     * Returns the addresses of a name. For an IP address, returns that address in the notation of a DNS response.
      *
      * @throws IOException if the name has no address, or if the resolver does not respond within 4 s
      */
     public Set<String> addresses(String nameOrAddress) throws IOException {
         if (nameOrAddress.matches("[0-9.]+|.*:.*")) {
-            return Set.of(nameOrAddress);
+            return Set.of(normalize(nameOrAddress));
         }
         var server = server();
-        server.setTimeout(TIMEOUT);
         var found = new TreeSet<String>();
         String problem = "no address";
         for (int type : new int[]{Type.A, Type.AAAA}) {
@@ -54,12 +57,31 @@ public record NameLookup(@Nullable String resolver) {
         return found;
     }
 
+    private static String normalize(String address) throws UnknownHostException {
+        try {
+            return InetAddress.ofLiteral(address).getHostAddress();
+        } catch (IllegalArgumentException _) {
+            throw new UnknownHostException(address + ": neither a DNS name nor an IP address");
+        }
+    }
+
+    /** Divides the timeout among the name servers. Otherwise the first one would use all of it while it is down. */
+    static Resolver inTurn(ExtendedResolver servers) {
+        servers.setTimeout(TIMEOUT);
+        for (var server : servers.getResolvers()) {
+            server.setTimeout(TIMEOUT.dividedBy(servers.getResolvers().length));
+        }
+        return servers;
+    }
+
     private Resolver server() throws IOException {
         if (resolver == null) {
-            return new ExtendedResolver();
+            return OF_HOST;
         }
         int colon = resolver.lastIndexOf(':');
-        return new SimpleResolver(
-                new InetSocketAddress(resolver.substring(0, colon), Integer.parseInt(resolver.substring(colon + 1))));
+        var server = new SimpleResolver(new InetSocketAddress(InetAddress.getByName(resolver.substring(0, colon)),
+                Integer.parseInt(resolver.substring(colon + 1))));
+        server.setTimeout(TIMEOUT);
+        return server;
     }
 }

@@ -1,0 +1,70 @@
+package io.evenkeel.actions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.evenkeel.testkit.aws.PublishedZone;
+import io.evenkeel.testkit.aws.PublishedZones;
+import io.evenkeel.testkit.dns.DnsServer;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.xbill.DNS.AAAARecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.ExtendedResolver;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Type;
+
+final class NameLookupTest {
+
+    @Test
+    void anIpv6AddressEqualsThatOfADnsResponse() throws IOException {
+        var response = new AAAARecord(Name.root, DClass.IN, 1, InetAddress.ofLiteral("fd00::a"));
+
+        assertThat(new NameLookup(null).addresses("FD00::a")).containsExactly(response.rdataToString());
+    }
+
+    @Test
+    void aUrlIsNotAnAddress() {
+        assertThatIOException().isThrownBy(() -> new NameLookup(null).addresses("https://search.lab:9200"));
+    }
+
+    @Test
+    void aNameServerWithoutAnAddressIsAFailedLookup() {
+        assertThatIOException().isThrownBy(() -> new NameLookup("[unknown]:53").addresses("search.lab"));
+    }
+
+    @Test
+    @Tag("slow")
+    void theSecondNameServerRespondsIfTheFirstIsDown() throws IOException {
+        try (var silent = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+                var second = DnsServer.start(new NoZones(), 0)) {
+            var servers = NameLookup.inTurn(new ExtendedResolver(
+                    List.of(new SimpleResolver(new InetSocketAddress(silent.getLocalAddress(), silent.getLocalPort())),
+                            new SimpleResolver(second.address()))));
+            var question = Record.newRecord(Name.fromString("search.lab."), Type.A, DClass.IN);
+
+            assertThat(servers.send(Message.newQuery(question)).getQuestion()).isEqualTo(question);
+        }
+    }
+
+    private static final class NoZones implements PublishedZones {
+
+        @Override
+        public List<PublishedZone> zones() {
+            return List.of();
+        }
+
+        @Override
+        public boolean healthy(String healthCheckId) {
+            return true;
+        }
+    }
+}
