@@ -1,8 +1,11 @@
 package io.evenkeel.probe.data;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.facts.WriteAttempts;
+import java.net.URLDecoder;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,20 +27,35 @@ enum RequestUri {
         if (uri.contains(WriteAttempts.OWN_FILTER)) {
             return OTHER;
         }
-        if (path.equals("/_bulk")) {
+        if (path.equals("/_bulk") || path.equals("/_bulk/")) {
             return WRITE;
         }
         var request = OF_INDEX.matcher(path);
-        if (!request.matches()
-                || Stream.of(request.group(1).split(",|%2[Cc]", -1)).noneMatch(index -> belongs(index, direct))) {
+        if (!request.matches() || targets(request.group(1)).noneMatch(index -> belongs(index, direct))) {
             return OTHER;
         }
         return request.group("document") == null ? WRITE : DOCUMENT;
     }
 
+    /** Returns the names and patterns in a segment of a path. Date math, as in {@code <a-{now}>}, becomes a pattern. */
+    private static Stream<String> targets(String segment) {
+        try {
+            return Stream.of(URLDecoder.decode(segment.replace("+", "%2B"), UTF_8).split(",", -1))
+                    .map(target -> target.equals("_all") ? "*" : target)
+                    .map(target -> target.startsWith("<")
+                            ? target.replaceAll("\\{.*}", "*").replaceAll("[<>]", "")
+                            : target);
+        } catch (IllegalArgumentException _) {
+            // Elasticsearch rejects such a path too.
+            return Stream.empty();
+        }
+    }
+
     /** A service may list the index of the drills, to which only Evenkeel writes. */
     private static boolean belongs(String index, DirectIndices direct) {
-        return !index.startsWith("evenkeel-")
-                && direct.names().stream().anyMatch(entry -> IndexPattern.parse(entry).selects(index, List.of()));
+        return !index.startsWith("evenkeel-") && direct.names()
+                .stream()
+                .map(IndexPattern::parse)
+                .anyMatch(entry -> entry.selects(index, List.of()) || IndexPattern.matches(index, entry.inclusion()));
     }
 }

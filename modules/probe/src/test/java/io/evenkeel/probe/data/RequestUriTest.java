@@ -22,6 +22,14 @@ class RequestUriTest {
             /shop-items/_create/1 WRITE
             /shop-items/_update/a%2Fb?retry_on_conflict=3 WRITE
             /logs%2Cshop-items/_delete_by_query WRITE
+            /_bulk/ WRITE
+            /shop%2Ditems/_doc WRITE
+            /sho*/_delete_by_query WRITE
+            /_all/_update_by_query WRITE
+            /%3Cshop-%7Bnow%2Fd%7D%3E/_doc WRITE
+            /%3Clogs-%7Bnow%2Fd%7D%3E/_doc OTHER
+            /logs*/_delete_by_query OTHER
+            /shop-%zz/_doc OTHER
             /shop-items/_doc/1?routing=a DOCUMENT
             /shop-items/_search?q=/_bulk OTHER
             /shop-items/_mget OTHER
