@@ -56,8 +56,9 @@ final class WriteAttemptWatch {
     /** When each client last sent a write, and a request for one document. */
     private final Map<String, Instant> writes = new HashMap<>();
     private final Map<String, Instant> documents = new HashMap<>();
-    /** The counters are read only while the cluster has a write block, and are null otherwise. */
+    /** Read only while the cluster has a write block, and null otherwise. */
     private @Nullable Counter gets;
+    /** Also read without a write block, so that the first check of a block covers the whole quiet period. */
     private @Nullable Counter rejections;
 
     WriteAttemptWatch(DirectIndices direct, ProbeHttp http) {
@@ -72,13 +73,14 @@ final class WriteAttemptWatch {
         documents.values().removeIf(oldest::isAfter);
         if (!isBlocked) {
             gets = null;
-            rejections = null;
         }
         try {
             if (!sampleConnections(url, oldest)) {
-                return isBlocked
-                        ? watchRejections(url, oldest)
-                        : WriteAttempts.unknown("it lists no connections, and had no write block at the last check");
+                if (isBlocked) {
+                    return watchRejections(url, oldest);
+                }
+                countRejections(url);
+                return WriteAttempts.unknown("it lists no connections, and had no write block at the last check");
             }
             if (isBlocked) {
                 watchConnections(url, oldest);
@@ -152,7 +154,11 @@ final class WriteAttemptWatch {
             }
         }
         var counter = countRejections(url);
-        return new WriteAttempts(List.of(), List.of(), counter.hasGrown() && counter.since().isAfter(oldest), null);
+        boolean isRecent = counter.since().isAfter(oldest);
+        if (isRecent && !counter.hasGrown()) {
+            return WriteAttempts.unknown("the count of its rejected writes has only just begun");
+        }
+        return new WriteAttempts(List.of(), List.of(), isRecent, null);
     }
 
     private Counter countRejections(String url) throws IOException {

@@ -58,6 +58,7 @@ public final class FakeElasticsearch implements AutoCloseable {
             new Scripted(404, "{\"error\":{\"type\":\"index_not_found_exception\"},\"status\":404}");
     private volatile Scripted aliases = new Scripted(200, "{}");
     private volatile Scripted clusterBlocks = new Scripted(200, "{}");
+    private volatile Scripted indexingStats = new Scripted(200, "{}");
     private volatile Duration allTake = Duration.ZERO;
 
     public FakeElasticsearch() {
@@ -138,6 +139,12 @@ public final class FakeElasticsearch implements AutoCloseable {
         var sum = new AtomicInteger();
         canary = () -> sum.addAndGet(percent) % 100 < percent ? new Scripted(status, body) : SERVED;
         return this;
+    }
+
+    /** Sets the number of writes with a status 4xx, which only OpenSearch reports. */
+    public void rejectedWrites(int count) {
+        indexingStats = new Scripted(200,
+                "{\"nodes\":{\"x\":{\"indices\":{\"indexing\":{\"doc_status\":{\"4xx\":" + count + "}}}}}}");
     }
 
     public FakeElasticsearch searchTakes(Duration time) {
@@ -279,6 +286,8 @@ public final class FakeElasticsearch implements AutoCloseable {
             case "/_nodes/_local/_none" -> local;
             case "/_nodes/_local/stats/fs" -> disk;
             case "/_cluster/state/master_node,nodes,metadata,routing_table" -> factState;
+            case "/_nodes/stats/http" -> new Scripted(200, "{}");
+            case "/_nodes/stats/indices/indexing" -> indexingStats;
             case "/_nodes/stats/fs" -> allDisks;
             case "/canary/_search" -> {
                 var _ = closed.await(searchTakes.toMillis(), TimeUnit.MILLISECONDS);
