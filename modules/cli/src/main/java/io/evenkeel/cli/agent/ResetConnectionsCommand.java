@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         Watches DNS. When all services have moved from this cluster to the other one, it resets the \
         connections to the node's HTTP port, so that clients resolve the DNS name again. It needs the \
         program ss and the capability CAP_NET_ADMIN, but no Kafka and no configuration file.""", footer = """
-        evenkeel reset-connections search --http node:9200 --this es-a --other es-b""")
+        evenkeel reset-connections es.lan --http n1:9200 --this a.lan --other b.lan""")
 public final class ResetConnectionsCommand implements Callable<Integer> {
 
     private static final int PREREQUISITE_MISSING = 3;

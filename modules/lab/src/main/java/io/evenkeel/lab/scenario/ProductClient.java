@@ -1,5 +1,7 @@
 package io.evenkeel.lab.scenario;
 
+import io.evenkeel.testkit.process.LabException;
+import java.io.IOException;
 import co.elastic.clients.json.jackson.JacksonJsonpMapper;
 import io.evenkeel.client.KafkaService;
 import io.evenkeel.client.QueuedWrites;
@@ -88,7 +90,15 @@ final class ProductClient implements AutoCloseable {
 
     /** Whether the cluster has each acknowledged product, and none that was deleted. */
     boolean isApplied(URI cluster) {
-        return search(cluster).equals(acknowledged);
+        try {
+            return search(cluster).equals(acknowledged);
+        } catch (LabException failed) {
+            // The old cluster of a switch resets its connections, and the caller tries again.
+            if (failed.getCause() instanceof IOException) {
+                return false;
+            }
+            throw failed;
+        }
     }
 
     /** Of all producers. A doubled write has one id, so only the topic shows it. */
