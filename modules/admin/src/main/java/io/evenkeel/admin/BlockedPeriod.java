@@ -45,7 +45,10 @@ public record BlockedPeriod(Instant from, Instant to, boolean isOver) {
     public String describe() {
         var end = to.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
         return "The write block rejected writes from " + from.truncatedTo(ChronoUnit.SECONDS)
-                + (isOver ? " to " + end : " until each application has left the blocked cluster. That is no earlier than " + end + ", and much later for an application that keeps its connections")
+                + (isOver
+                        ? " to " + end
+                        : " until each application has left the blocked cluster. That is no earlier than " + end
+                                + ", and much later for an application that keeps its connections")
                 + ". Unless your application retries rejected writes, reindex what it changed or deleted in that period.";
     }
 }

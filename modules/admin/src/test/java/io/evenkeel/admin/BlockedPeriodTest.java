@@ -27,8 +27,8 @@ class BlockedPeriodTest {
 
     @Test
     void thePeriodStaysOpenUntilTheBlockIsRemoved() {
-        assertThat(describe(BLOCKED, MOVED))
-                .contains("from 2026-11-22T10:00:00Z until each application has left", "no earlier than 2026-11-22T10:00:21Z", "reindex");
+        assertThat(describe(BLOCKED, MOVED)).contains("from 2026-11-22T10:00:00Z until each application has left",
+                "no earlier than 2026-11-22T10:00:21Z", "reindex");
         assertThat(describe(BLOCKED, MOVED, report(OperationStep.UNBLOCKING, Status.DONE, 50)))
                 .contains("to 2026-11-22T10:00:51Z. Unless");
     }

@@ -41,7 +41,8 @@ public final class ResetConnectionsCommand implements Callable<Integer> {
     @Option(names = "--this", paramLabel = "HOST", required = true,
             description = "DNS name or IP address to which a service points while this cluster is active; repeatable")
     private List<String> thisCluster = new ArrayList<>();
-    @Option(names = "--other", paramLabel = "HOST", required = true, description = "DNS name or IP address to which a service points while the other cluster is active; repeatable")
+    @Option(names = "--other", paramLabel = "HOST", required = true,
+            description = "DNS name or IP address to which a service points while the other cluster is active; repeatable")
     private List<String> otherCluster = new ArrayList<>();
     @Option(names = "--ttl", paramLabel = "DURATION", defaultValue = "60s",
             description = "longest TTL of the services' DNS records; default: ${DEFAULT-VALUE}")

@@ -1,6 +1,5 @@
 package io.evenkeel.elasticsearch.client;
 
-import java.nio.channels.ClosedSelectorException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import co.elastic.clients.transport.rest5_client.low_level.HttpAsyncResponseConsumerFactory.BasicAsyncResponseConsumerFactory;
@@ -16,6 +15,7 @@ import io.evenkeel.elasticsearch.UnreadableResponseException;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.channels.ClosedSelectorException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -104,7 +104,9 @@ public final class ClusterClient implements AutoCloseable {
                         .setMaxConnPerRoute(MAX_CONNECTIONS)
                         .setMaxConnTotal(MAX_CONNECTIONS))
                 // Callers do their own retries, after checking that a write is still current.
-                .setHttpClientConfigCallback(http -> http.disableAutomaticRetries().disableRedirectHandling().setIoReactorExceptionCallback(ClusterClient::reportReactorFailure))
+                .setHttpClientConfigCallback(http -> http.disableAutomaticRetries()
+                        .disableRedirectHandling()
+                        .setIoReactorExceptionCallback(ClusterClient::reportReactorFailure))
                 .setNodeSelector(ClusterClient::select)
                 .build();
     }

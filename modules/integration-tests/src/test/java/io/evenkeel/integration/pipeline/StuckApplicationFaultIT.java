@@ -88,7 +88,8 @@ final class StuckApplicationFaultIT {
 
             requests =
                     List.of(SEARCH, new Request("GET", "/shop/_doc/1", ""), new Request("PUT", "/other/_doc/1", "{}"));
-            awaitOutput(engine.isOpenSearch() ? 0 : 1, UNBLOCK + " --dry-run", engine.isOpenSearch() ? QUIET : "may have tried to write");
+            awaitOutput(engine.isOpenSearch() ? 0 : 1, UNBLOCK + " --dry-run",
+                    engine.isOpenSearch() ? QUIET : "may have tried to write");
 
             requests = List.of(new Request("POST", "/_bulk", "{\"delete\": {\"_index\": \"shop\", \"_id\": \"1\"}}\n"));
             awaitOutput(1, UNBLOCK + " --dry-run", refusal);

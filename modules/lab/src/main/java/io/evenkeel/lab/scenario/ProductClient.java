@@ -1,7 +1,5 @@
 package io.evenkeel.lab.scenario;
 
-import io.evenkeel.testkit.process.LabException;
-import java.io.IOException;
 import co.elastic.clients.json.jackson.JacksonJsonpMapper;
 import io.evenkeel.client.KafkaService;
 import io.evenkeel.client.QueuedWrites;
@@ -10,7 +8,9 @@ import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.process.LabException;
 import io.micrometer.core.instrument.Metrics;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashSet;

@@ -8,7 +8,6 @@ import io.evenkeel.core.time.Durations;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 
 /** The gates of the command that removes a write block from the passive cluster, which is {@code move.to()}. */
 public final class UnblockGates {
@@ -52,8 +51,10 @@ public final class UnblockGates {
         }
         // Any read by id, even one of Evenkeel, makes the writes of single documents look like this.
         if (!seen.possibleWriters().isEmpty()) {
-            return GateAnswer.notYet(GateName.WRITE_ATTEMPTS, "applications may have tried to write to " + move.to()
-                    + ", which does not report the method of a request. " + seen.describeClients().orElseThrow() + advice);
+            return GateAnswer.notYet(GateName.WRITE_ATTEMPTS,
+                    "applications may have tried to write to " + move.to()
+                            + ", which does not report the method of a request. " + seen.describeClients().orElseThrow()
+                            + advice);
         }
         if (seen.hasRejections() && isUsedOtherwise(move)) {
             return cannotTell(move,
