@@ -390,9 +390,9 @@ final class ProtectGuideClientIT {
                 services.get(service).stop(LIMIT);
             }
             if (!line.startsWith("disable")) {
-                services.put(service,
-                        start(service, "set -a; EVENKEEL_LOG_LEVEL=INFO; touch default; . ./default; exec " + evenkeel()
-                                + " " + service));
+                // Read the file now, because the next block may change it before the process has started.
+                String variables = Files.readString(home.resolve("default"));
+                services.put(service, start(service, "set -a; EVENKEEL_LOG_LEVEL=INFO\n" + variables + "exec " + evenkeel() + " " + service));
             }
         }
         return printed;
