@@ -184,6 +184,10 @@ final class ProtectGuideClientIT {
         assertThat(run(adapted(find(blocks, "--index 'blog-*'")))).contains("standby already has copies of blog-*");
         var restartedAt = Instant.now();
         runAndStartServices(adapted(find(blocks, "systemctl restart")));
+        Indices.call(clusters.primary().url(), "PUT", "/blog-posts/_doc/2", "{}");
+        await().atMost(LIMIT)
+                .until(() -> Indices.send(clusters.standby().url(), "GET", "/blog-posts/_doc/2", "")
+                        .statusCode() == 200);
         awaitReady();
         System.out.println("ready again after " + Duration.between(restartedAt, Instant.now()));
         assertThat(run("evenkeel config check")).doesNotContainIgnoringCase("dry");
@@ -192,7 +196,7 @@ final class ProtectGuideClientIT {
         String old = Files.readString(home.resolve("etc/primary-agent.password"));
         run(es + adapted(find(blocks, "openssl rand")));
         assertThat(home.resolve("etc/primary-agent.password")).content().isNotEqualTo(old);
-        run(find(blocks, "evenkeel doctor --timeout"));
+        runBlock(find(blocks, "evenkeel doctor --timeout"));
 
         for (String text : blocks.subList(blocks.indexOf(find(blocks, "systemctl disable")), blocks.size())) {
             runAndStartServices(es + adapted(text));
@@ -392,7 +396,8 @@ final class ProtectGuideClientIT {
             if (!line.startsWith("disable")) {
                 // Read the file now, because the next block may change it before the process has started.
                 String variables = Files.readString(home.resolve("default"));
-                services.put(service, start(service, "set -a; EVENKEEL_LOG_LEVEL=INFO\n" + variables + "exec " + evenkeel() + " " + service));
+                services.put(service, start(service,
+                        "set -a; EVENKEEL_LOG_LEVEL=INFO\n" + variables + "exec " + evenkeel() + " " + service));
             }
         }
         return printed;
