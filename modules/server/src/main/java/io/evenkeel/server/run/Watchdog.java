@@ -2,6 +2,8 @@ package io.evenkeel.server.run;
 
 import io.evenkeel.actions.HoldFile;
 import io.evenkeel.admin.AdminSession;
+import io.evenkeel.admin.Recovery;
+import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.policy.PolicySet;
@@ -16,10 +18,12 @@ import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.topology.run.Changelogs;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,8 +82,8 @@ final class Watchdog implements AutoCloseable {
     /**
      * Restores any state that Kafka has lost. Call this before the Kafka Streams applications start.
      *
-     * @return false if the state of DECISION could not be checked. The caller must then try again, because that state
-     *     cannot be restored once DECISION runs
+     * @return false if Kafka has not returned or accepted the state of DECISION. The caller must then try again,
+     *     because that state cannot be restored once DECISION runs
      */
     boolean restore(PolicySet policies) {
         attempt(this::checkTopics);
@@ -87,8 +91,24 @@ final class Watchdog implements AutoCloseable {
             var recovery = session.recovery(publisher);
             attempt(recovery::checkOrders);
             attempt(recovery::repeatTargets);
-            return attempt(() -> recovery.restoreDecision(policies, changelog));
+            return restoreDecision(recovery, policies, changelog);
         }
+    }
+
+    private static boolean restoreDecision(Recovery recovery, PolicySet policies, EventPublisher changelog) {
+        try {
+            recovery.restoreDecision(policies, changelog);
+        } catch (ReadFailedException | CompletionException | KafkaException failed) {
+            KafkaFailures.note(failed);
+            LOG.atWarn()
+                    .addKeyValue("error", failed.toString())
+                    .log("failed to check the state of DECISION, will try again");
+            return false;
+        } catch (RuntimeException unreadable) {
+            // Waiting would not help. DECISION fails on the same state, and that pages.
+            LOG.atError().setCause(unreadable).log("the state of DECISION is unreadable");
+        }
+        return true;
     }
 
     void start() {
