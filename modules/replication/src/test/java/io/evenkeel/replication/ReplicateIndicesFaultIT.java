@@ -66,7 +66,9 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
     @Tag("replication")
     void aPipelineThatNoIndexNamesIsReportedWithTheCommandThatCopiesIt() throws Exception {
         shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@", "{'processors': []}");
-        shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@-built-in", "{'processors': [], '_meta': {'managed': true}}");
+        if (!clusters.engine(PRIMARY).isOpenSearch()) {
+            shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@-built-in", "{'processors': [], '_meta': {'managed': true}}");
+        }
         replication.createAndCatchUp(1);
         assertThat(shop.get(STANDBY, "/_ingest/pipeline/@")).isEmpty();
 
