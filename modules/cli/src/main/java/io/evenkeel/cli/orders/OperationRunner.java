@@ -143,16 +143,18 @@ final class OperationRunner {
 
     private static String explain(GateAnswer gate, OperationDraft draft) {
         var changesAt = gate.nextCheckAt();
-        return ": " + gate.detail() + "."
-                + (changesAt == null ? "" : " Try again " + ReportTimes.relative(changesAt, draft.draftedAt()) + ".")
-                + draft.plan()
-                        .describeRepair(gate.gate())
-                        .map(" "::concat)
-                        .or(() -> draft.plan()
-                                .describeRisk(gate.gate())
-                                .map(risk -> " You can override this gate once. " + risk
-                                        + " To accept that, add: --force " + gate.gate()))
-                        .orElse("");
+        String reason = ": " + gate.detail() + "."
+                + (changesAt == null ? "" : " Try again " + ReportTimes.relative(changesAt, draft.draftedAt()) + ".");
+        var repair = draft.plan().describeRepair(gate.gate());
+        if (repair.isPresent()) {
+            return reason + " " + repair.get();
+        }
+        var risk = draft.plan().describeRisk(gate.gate());
+        if (risk.isPresent()) {
+            return reason + " You can override this gate once. " + risk.get() + " To accept that, add: --force "
+                    + gate.gate();
+        }
+        return reason;
     }
 
     private List<Decision> follow(History history, String incident) throws InterruptedException {

@@ -129,7 +129,7 @@ public final class RecoveryMeasurement {
         lab.primaryNodes().forEach(fault == Fault.HANG ? ElasticsearchNode::pause : ElasticsearchNode::kill9);
         stages.reach(fault == Fault.HANG ? "the primary hangs" : "kill -9 the primary", "");
         var movedBy = faultAt.plus(moveWithin());
-        stages.await("the failover is over", () -> {
+        stages.await("traffic has moved, or the wait has timed out", () -> {
             noteMoves(faultAt);
             return Instant.now().isAfter(movedBy) || (dnsMovedAfter.size() == 2 && areServed(all));
         }, WITHIN);

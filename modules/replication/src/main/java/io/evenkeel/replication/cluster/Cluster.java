@@ -79,7 +79,7 @@ public final class Cluster {
     private static final int LONGEST_PATH = 3_000;
 
     private static final String BULK = "/_bulk?pipeline=_none&timeout=10s&" + WriteAttempts.OWN_FILTER
-            + ",error,items.*._index,items.*._id," + "items.*.status,items.*.result,items.*.error,items.*._seq_no";
+            + ",error,items.*._index,items.*._id,items.*.status,items.*.result,items.*.error,items.*._seq_no";
 
     private final ClusterClient client;
     private final Bulks bulks;

@@ -75,8 +75,8 @@ record ApplicationChecks(EvenkeelConfig config, Duration timeout) {
     private List<Finding> checkSigning() {
         var findings = new ArrayList<Finding>();
         for (var service : config.services()) {
-            String primary = findSigningRegion(cluster(service.primary()));
-            String standby = findSigningRegion(cluster(service.standby()));
+            String primary = findSigningRegion(config.cluster(service.primary()));
+            String standby = findSigningRegion(config.cluster(service.standby()));
             if (primary != null && standby != null && !primary.equals(standby)) {
                 findings.add(Finding.warning(
                         service.id() + ": an application that signs its requests for " + primary
@@ -101,8 +101,8 @@ record ApplicationChecks(EvenkeelConfig config, Duration timeout) {
     }
 
     private List<Finding> checkAccess(Service service, Map<ClusterId, Credentials> credentials) {
-        try (var primary = new Session(service, cluster(service.primary()), credentials);
-                var standby = new Session(service, cluster(service.standby()), credentials)) {
+        try (var primary = new Session(service, config.cluster(service.primary()), credentials);
+                var standby = new Session(service, config.cluster(service.standby()), credentials)) {
             var findings = new ArrayList<>(List.of(primary.checkFallback(), standby.checkFallback()));
             var inPrimary = primary.findSearchable();
             var inStandby = standby.findSearchable();
@@ -139,11 +139,9 @@ record ApplicationChecks(EvenkeelConfig config, Duration timeout) {
 
     private static Finding compare(String verb, Session one, Set<String> inOne, Session other, Set<String> inOther) {
         var missing = inOne.stream().filter(each -> !inOther.contains(each)).toList();
-        String named = String.join(", ", missing.subList(0, Math.min(NAMED, missing.size())))
-                + (missing.size() > NAMED ? " and " + (missing.size() - NAMED) + " more" : "");
         return Finding.failed(
-                "the application can " + verb + " " + named + " in " + one.cluster.id() + ", but not in "
-                        + other.cluster.id(),
+                "the application can " + verb + " " + Finding.list(missing, NAMED) + " in " + one.cluster.id()
+                        + ", but not in " + other.cluster.id(),
                 "give its user or API key the same roles in " + other.cluster.id()
                         + ", and check that the indices are in sync")
                 .when(!missing.isEmpty());
@@ -156,10 +154,6 @@ record ApplicationChecks(EvenkeelConfig config, Duration timeout) {
                 .filter(index -> index.service().equals(service.id()))
                 .map(QueuedIndex::name)
                 .toList();
-    }
-
-    private Cluster cluster(ClusterId id) {
-        return config.clusters().stream().filter(cluster -> cluster.id().equals(id)).findFirst().orElseThrow();
     }
 
     /** The application's requests to one cluster, at the URL that clients use. */

@@ -14,7 +14,6 @@ import io.evenkeel.server.writer.WriterSetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Says what a restart with this configuration would do to the protection of each service. It compares the configuration
@@ -74,9 +73,7 @@ record ChangeChecks(EvenkeelConfig config, KafkaAccess kafka) {
             if (unsynced.isEmpty()) {
                 return Finding.ok(passive + " already has copies of " + entry);
             }
-            String names = unsynced.stream().limit(NAMED).collect(Collectors.joining(", "))
-                    + (unsynced.size() > NAMED ? " and " + (unsynced.size() - NAMED) + " more" : "");
-            return Finding.warning(describeGap(service, passive + " has synced " + names),
+            return Finding.warning(describeGap(service, passive + " has synced " + Finding.list(unsynced, NAMED)),
                     "before the restart, run '" + AccessChecks.PREPARE
                             + "' with this file. Then, with the credentials of an administrator: evenkeel replicate "
                             + clusters.primary().url() + " " + clusters.standby().url() + " --index '" + entry

@@ -117,21 +117,16 @@ record CoverageChecks(EvenkeelConfig config) {
                 .toList();
         var unlisted = uncovered.stream().filter(name -> !excluded.contains(name)).toList();
         var ofUnlisted = Finding.warning(
-                cluster.id() + " has indices that no check covers: " + list(unlisted)
+                cluster.id() + " has indices that no check covers: " + Finding.list(unlisted, NAMED)
                         + ". If the other cluster lacks them, a"
                         + " search of a pattern gets 200 with no hits there, in a fallback and after a failover",
                 "if applications search them, copy them to the other cluster and add them to the indices of the service");
         var ofExcluded = Finding.warning(
-                cluster.id() + " has indices that are unprotected, because a pattern excludes them: " + list(excluded)
-                        + ". After a failover, they are missing or outdated",
+                cluster.id() + " has indices that are unprotected, because a pattern excludes them: "
+                        + Finding.list(excluded, NAMED) + ". After a failover, they are missing or outdated",
                 "if applications need them, remove the exclusion from the indices of the service");
         return Stream.concat(Stream.of(ofUnlisted.when(!unlisted.isEmpty())),
                 Stream.of(ofExcluded).filter(_ -> !excluded.isEmpty()));
-    }
-
-    private static String list(List<String> names) {
-        return String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
-                + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "");
     }
 
     /** Returns the open, visible indices. The backing indices of a data stream are hidden, so they are not included. */

@@ -1,6 +1,7 @@
 package io.evenkeel.server.doctor;
 
 import io.evenkeel.server.config.SecretCheck;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,12 @@ public record Finding(Level level, @Nullable String text, @Nullable String fix) 
                         .map(fault -> failed(fault, "give each secret its own value: openssl rand -hex 32")),
                 check.unchecked().stream().map(Finding::skipped)).toList();
         return findings.isEmpty() ? List.of(OK) : findings;
+    }
+
+    /** Joins the first names for the text of a finding, as in "a, b and 3 more". */
+    static String list(Collection<String> names, int limit) {
+        return String.join(", ", names.stream().limit(limit).toList())
+                + (names.size() > limit ? " and " + (names.size() - limit) + " more" : "");
     }
 
     /** Returns this finding if the condition is true, otherwise OK. */

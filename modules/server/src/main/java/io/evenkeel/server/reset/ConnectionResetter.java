@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches DNS, and resets the connections of a node's clients when {@link ResetState} says so. The clients then resolve
- * the DNS name again. It needs neither Kafka nor the node. Not thread-safe.
+ * Watches DNS, and resets the connections of a node's clients when {@link ResetState} decides that traffic has left its
+ * cluster. The clients then resolve the DNS name again. It needs neither Kafka nor the node. Not thread-safe.
  */
 public final class ConnectionResetter {
 

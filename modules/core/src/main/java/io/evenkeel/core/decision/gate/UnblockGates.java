@@ -34,12 +34,14 @@ public final class UnblockGates {
             return cannotTell(move, "no agent has read it recently");
         }
         // An earlier reading says nothing, because the cluster then had the traffic, and no write block.
-        return agents.findWriteAttempts(move.service(), move.to(), Collections.max(List.of(oldest, movedAt)))
-                .map(seen -> judge(move, seen, Durations.text(direct.quietPeriod())))
-                .orElseGet(() -> GateAnswer.notYet(GateName.WRITE_ATTEMPTS,
-                        "the agents have not checked " + move.to()
-                                + " for write attempts since traffic moved. They do so every "
-                                + Durations.text(direct.interval()) + ", so repeat the command"));
+        var seen = agents.findWriteAttempts(move.service(), move.to(), Collections.max(List.of(oldest, movedAt)));
+        if (seen.isEmpty()) {
+            return GateAnswer.notYet(GateName.WRITE_ATTEMPTS,
+                    "the agents have not checked " + move.to()
+                            + " for write attempts since traffic moved. They do so every "
+                            + Durations.text(direct.interval()) + ", so repeat the command");
+        }
+        return judge(move, seen.get(), Durations.text(direct.quietPeriod()));
     }
 
     private static GateAnswer judge(GateContext.OrderedSwitch move, WriteAttempts seen, String period) {
