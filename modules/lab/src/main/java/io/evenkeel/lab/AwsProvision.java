@@ -102,7 +102,7 @@ final class AwsProvision {
                             .id();
             var routing = switch (strategy) {
                 case HEALTH_CHECK -> {
-                    String check = createSwitch(route53);
+                    String check = createSwitch(route53, LabPlan.DNS_NAME);
                     yield new Routing(check, failoverPair(primary, check, null));
                 }
                 case CLOUDWATCH_ALARM -> createAlarmSwitch(route53);
@@ -134,7 +134,7 @@ final class AwsProvision {
     /** Creates another DNS name in the zone, and returns the id of the health check that controls it. */
     String addName(Made made, String name) {
         try (var route53 = client(Route53Client.builder().httpClientBuilder(UrlConnectionHttpClient.builder()))) {
-            String check = createSwitch(route53);
+            String check = createSwitch(route53, name);
             create(route53, made.hostedZoneId(),
                     failoverPair(primary, check, null).stream()
                             .map(set -> set.toBuilder().name(name).build())
@@ -151,8 +151,8 @@ final class AwsProvision {
     }
 
     /** A calculated health check with threshold 0 is always healthy until Evenkeel inverts it. */
-    private static String createSwitch(Route53Client route53) {
-        return route53.createHealthCheck(request -> request.callerReference("evenkeel-lab-" + LabPlan.SERVICE)
+    private static String createSwitch(Route53Client route53, String dnsName) {
+        return route53.createHealthCheck(request -> request.callerReference("evenkeel-lab-" + dnsName)
                 .healthCheckConfig(check -> check.type(HealthCheckType.CALCULATED)
                         .healthThreshold(0)
                         .childHealthChecks(List.of())))

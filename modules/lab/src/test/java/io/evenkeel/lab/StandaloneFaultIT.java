@@ -232,7 +232,7 @@ final class StandaloneFaultIT {
             patiently().until(() -> site.routed().equals(site.standby));
 
             site.primary.start();
-            StandaloneSite.awaitStarted(site.primary);
+            StandaloneInstallation.awaitStarted(site.primary);
             killTwice();
             site.awaitStatus(status -> status.services().getFirst().active().equals("standby"));
             site.succeed("rewind search --yes");
@@ -305,7 +305,7 @@ final class StandaloneFaultIT {
         site.loseDirectory();
         site.primary.loseDisk();
         site.primary.start();
-        StandaloneSite.awaitStarted(site.primary);
+        StandaloneInstallation.awaitStarted(site.primary);
         site.succeed("prepare --yes");
         site.route(site.primary);
         site.start();

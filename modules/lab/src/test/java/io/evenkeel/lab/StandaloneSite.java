@@ -10,28 +10,16 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.command.OwnCommandLine;
-import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.process.AdminSessions;
 import io.evenkeel.testkit.aws.AwsEndpoint;
-import io.evenkeel.testkit.aws.AwsEndpointSettings;
-import io.evenkeel.testkit.aws.InstancesWithoutProcess;
-import io.evenkeel.testkit.dns.DnsServer;
 import io.evenkeel.testkit.dns.LabResolver;
-import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
-import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
-import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
 import io.evenkeel.testkit.elasticsearch.Indices;
-import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.testkit.process.ChildProcess;
-import io.evenkeel.testkit.process.FreePorts;
 import io.evenkeel.testkit.process.LabProcesses;
-import io.evenkeel.testkit.receiver.LabPager;
-import io.evenkeel.testkit.receiver.LabReceiver;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,7 +33,6 @@ import org.apache.kafka.common.utils.Utils;
 import org.awaitility.core.ConditionFactory;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.route53.Route53Client;
-import software.amazon.awssdk.services.route53.model.RRType;
 
 /**
  * Two clusters, a simulated AWS, a pager and one {@code evenkeel standalone} that a test can kill. The service
@@ -55,43 +42,17 @@ final class StandaloneSite implements AutoCloseable {
 
     static final Duration LIMIT = Duration.ofMinutes(3);
 
-    private static final List<String> HOSTS = List.of("127.79.4.1", "127.79.4.2");
-    private static final String CONFIG =
-            """
-                    standalone: {directory: "%1$s/data"}
-                    clusters:
-                      - {id: primary, endpoint: "%2$s", %4$s}
-                      - {id: standby, endpoint: "%3$s", %4$s}
-                    services:
-                      - name: search
-                        primary: primary
-                        standby: standby
-                        indices: [{name: '%11$s', filledBy: replication, maxLag: 5m}]
-                        dns: {strategy: health-check, healthCheckId: %5$s, hostedZoneId: %6$s, recordName: %7$s, resolver: "%8$s"}
-                    decision: {failOverAfter: 6s, standbyHealthyFor: 5s, failOverCoolDown: 0s}
-                    actions: {lease: 12s, callTimeout: 4s}
-                    alerts:
-                      channels: {pager: {type: pagerduty, url: "%9$s", routingKey: {file: "%1$s/pager.key"}}}
-                      route: {channels: [pager]}
-                      links: [{text: Dashboard, url: "http://127.0.0.1:%10$d/ui/#/incident/{incident}"}]
-                    metrics: {port: 0}
-                    agent: {metrics: {port: 0}}
-                    writer: {metrics: {port: 0}}
-                    api: {port: %10$d}
-                    """;
     private static final String FAST = "probe: {interval: 4s, timeout: 3500ms}, health: {minimumHealthy: 2s}";
 
-    final LabProcesses processes = LabProcesses.over(Files.createTempDirectory("evenkeel-standalone-"));
-    final AwsEndpoint aws = AwsEndpoint.start(AwsEndpointSettings.defaults(), new InstancesWithoutProcess());
-    final Path directory = processes.directory().resolve("data");
-    final int apiPort = FreePorts.find();
-    final ElasticsearchNode primary;
-    final ElasticsearchNode standby;
+    private final StandaloneInstallation installation = new StandaloneInstallation();
 
-    private final DnsServer dns = DnsServer.start(aws.publishedZones(), 0);
-    private final LabReceiver receiver = new LabReceiver();
-    private final Path file = processes.directory().resolve("evenkeel.yaml");
-    private final String healthCheck;
+    final LabProcesses processes = installation.processes();
+    final AwsEndpoint aws = installation.aws();
+    final Path directory = processes.directory().resolve("data");
+    final int apiPort = installation.apiPort();
+    final ElasticsearchNode primary = installation.primary();
+    final ElasticsearchNode standby = installation.standby();
+
     private ChildProcess process;
     private int starts;
 
@@ -102,32 +63,9 @@ final class StandaloneSite implements AutoCloseable {
     /** @param indices the pattern of the replicated indices, which must select {@code shop} */
     StandaloneSite(String indices) throws IOException {
         processes.keepLogs();
-        var distribution = ElasticsearchDistribution.unpack(processes.directory());
-        int http = FreePorts.find(HOSTS);
-        int transport = FreePorts.find(HOSTS);
-        primary = new ElasticsearchNode(
-                ElasticsearchNodeSpec.alone("primary", "primary", HOSTS.getFirst(), http, transport, "a"), distribution,
-                processes);
-        standby = new ElasticsearchNode(
-                ElasticsearchNodeSpec.alone("standby", "standby", HOSTS.getLast(), http, transport, "a"), distribution,
-                processes);
-        Stream.of(primary, standby).forEach(ElasticsearchNode::start);
-        var made = new AwsProvision(aws.uri(), RRType.A, List.of(HOSTS.getFirst()), HOSTS.getLast())
-                .make(LabDnsStrategy.HEALTH_CHECK, receiver.snsEndpoint());
-        healthCheck = made.healthCheckId();
-        LabConfig.secret(processes.directory().resolve("pager.key"), LabPager.ROUTING_KEY);
-        Files.writeString(file,
-                CONFIG.formatted(processes.directory(), primary.url(), standby.url(), FAST, healthCheck,
-                        made.hostedZoneId(), LabPlan.DNS_NAME, "127.0.0.1:" + dns.address().getPort(),
-                        receiver.pagerUrl(), apiPort, indices));
-        Stream.of(primary, standby).forEach(StandaloneSite::awaitStarted);
-        Indices.call(primary.url(), "PUT", "/shop", "{\"settings\": {\"auto_expand_replicas\": \"0-1\"}}");
-        Indices.call(primary.url(), "PUT", "/shop/_doc/first", "{}");
+        installation.addService("search", "shop", indices);
+        installation.configure(FAST, "failOverAfter: 6s, standbyHealthyFor: 5s, failOverCoolDown: 0s");
         succeed("prepare --yes");
-    }
-
-    static void awaitStarted(ElasticsearchNode node) {
-        ElasticsearchHealth.awaitGreen(List.of(node), LIMIT, _ -> {});
     }
 
     /** Starts the process. It does not wait until the process is ready. */
@@ -138,14 +76,10 @@ final class StandaloneSite implements AutoCloseable {
 
     /** @param wrapper a command that runs its further arguments */
     ChildProcess launch(List<String> wrapper) {
-        String name = "standalone-" + ++starts;
-        var words = Stream.of(wrapper, OwnCommandLine.words(), List.of("standalone", "--config", file.toString()));
+        var words = Stream.of(wrapper, OwnCommandLine.words(), List.of("standalone")).flatMap(List::stream).toList();
         // The product's own log configuration records each action, which the one for tests would hide.
-        var environment = Map.of("AWS_ENDPOINT_URL", aws.uri().toString(), "AWS_ACCESS_KEY_ID", "lab",
-                "AWS_SECRET_ACCESS_KEY", "lab", "AWS_REGION", LabPlan.REGION, "JDK_JAVA_OPTIONS",
-                "-Dlogback.configurationFile=logback.xml");
-        return processes.start(new ChildCommand(name, words.flatMap(List::stream).toList(), environment,
-                processes.directory(), processes.log(name)));
+        return installation.launch("standalone-" + ++starts, words,
+                Map.of("JDK_JAVA_OPTIONS", "-Dlogback.configurationFile=logback.xml"));
     }
 
     /** The process of the last {@link #start}. */
@@ -167,7 +101,7 @@ final class StandaloneSite implements AutoCloseable {
     CommandResult run(String line) {
         var output = new StringWriter();
         var writer = new PrintWriter(output, true);
-        String[] words = (line + " --config " + file).split(" ", -1);
+        String[] words = (line + " --config " + installation.file()).split(" ", -1);
         int exitCode = Evenkeel.commandLine(words, AdminSessions::open).setOut(writer).setErr(writer).execute(words);
         return new CommandResult(exitCode, output.toString());
     }
@@ -193,7 +127,7 @@ final class StandaloneSite implements AutoCloseable {
     }
 
     FleetStatus status() {
-        try (var session = AdminSessions.open(ConfigFile.read(file))) {
+        try (var session = installation.openSession()) {
             return FleetStatus.read(session.fleet());
         }
     }
@@ -217,14 +151,14 @@ final class StandaloneSite implements AutoCloseable {
 
     /** Waits until the pager has received a page with this text. */
     void awaitPage(String text) {
-        patiently().untilAsserted(
-                () -> assertThat(receiver.pager().pages()).anyMatch(page -> page.payload().toString().contains(text)));
+        patiently().untilAsserted(() -> assertThat(installation.pager().pages())
+                .anyMatch(page -> page.payload().toString().contains(text)));
     }
 
     /** Waits for a page with this text, and returns the newest link to an incident of the primary. */
     String awaitLink(String text) {
         awaitPage(text);
-        return receiver.pager()
+        return installation.pager()
                 .links()
                 .reversed()
                 .stream()
@@ -236,7 +170,7 @@ final class StandaloneSite implements AutoCloseable {
     /** Waits until an alert has this line. */
     void awaitLine(String text) {
         patiently().untilAsserted(() -> {
-            try (var session = AdminSessions.open(ConfigFile.read(file))) {
+            try (var session = installation.openSession()) {
                 assertThat(session.fleet().alerts()).flatMap(Alert::lines).anyMatch(line -> line.contains(text));
             }
         });
@@ -244,8 +178,9 @@ final class StandaloneSite implements AutoCloseable {
 
     /** The cluster that the DNS name leads to. */
     ElasticsearchNode routed() {
-        String address = new LabResolver(dns.address()).resolve(LabPlan.DNS_NAME).getFirst().getHostAddress();
-        return address.equals(HOSTS.getFirst()) ? primary : standby;
+        String address =
+                new LabResolver(installation.dns().address()).resolve(LabPlan.DNS_NAME).getFirst().getHostAddress();
+        return address.equals(StandaloneInstallation.HOSTS.getFirst()) ? primary : standby;
     }
 
     /** Moves the traffic without Evenkeel. */
@@ -253,7 +188,8 @@ final class StandaloneSite implements AutoCloseable {
         try (var route53 =
                 AwsProvision.client(Route53Client.builder().httpClientBuilder(UrlConnectionHttpClient.builder()),
                         aws.uri(), LabPlan.REGION)) {
-            route53.updateHealthCheck(request -> request.healthCheckId(healthCheck).inverted(node.equals(standby)));
+            route53.updateHealthCheck(
+                    request -> request.healthCheckId(installation.healthCheck()).inverted(node.equals(standby)));
         }
     }
 
@@ -266,8 +202,6 @@ final class StandaloneSite implements AutoCloseable {
 
     @Override
     public void close() {
-        try (aws; dns; receiver) {
-            processes.close();
-        }
+        installation.close();
     }
 }

@@ -6,9 +6,11 @@ import io.evenkeel.lab.bench.BenchOptions;
 import io.evenkeel.lab.bench.Report;
 import io.evenkeel.lab.bench.kafka.CompareBench;
 import io.evenkeel.lab.bench.kafka.DetectionBench;
+import io.evenkeel.lab.bench.kafka.IdleBench;
 import io.evenkeel.lab.bench.kafka.ReplicationBench;
 import io.evenkeel.lab.bench.kafka.TopologyBench;
 import io.evenkeel.lab.bench.kafka.WritesBench;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -28,7 +30,8 @@ import picocli.CommandLine.Spec;
 public final class BenchCommand implements Callable<Integer> {
 
     private static final List<Bench> BENCHES = List.of(new DetectionBench(), new TopologyBench(), new WritesBench(),
-            new CompareBench(), new ReplicationBench());
+            new CompareBench(), new ReplicationBench(), new IdleBench("idle", 1, Duration.ofMinutes(10)),
+            new IdleBench("services", 20, Duration.ofMinutes(2)));
 
     @Spec
     private CommandSpec spec;
