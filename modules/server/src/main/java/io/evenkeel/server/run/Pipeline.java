@@ -372,6 +372,9 @@ public final class Pipeline implements AutoCloseable {
     private StreamsRunner runner(Application application, Supervisor supervisor, Watchdog topicCheck) {
         var settings = new StreamsSettings(topics.prefix() + application.name(), streamsDirectory().toString(),
                 config.kafka().replicationFactor(), config.kafka().clientSettings(), topics.deadLetters(), meters);
+        if (config.standalone().isPresent()) {
+            settings = settings.withFewRequests();
+        }
         var runner = new StreamsRunner(application.topology(), settings, error -> {
             if (!topicCheck.findsOutdated()) {
                 supervisor.end(application.name(), error.toString());

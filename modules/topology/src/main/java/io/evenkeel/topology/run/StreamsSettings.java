@@ -38,8 +38,25 @@ public record StreamsSettings(String applicationId, String stateFolder, int repl
      */
     private static final String HEARTBEAT_INTERVAL_MS = "300";
 
+    /**
+     * Settings that save disk writes in a broker that fsyncs each request, as the one of {@code standalone} does. A
+     * transaction then sends all its records in one request. With the cache of the stores, each of the 12 tasks would
+     * send its own at the commit. Lingering delays no consumer, because records are invisible until the commit
+     * (decision 0131).
+     */
+    private static final Map<String, String> FEW_REQUESTS =
+            Map.of(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, "0", StreamsConfig.COMMIT_INTERVAL_MS_CONFIG,
+                    "1000", StreamsConfig.producerPrefix(ProducerConfig.LINGER_MS_CONFIG), "2000");
+
     public StreamsSettings {
         common = Map.copyOf(common);
+    }
+
+    /** Returns the settings for the embedded broker. They suit the few inputs of one agent, but not a large fleet. */
+    public StreamsSettings withFewRequests() {
+        var all = new HashMap<>(common);
+        all.putAll(FEW_REQUESTS);
+        return new StreamsSettings(applicationId, stateFolder, replicationFactor, all, deadLetters, meters);
     }
 
     public Properties properties() {
