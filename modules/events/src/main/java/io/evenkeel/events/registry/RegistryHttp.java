@@ -36,7 +36,7 @@ final class RegistryHttp implements AutoCloseable {
 
     RegistryHttp(RegistrySettings settings) {
         this.settings = settings;
-        this.client = RegistryTls.backed(settings.tls(),
+        this.client = RegistryTls.backed(settings,
                 tls -> HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .sslContext(tls)
