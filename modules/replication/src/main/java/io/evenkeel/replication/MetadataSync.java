@@ -199,12 +199,13 @@ final class MetadataSync {
     private List<String> findUncopied() throws ClusterException {
         var source = clusters.source();
         var target = clusters.target();
+        String silence = settings.isByHand() ? "add --ignore-definition" : "list it in ignoreDefinitions of a cluster";
         var lines = new ArrayList<String>();
         for (var found : UncopiedDefinitions
                 .read(source.client(), source.ownSettings(), target.client(), target.ownSettings())
                 .found()) {
-            lines.add(found.describe(target.client().name())
-                    + ". If no application needs it, add --ignore-definition. To copy it: " + found.command());
+            lines.add(found.describe(target.client().name()) + ". If no application needs it, " + silence
+                    + ". To copy it: " + found.command());
         }
         for (var difference : new DefinitionComparison(source.client(), target.client()).findAccountDifferences()) {
             lines.add(difference.describe(SOURCE, TARGET)

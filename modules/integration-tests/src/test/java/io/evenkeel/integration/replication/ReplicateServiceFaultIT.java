@@ -302,6 +302,10 @@ final class ReplicateServiceFaultIT extends ShopServiceFixture {
                     .update(registry -> registry.withClosure(shop.name, new Closure(uuid, Instant.now(), "{}")));
         }
         shop.call(STANDBY, "POST", "/@/_close", "");
+        service.rewind(0, "");
+        assertThat(shop.get(STANDBY, "/_cat/indices/@?format=json").findValuesAsText("status"))
+                .as("after a rewind without --yes")
+                .containsExactly("close");
         service.moveTo(STANDBY, AUTOMATIC);
 
         service.startWriter(URI.create("http://127.0.0.1:1"));

@@ -2,7 +2,6 @@ package io.evenkeel.server.run;
 
 import io.evenkeel.actions.HoldFile;
 import io.evenkeel.admin.AdminSession;
-import io.evenkeel.admin.Recovery;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
@@ -91,13 +90,14 @@ final class Watchdog implements AutoCloseable {
             var recovery = session.recovery(publisher);
             attempt(recovery::checkOrders);
             attempt(recovery::repeatTargets);
-            return restoreDecision(recovery, policies, changelog);
+            return attemptToRestore(() -> recovery.restoreDecision(policies, changelog));
         }
     }
 
-    private static boolean restoreDecision(Recovery recovery, PolicySet policies, EventPublisher changelog) {
+    /** Restores the state of DECISION, and returns false if another attempt is needed and can help. */
+    static boolean attemptToRestore(Runnable restoreDecision) {
         try {
-            recovery.restoreDecision(policies, changelog);
+            restoreDecision.run();
         } catch (ReadFailedException | CompletionException | KafkaException failed) {
             KafkaFailures.note(failed);
             LOG.atWarn()
