@@ -21,8 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks which cluster is active. Background threads poll DNS, check the fallback alias of each cluster and optionally
- * follow Kafka. The {@link Routing} makes the decision, and calls read it as an immutable {@link Roles} snapshot.
+ * Tracks which cluster is active. Background threads poll DNS and check the fallback alias of each cluster. The {@link Routing} makes the decision, and calls read it as an immutable {@link Roles} snapshot.
  * Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The periodic tasks end with their executor.
@@ -34,7 +33,7 @@ final class ActiveCluster implements AutoCloseable {
     /**
      * A snapshot of which cluster has which role.
      *
-     * @param active the active cluster; null until DNS or Kafka has identified it
+     * @param active the active cluster; null until DNS has identified it
      * @param other the passive cluster; null until then, and always null for a client that has no clusters configured
      * @param switches how many times the active cluster has changed
      */
@@ -46,7 +45,6 @@ final class ActiveCluster implements AutoCloseable {
     private final List<ClusterConnection> sides;
     private final Routing routing;
     private final DnsAge dnsAge;
-    private final @Nullable ServiceStateReader states;
     private final Set<String> failingHosts = ConcurrentHashMap.newKeySet();
     /**
      * Runs the DNS lookups and the checks of the fallback aliases. It has one thread for each of the three DNS names
@@ -63,11 +61,9 @@ final class ActiveCluster implements AutoCloseable {
         this.clock = clock;
         this.meters = meters;
         var shared = settings.shared();
-        var kafka = settings.kafka();
         if (settings.clusters().isEmpty()) {
             sides = List.of(new ClusterConnection(shared, settings, clock, () -> false));
             routing = new NameRouting(shared.name(), settings.staleDnsWindow());
-            states = null;
         } else {
             sides = settings.clusters()
                     .stream()
@@ -75,9 +71,7 @@ final class ActiveCluster implements AutoCloseable {
                             () -> isOtherReadable(own)))
                     .toList();
             var hosts = settings.clusters().stream().collect(Collectors.toMap(Cluster::name, Cluster::host));
-            var byCluster = new ClusterRouting(shared.host(), hosts, settings.staleDnsWindow());
-            routing = byCluster;
-            states = kafka == null ? null : new ServiceStateReader(kafka, state -> onState(byCluster, state));
+            routing = new ClusterRouting(shared.host(), hosts, settings.staleDnsWindow());
         }
         switchedAt = clock.instant();
         dnsAge = new DnsAge(switchedAt);
@@ -97,8 +91,6 @@ final class ActiveCluster implements AutoCloseable {
                 .map(host -> CompletableFuture.runAsync(() -> lookUp(host), watcher))
                 .toList()
                 .forEach(CompletableFuture::join);
-        // Apply the DNS responses before reading Kafka. If Kafka then names a different active cluster, the DNS
-        // response is known to be stale.
         update();
         hosts.forEach(host -> watcher.scheduleWithFixedDelay(() -> lookUp(host), DNS_MILLIS, DNS_MILLIS,
                 TimeUnit.MILLISECONDS));
@@ -106,9 +98,6 @@ final class ActiveCluster implements AutoCloseable {
         if (service != null) {
             watcher.scheduleWithFixedDelay(() -> sides.forEach(side -> side.checkFallbackAlias(service)), 0,
                     ALIAS_CHECK_MILLIS, TimeUnit.MILLISECONDS);
-            if (states != null) {
-                states.start();
-            }
             var other = roles.other();
             if (other != null) {
                 other.checkFallbackAlias(service).join();
@@ -147,16 +136,6 @@ final class ActiveCluster implements AutoCloseable {
         sides.forEach(side -> side.supervise(now));
     }
 
-    private synchronized void onState(ClusterRouting byCluster, ServiceState state) {
-        if (sideOf(state.active()) == null) {
-            LOG.atWarn()
-                    .addKeyValue("cluster", state.active())
-                    .log("following dns: kafka names a cluster that is not in clusters()");
-        }
-        byCluster.onState(state, Instant.now());
-        update();
-    }
-
     private void lookUp(String host) {
         var startedAt = clock.instant();
         try {
@@ -185,7 +164,7 @@ final class ActiveCluster implements AutoCloseable {
     }
 
     private synchronized void onAddresses(String host, Set<InetAddress> addresses) {
-        routing.onAddresses(host, addresses, Instant.now());
+        routing.onAddresses(host, addresses, clock.instant());
         // Apply the DNS response now, because calls may be waiting for it. Skip this at startup, when the lookups of
         // the other DNS names may still be pending.
         if (roles.active() != null) {
@@ -195,8 +174,7 @@ final class ActiveCluster implements AutoCloseable {
 
     private synchronized void update() {
         var old = roles.active();
-        // Use the wall clock, because the timestamps of Kafka records do.
-        boolean isSwitch = routing.update(old != null && old.hasOnlyFailedSince(switchedAt), Instant.now());
+        boolean isSwitch = routing.update(old != null && old.hasOnlyFailedSince(switchedAt), clock.instant());
         sides.forEach(side -> side.useAddresses(routing.addressesOf(side.cluster().name())));
         if (routing.problem() != null && !Objects.equals(routing.problem(), problem)) {
             LOG.atWarn().addKeyValue("reason", routing.problem()).log("dns does not show the active cluster");
@@ -232,9 +210,6 @@ final class ActiveCluster implements AutoCloseable {
     @Override
     public void close() {
         watcher.shutdownNow();
-        if (states != null) {
-            states.close();
-        }
         sides.forEach(ClusterConnection::close);
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The routing for a client that knows the URLs of both clusters. The service's DNS name, or Kafka, only determines
+ * The routing for a client that knows the URLs of both clusters. The service's DNS name only determines
  * which of them is active.
  */
 final class ClusterRouting implements Routing {
@@ -27,7 +27,6 @@ final class ClusterRouting implements Routing {
     private final Duration staleDnsWindow;
     private final Map<String, Set<InetAddress>> latest = new HashMap<>();
     private final Map<String, Map<InetAddress, Instant>> recent = new HashMap<>();
-    private @Nullable ServiceState state;
     private @Nullable String active;
     private @Nullable Instant switchedAt;
     private @Nullable String problem;
@@ -36,16 +35,6 @@ final class ClusterRouting implements Routing {
         this.serviceHost = serviceHost;
         this.clusterHosts = clusterHosts;
         this.staleDnsWindow = staleDnsWindow;
-    }
-
-    /**
-     * Accepts the service's routing state from Kafka. A state with a lower version is accepted only after the current
-     * state has expired, which happens when Evenkeel is reinstalled.
-     */
-    void onState(ServiceState next, Instant now) {
-        if (state == null || next.version() >= state.version() || !state.isFresh(now)) {
-            state = next;
-        }
     }
 
     @Override
@@ -59,11 +48,11 @@ final class ClusterRouting implements Routing {
     @Override
     public boolean update(boolean hasOnlyFailed, Instant now) {
         problem = null;
-        String next = namedByKafka(now);
-        if (next == null) {
-            boolean mayBeStale = switchedAt != null && now.isBefore(switchedAt.plus(staleDnsWindow));
-            next = mayBeStale && !hasOnlyFailed ? null : namedByDns();
+        boolean mayBeStale = switchedAt != null && now.isBefore(switchedAt.plus(staleDnsWindow));
+        if (mayBeStale && !hasOnlyFailed) {
+            return false;
         }
+        String next = namedByDns();
         if (next == null || next.equals(active)) {
             return false;
         }
@@ -71,11 +60,6 @@ final class ClusterRouting implements Routing {
         switchedAt = isSwitch ? now : null;
         active = next;
         return isSwitch;
-    }
-
-    private @Nullable String namedByKafka(Instant now) {
-        return state != null && state.isDecidedByEvenkeel() && state.isFresh(now)
-                && clusterHosts.containsKey(state.active()) ? state.active() : null;
     }
 
     private @Nullable String namedByDns() {

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * {@link #clusters}, searches also fall back to the passive cluster while the active cluster is failing.
  *
  * <p>
- * Build one client per service, share it between threads, and close it at shutdown. The client starts even if DNS,
- * Kafka or Elasticsearch is down. The builder itself is not thread-safe.
+ * Build one client per service, share it between threads, and close it at shutdown. The client starts even if DNS
+ * or Elasticsearch is down. The builder itself is not thread-safe.
  *
  * <p>
  * A write that was not sent fails with a {@link NotSentException}, and is safe to retry. A write whose result is
@@ -38,7 +38,6 @@ public final class FailoverClient {
     private String probeIndex = "evenkeel-canary";
     private List<Cluster> clusters = List.of();
     private @Nullable String service;
-    private @Nullable KafkaService kafka;
     private @Nullable StaleAnswers staleAnswers;
     private boolean getsFallBack;
 
@@ -172,16 +171,6 @@ public final class FailoverClient {
     }
 
     /**
-     * Reads the active cluster from the topic {@code service-states}, which avoids the delay of a DNS TTL. The client
-     * still follows DNS while Route 53 decides the routing, or while the newest record is older than 30 s. Requires
-     * {@link #clusters}, and kafka-clients on the class path.
-     */
-    public FailoverClient follow(KafkaService topics) {
-        kafka = topics;
-        return this;
-    }
-
-    /**
      * Lets gets and multi-gets fall back too. They may then return an older version of a document, or not find it. A
      * write with the {@code _seq_no} of such a document always gets a version conflict.
      */
@@ -218,8 +207,8 @@ public final class FailoverClient {
     }
 
     /**
-     * Builds the blocking client. It waits for the first DNS responses, up to 3 s for the check of the passive
-     * cluster's fallback alias, and up to 10 s for Kafka.
+     * Builds the blocking client. It waits for the first DNS responses, and up to 3 s for the check of the passive
+     * cluster's fallback alias.
      */
     public ElasticsearchClient build() {
         return new ElasticsearchClient(buildTransport());
@@ -235,10 +224,7 @@ public final class FailoverClient {
     }
 
     ElasticsearchTransportBase buildTransport(InstantSource clock) {
-        if (kafka != null && !kafka.name().equals(service)) {
-            throw new IllegalStateException("follow needs clusters(\"" + kafka.name() + "\", ...)");
-        }
-        var settings = new Settings(shared, service, clusters, kafka, resolver, staleDnsWindow, deadline,
+        var settings = new Settings(shared, service, clusters, resolver, staleDnsWindow, deadline,
                 maxConnections, probeIndex, staleAnswers, getsFallBack);
         var dispatcher = new Dispatcher(settings, clock, new ClientMeters(registry, shared.host()));
         dispatcher.start();

@@ -3,7 +3,7 @@ package io.evenkeel.client;
 import java.util.Map;
 
 /**
- * The Kafka connection and the topic names of a service.
+ * The Kafka connection and the topic names that {@link QueuedWrites} uses for a service.
  *
  * @param name the service's name in Evenkeel's configuration, such as {@code search}
  * @param properties the Kafka client properties: {@code bootstrap.servers}, and credentials if they are required
@@ -20,10 +20,6 @@ public record KafkaService(String name, Map<String, ?> properties, String topicP
     /** Uses Evenkeel's default topic prefix. */
     public KafkaService(String name, Map<String, ?> properties) {
         this(name, properties, "evenkeel.");
-    }
-
-    String statesTopic() {
-        return topicPrefix + "service-states.v1";
     }
 
     String writesTopic(String index) {

@@ -173,30 +173,6 @@ final class JavaClientFaultIT {
     }
 
     @Test
-    void followsKafkaWhileEvenkeelDecidesAndItsStateIsFresh() throws Exception {
-        String prefix = SharedKafka.topicPrefix();
-        String topic = prefix + "service-states.v1";
-        clusters.createTopic(topic, 1);
-        var fresh = Instant.now().plus(Duration.ofMinutes(30));
-        publish(topic, "search", "standby", 1, "evenkeel", fresh);
-        publish(topic, "other", "primary", 9, "evenkeel", fresh);
-        try (var client = clientWithClusters().staleDnsWindow(Duration.ZERO)
-                .follow(new KafkaService("search", clusters.kafka, prefix))
-                .build()) {
-            awaitAnswerFrom("standby", client);
-
-            publish(topic, "search", "standby", 2, "route53", fresh);
-            awaitAnswerFrom("primary", client);
-
-            publish(topic, "search", "standby", 3, "evenkeel", fresh);
-            awaitAnswerFrom("standby", client);
-
-            publish(topic, "search", "standby", 3, "evenkeel", Instant.now().minusSeconds(29));
-            awaitAnswerFrom("primary", client);
-        }
-    }
-
-    @Test
     @Order(Integer.MAX_VALUE)
     void noSearchFailsBetweenTheDeathOfThePrimaryAndTheSwitch() throws Exception {
         var cache = new StaleAnswers(1 << 20, Duration.ofHours(1));
@@ -229,16 +205,6 @@ final class JavaClientFaultIT {
 
     private ElasticsearchClient connectTo(String address) {
         return FailoverClient.builder("http://" + address + ":" + clusters.port).deadline(TwoClusters.LIMIT).build();
-    }
-
-    private void publish(String topic, String service, String active, long version, String decidedBy, Instant at)
-            throws Exception {
-        var record = new ProducerRecord<>(topic, 0, at.toEpochMilli(), service, "");
-        Map.of("evenkeel.active", active, "evenkeel.version", String.valueOf(version), "evenkeel.decided-by", decidedBy)
-                .forEach((name, value) -> record.headers().add(name, value.getBytes(UTF_8)));
-        try (var producer = new KafkaProducer<>(clusters.kafka, new StringSerializer(), new StringSerializer())) {
-            producer.send(record).get();
-        }
     }
 
     private static void awaitAnswerFrom(String cluster, ElasticsearchClient client) {

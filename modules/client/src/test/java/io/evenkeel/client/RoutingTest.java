@@ -30,32 +30,6 @@ final class RoutingTest {
         routing.onAddresses("s", addresses(2), T0);
     }
 
-    @Test
-    void followsAStateFor30Seconds() throws Exception {
-        routing.onState(new ServiceState("standby", 1, true, T0), T0);
-
-        assertThat(activeAfter(30, 1)).isEqualTo("standby");
-        assertThat(activeAfter(31, 1)).isEqualTo("primary");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"standby, false", "unknown, true"})
-    void followsDnsIfRoute53DecidesOrTheClusterIsUnknown(String active, boolean isDecidedByEvenkeel) throws Exception {
-        routing.onState(new ServiceState(active, 1, isDecidedByEvenkeel, T0), T0);
-
-        assertThat(activeAfter(0, 1)).isEqualTo("primary");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"10, standby", "31, primary"})
-    void aLowerVersionCountsOnlyAfterTheHigherOneHasExpired(int seconds, String active) throws Exception {
-        var later = T0.plusSeconds(seconds);
-        routing.onState(new ServiceState("standby", 2, true, T0), T0);
-        routing.onState(new ServiceState("primary", 1, true, later), later);
-
-        assertThat(activeAfter(seconds, 2)).isEqualTo(active);
-    }
-
     @ParameterizedTest
     @CsvSource({"119, false, false", "120, false, true", "1, true, true"})
     void dnsLeadsBackAfterTheWindowOrFromAClusterThatHasOnlyFailed(int seconds, boolean hasOnlyFailed, boolean isSwitch)
@@ -67,15 +41,6 @@ final class RoutingTest {
 
             assertThat(rules.update(hasOnlyFailed, T0.plusSeconds(seconds))).isEqualTo(isSwitch);
         }
-    }
-
-    @Test
-    void kafkaLeadsBackWithinTheWindow() throws Exception {
-        activeAfter(0, 1);
-        activeAfter(0, 2);
-        routing.onState(new ServiceState("primary", 1, true, T0), T0);
-
-        assertThat(activeAfter(1, 2)).isEqualTo("primary");
     }
 
     @Test

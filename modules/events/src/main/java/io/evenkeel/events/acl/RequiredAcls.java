@@ -55,8 +55,7 @@ public final class RequiredAcls {
                     on(List.of(topics.problems()), WRITE, DESCRIBE_CONFIGS),
                     on(List.of(topics.serviceStates()), READ, DESCRIBE_CONFIGS),
                     beginning(GROUP, topics.writesPrefix(), READ));
-            case PRODUCER ->
-                List.of(beginning(TOPIC, topics.writesPrefix(), WRITE), on(List.of(topics.serviceStates()), READ));
+            case PRODUCER -> List.of(beginning(TOPIC, topics.writesPrefix(), WRITE));
             case OPERATOR -> List.of(beginning(TOPIC, prefix, READ),
                     on(List.of(topics.standingOrders(), topics.oneTimeOrders(), topics.policies(), topics.targets(),
                             topics.writeCheckpoints(), topics.drills()), WRITE),

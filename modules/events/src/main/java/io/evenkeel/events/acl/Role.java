@@ -10,7 +10,7 @@ public enum Role {
     SERVE,
     /** {@code evenkeel writer}. */
     WRITER,
-    /** An application that queues writes, or follows {@code service-states}. */
+    /** An application that queues writes. */
     PRODUCER,
     /** An operator who uses the command line. */
     OPERATOR,

@@ -21,10 +21,9 @@ final class RequiredAclsTest {
     }
 
     @Test
-    void anApplicationCanQueueWritesAndFollowItsService() {
+    void anApplicationCanOnlyQueueWrites() {
         assertThat(RequiredAcls.of(Role.PRODUCER, new Topics())).extracting(right -> right.command("User:app"))
-                .satisfiesExactly(writes -> assertThat(writes).contains("--operation Write --topic evenkeel.writes."),
-                        states -> assertThat(states).contains("--operation Read --topic evenkeel.service-states.v1"));
+                .satisfiesExactly(writes -> assertThat(writes).contains("--operation Write --topic evenkeel.writes."));
     }
 
     @Test
