@@ -35,9 +35,9 @@ locals {
     name => merge(local.places[placed[0].zone], { processes = placed[*].process, zone = placed[0].zone })
   }
 
-  # Other consumers may apply an index to both clusters.
+  # The writers fill queued and replicated indices.
   written_indices = flatten([for service in local.services :
-    [for index in try(service.indices, []) : index.name if index.filledBy != "external" && length(try(index.groups, {})) < 2]
+    [for index in try(service.indices, []) : index.name if index.filledBy != "external"]
   ])
 
   # Replication creates and retires indices, so the writers need additional permissions.

@@ -12,12 +12,7 @@ public record IndexCopy(QueuedIndex index, ClusterId cluster) {
 
     /** Returns the name of the consumer group that applies the topic to this copy. */
     public String group() {
-        return index.groups().getOrDefault(cluster, index.topic().name() + "." + cluster.value());
-    }
-
-    /** Returns true if Evenkeel's writer applies the topic to this copy, and false if another program does. */
-    public boolean hasOwnGroup() {
-        return !index.groups().containsKey(cluster);
+        return index.topic().name() + "." + cluster.value();
     }
 
     public boolean isPrimary() {

@@ -8,7 +8,6 @@ import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.events.TopicSpec;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -21,11 +20,9 @@ import java.util.regex.Pattern;
  * @param name the name of the index, alias or data stream, which is the same in both clusters
  * @param epoch a write with a higher epoch overwrites any stored document, regardless of its offset
  * @param maxLag see {@link WriteQueue}
- * @param groups for each cluster in which another program applies the topic instead of Evenkeel's writer, the consumer
- *     group of that program
  */
 public record QueuedIndex(ServiceId service, String name, TopicSpec<byte[]> topic, int epoch, ClusterId primary,
-        ClusterId standby, Duration maxLag, Map<ClusterId, String> groups, Mode mode) {
+        ClusterId standby, Duration maxLag, Mode mode) {
 
     /** The valid names of a queued index, which both Elasticsearch and Kafka must accept. */
     public static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,99}");
@@ -40,14 +37,6 @@ public record QueuedIndex(ServiceId service, String name, TopicSpec<byte[]> topi
 
     public boolean appends() {
         return mode == Mode.APPEND;
-    }
-
-    /**
-     * Returns whether Evenkeel's writer applies the topic to both clusters. Only then does Evenkeel control the
-     * document versions.
-     */
-    public boolean hasOwnGroups() {
-        return groups.isEmpty();
     }
 
     public static long offsetOf(long version) {

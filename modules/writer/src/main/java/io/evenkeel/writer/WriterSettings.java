@@ -27,11 +27,6 @@ public record WriterSettings(KafkaSettings kafka, Topics topics, List<QueuedInde
         return indices.stream().flatMap(index -> index.copies().stream()).toList();
     }
 
-    /** Returns the copies that Evenkeel's writer is responsible for. */
-    public List<IndexCopy> ownCopies() {
-        return copies().stream().filter(IndexCopy::hasOwnGroup).toList();
-    }
-
     /** How far the clock of a cluster may be ahead of Kafka's. */
     public Duration clockMargin() {
         return checkpointInterval.multipliedBy(2);

@@ -11,7 +11,7 @@ public final class TestCopies {
 
     public static final QueuedIndex PRODUCTS = new QueuedIndex(new ServiceId("search"), "products",
             new TopicSpec<>("writes", byte[].class, 1, Map.of()), 1, new ClusterId("primary"), new ClusterId("standby"),
-            Duration.ofMinutes(2), Map.of(), QueuedIndex.Mode.UPSERT);
+            Duration.ofMinutes(2), QueuedIndex.Mode.UPSERT);
 
     private TestCopies() {}
 }

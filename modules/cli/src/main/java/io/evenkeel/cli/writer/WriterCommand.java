@@ -28,9 +28,9 @@ public final class WriterCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var read = config.readDistributed();
         var settings = WriterSetup.forWriter(read);
-        if (settings.ownCopies().isEmpty() && WriterSetup.replicated(read).isEmpty()) {
+        if (settings.copies().isEmpty() && WriterSetup.replicated(read).isEmpty()) {
             throw new ParameterException(spec.commandLine(), config.file()
-                    + ": a service must list a replicated index, or a queued index without groups, such as indices: [{name: products, filledBy: replication}]");
+                    + ": a service must list a replicated or a queued index, such as indices: [{name: products, filledBy: replication}]");
         }
         try (var signal = new ShutdownSignal()) {
             WriterProcess.run(read, settings, signal);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param backlog null if Kafka could not be read
  * @param needsRestore whether the index has lost writes that its consumer group would not apply again
  * @param problem why the index needs a restore or could not be checked; otherwise null
- * @param comparison null if there is a problem, or if another consumer writes the index and it was never compared
+ * @param comparison null if there is a problem
  */
 public record QueueReading(ServiceId service, ClusterId cluster, String index, Duration age, @Nullable Backlog backlog,
         boolean needsRestore, @Nullable String problem, @Nullable Comparison comparison) {
@@ -37,7 +37,7 @@ public record QueueReading(ServiceId service, ClusterId cluster, String index, D
      *     writes that only this cluster has rejected
      * @param lacking how many of the wrong documents are missing or outdated here. Surplus documents do not count, and
      *     neither do log lines that are kept as dead letters
-     * @param comparedAt when the comparison began; null if only a command compares this index
+     * @param comparedAt when the comparison began; null if that is unknown
      * @param equalAt when both clusters were last found equal; null if they never were
      */
     public record Comparison(Coverage coverage, long wrong, long lacking, @Nullable Instant comparedAt,

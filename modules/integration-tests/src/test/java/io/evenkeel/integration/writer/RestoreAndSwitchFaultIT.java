@@ -21,22 +21,17 @@ import io.evenkeel.core.facts.ReplicationProbe;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.testkit.kafka.SharedKafka;
-import io.evenkeel.writer.testing.OtherConsumer;
 import io.evenkeel.writer.testing.TestIndex;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -116,21 +111,16 @@ final class RestoreAndSwitchFaultIT {
                 .orElseThrow();
     }
 
-    private void leaveStandbyToAnotherConsumer() {
-        index.groups = Map.of(STANDBY, index.name + OtherConsumer.GROUP_SUFFIX);
-        BOTH.forEach(index::create);
-    }
-
     @Test
-    void aSwitchEndsUnderLoadWithAnotherConsumerAndEveryEarlierWriteIsSearchable() throws Exception {
-        leaveStandbyToAnotherConsumer();
+    void aSwitchEndsUnderLoadAndEveryEarlierWriteIsSearchable() throws Exception {
+        BOTH.forEach(index::create);
         index.set(STANDBY, "refresh_interval", -1);
         IntStream.range(0, 300).forEach(i -> index.write("early-" + i, "{\"price\": -1}"));
         index.flush();
         var step = awaitingStep();
         assertThat(step.read().detail()).endsWith("lacks 300 writes from before the switch");
 
-        try (var _ = new OtherConsumer(index)) {
+        index.startWriter();
             try (var load = Executors.newSingleThreadScheduledExecutor()) {
                 var _ = load.scheduleAtFixedRate(() -> index.change(50), 0, 100, TimeUnit.MILLISECONDS);
                 eventually(() -> assertThat(step.read()).isInstanceOf(CallResult.Done.class));
@@ -138,9 +128,9 @@ final class RestoreAndSwitchFaultIT {
                         .path("count")
                         .asInt()).isEqualTo(300);
             }
-            index.assertApplied(STANDBY);
-        }
+        index.assertApplied(STANDBY);
 
+        index.stopWriter();
         index.change(10);
         index.flush();
         assertThat(step.read()).as("later writes do not count").isInstanceOf(CallResult.Done.class);
@@ -148,52 +138,17 @@ final class RestoreAndSwitchFaultIT {
 
     @Test
     void theMarkerOfATransactionIsNoLag() throws Exception {
-        leaveStandbyToAnotherConsumer();
+        index.startAndFill();
         try (var producer = new KafkaProducer<>(index.settings().kafka().transactionalProducer("test", index.name),
                 new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
             producer.beginTransaction();
-            var _ = producer.send(new ProducerRecord<>(index.topic, 0, "a", "{}"));
+            var _ = producer.send(new ProducerRecord<>(index.topic, "a", "{}"));
             producer.commitTransaction();
         }
-        eventually(() -> assertThat(index.backlog(STANDBY).writes()).isPositive());
 
-        index.admin
-                .alterConsumerGroupOffsets(index.copy(STANDBY).group(),
-                        Map.of(new TopicPartition(index.topic, 0), new OffsetAndMetadata(1)))
-                .all()
-                .get();
-
-        assertThat(index.backlog(STANDBY).writes()).isZero();
-        assertThat(awaitingStep().read()).isInstanceOf(CallResult.Done.class);
-    }
-
-    @Test
-    void anIndexOfAnotherConsumerNeedsARestoreWithoutLagAndGetsIt() throws Exception {
-        leaveStandbyToAnotherConsumer();
-        index.startWriter();
-        index.change(100);
-        index.assertApplied(PRIMARY);
-        String restore = "restore standby --replay-only --yes";
-        try (var _ = new OtherConsumer(index)) {
-            index.assertApplied(STANDBY);
-            assertThat(index.read(STANDBY).problem()).isNull();
-
-            index.call(STANDBY, "DELETE", "", "");
-            index.create(STANDBY);
-
-            assertThat(index.backlog(STANDBY).writes()).isZero();
-            assertThat(index.read(STANDBY).needsRestore()).isTrue();
-            assertThat(command(1, restore)).contains("has members. Stop them");
-        }
-
-        var restored = new FutureTask<>(() -> command(0, restore));
-        Thread.startVirtualThread(restored);
-        eventually(() -> assertThat(index.read(STANDBY).needsRestore()).isFalse());
-        try (var _ = new OtherConsumer(index)) {
-            restored.get(2, TimeUnit.MINUTES);
-            index.assertApplied(STANDBY);
-        }
+        eventually(() -> assertThat(awaitingStep().read()).isInstanceOf(CallResult.Done.class));
+        eventually(() -> assertThat(index.backlog(STANDBY).writes()).isZero());
     }
 
     @Test

@@ -12,7 +12,6 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The configuration file for a {@link TestIndex}. */
@@ -21,24 +20,20 @@ final class WriterConfig {
     private WriterConfig() {}
 
     static String of(TestIndex index, TwoClusters clusters, String registry, int metricsPort) {
-        String groups = index.groups.entrySet()
-                .stream()
-                .map(group -> group.getKey() + ": " + group.getValue())
-                .collect(Collectors.joining(", ", "{", "}"));
         return """
                 kafka: {bootstrapServers: "%s", topicPrefix: %s, replicationFactor: 1}
                 schemaRegistry: {url: "%s", autoRegister: true}
                 vantages: [{name: a, zone: a}]
                 clusters: [{id: primary, seeds: ["%s"], %s}, {id: standby, seeds: ["%s"], %s}]
                 services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
-                            indices: [{name: %s, filledBy: queue, partitions: %d, epoch: %d, groups: %s, mode: %s}]}]
+                            indices: [{name: %s, filledBy: queue, partitions: %d, epoch: %d, mode: %s}]}]
                 writer:
                   clusters: {primary: {%s}, standby: {%s}}
                   metrics: {port: %d}
                 """
                 .formatted(index.kafka.bootstrapServers(), index.topics.prefix(), registry, clusters.url(PRIMARY),
                         clusters.access(), index.standbyUrl, clusters.access(), index.name, index.partitions,
-                        index.epoch, groups, index.mode.name().toLowerCase(Locale.ROOT), clusters.auth(),
+                        index.epoch, index.mode.name().toLowerCase(Locale.ROOT), clusters.auth(),
                         clusters.auth(), metricsPort);
     }
 

@@ -210,7 +210,7 @@ final class WritesCompareFaultIT {
             }
             queued.add(new QueuedIndex(TestIndex.SERVICE, name,
                     index.topics.writes(TestIndex.SERVICE, name, 1, Duration.ofDays(1)), 1, PRIMARY, STANDBY,
-                    index.maxLag, Map.of(), QueuedIndex.Mode.UPSERT));
+                    index.maxLag, QueuedIndex.Mode.UPSERT));
         }
         TopicBootstrap.ensure(index.admin, queued.stream().<TopicSpec<?>>map(QueuedIndex::topic).toList(), (short) 1);
         BOTH.forEach(index::create);

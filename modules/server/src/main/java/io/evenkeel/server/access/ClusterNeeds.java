@@ -34,7 +34,7 @@ public record ClusterNeeds(EvenkeelConfig config, EvenkeelConfig.Cluster cluster
     public Privileges privileges(ClusterRole role) {
         var all = Privileges.NONE;
         for (var grant : role.grants()) {
-            var names = names(grant.scope(), role).toList();
+            var names = names(grant.scope()).toList();
             if (!names.isEmpty()) {
                 all = all.plus(Privileges.of(grant.onCluster(), names, grant.onIndices()));
             }
@@ -98,8 +98,7 @@ public record ClusterNeeds(EvenkeelConfig config, EvenkeelConfig.Cluster cluster
      * Privileges on an alias of the index are not enough.
      */
     public boolean allowsReplicationOf(String index) {
-        return names(ClusterRole.Scope.REPLICATED, ClusterRole.MANAGE)
-                .anyMatch(pattern -> IndexPattern.matches(pattern, index));
+        return names(ClusterRole.Scope.REPLICATED).anyMatch(pattern -> IndexPattern.matches(pattern, index));
     }
 
     /**
@@ -117,17 +116,14 @@ public record ClusterNeeds(EvenkeelConfig config, EvenkeelConfig.Cluster cluster
                 .toList();
     }
 
-    private Stream<String> names(ClusterRole.Scope scope, ClusterRole role) {
+    private Stream<String> names(ClusterRole.Scope scope) {
         var direct = config.directIn(cluster.id()).stream();
         return switch (scope) {
             // Evenkeel moves shards only to replace a node, and only an Auto Scaling group can replace one.
             case MOVABLE -> Stream.of("*").filter(_ -> !cluster.autoScalingGroups().isEmpty());
             case CANARY -> Stream.of(cluster.canaryIndex());
             case MARKS -> services().flatMap(service -> Stream.of(cluster.canaryIndex(), Mark.alias(service.id())));
-            case QUEUED -> config.copiesIn(cluster.id())
-                    .stream()
-                    .filter(copy -> role != ClusterRole.WRITER || copy.hasOwnGroup())
-                    .flatMap(copy -> withMembers(copy.index().name()));
+            case QUEUED -> config.copiesIn(cluster.id()).stream().flatMap(copy -> withMembers(copy.index().name()));
             case DIRECT -> direct.flatMap(index -> withMembers(index.pattern().inclusion()));
             case REPLICATED ->
                 direct.filter(DirectIndex::isReplicated).flatMap(index -> withMembers(index.pattern().inclusion()));

@@ -6,7 +6,6 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.facts.ReplicationReading;
-import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.replication.rules.Expiry;
 import io.evenkeel.writer.IndexCopy;
@@ -201,33 +200,11 @@ final class IndicesReader {
         var mode = entry.choice("mode", "upsert", "upsert", "append").equals("append")
                 ? QueuedIndex.Mode.APPEND
                 : QueuedIndex.Mode.UPSERT;
-        var topic = entry.optionalText("topic");
-        var groups = groups(entry.section("groups"), primary, standby);
-        if (topic.isPresent() && groups.size() < 2) {
-            entry.reportError("topic", "needs groups for both clusters, because the writer reads only its own topics");
-        }
-        if (mode == QueuedIndex.Mode.APPEND && !groups.isEmpty()) {
-            entry.reportError("mode",
-                    "must not be append with groups, because another consumer chooses other ids. Use filledBy: external");
-        }
-        var own = topics.writes(service, name, partitions, retention);
-        return new QueuedIndex(service, name,
-                new TopicSpec<>(topic.orElse(own.name()), byte[].class, partitions, own.configs()), epoch, primary,
-                standby, maxLag(entry), groups, mode);
+        return new QueuedIndex(service, name, topics.writes(service, name, partitions, retention), epoch, primary,
+                standby, maxLag(entry), mode);
     }
 
     private static Duration maxLag(Section entry) {
         return entry.duration("maxLag", DecisionPolicy.MAX_LAG, Duration.ofSeconds(1), Duration.ofDays(1));
-    }
-
-    private static Map<ClusterId, String> groups(Section section, ClusterId primary, ClusterId standby) {
-        var groups = new HashMap<ClusterId, String>();
-        for (var cluster : List.of(primary, standby)) {
-            section.optionalText(cluster.value()).ifPresent(group -> groups.put(cluster, group));
-        }
-        if (Set.copyOf(groups.values()).size() < groups.size()) {
-            section.reportError(standby.value(), "must not be the group of the other cluster");
-        }
-        return Map.copyOf(groups);
     }
 }

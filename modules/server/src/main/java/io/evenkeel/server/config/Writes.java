@@ -40,15 +40,12 @@ public record Writes(List<QueuedIndex> indices, Map<ServiceId, Map<String, Durat
             Optional<Path> caCertificate, Optional<ClientCertificate> clientCertificate,
             @Nullable Boolean compresses) {}
 
-    /** Returns the topics that exist only for queued indices, except those that another program owns. */
+    /** Returns the topics that exist only for queued indices. */
     public List<TopicSpec<?>> topics(Topics topics) {
         return indices.isEmpty()
                 ? List.of()
                 : Stream.<TopicSpec<?>>concat(Stream.of(topics.writeCheckpoints()),
-                        indices.stream()
-                                .map(QueuedIndex::topic)
-                                .filter(topic -> topic.name().startsWith(topics.writesPrefix())))
-                        .toList();
+                        indices.stream().map(QueuedIndex::topic)).toList();
     }
 
     List<WriteQueue> queuesOf(ServiceId service) {

@@ -51,7 +51,7 @@ record WriterChecks(EvenkeelConfig config, KafkaAccess kafka) {
     }
 
     private List<Finding> inspect(IndexCopy copy) throws InterruptedException {
-        var settings = copy.hasOwnGroup() ? WriterSetup.forWriter(config) : WriterSetup.forReading(config);
+        var settings = WriterSetup.forWriter(config);
         try (var clients = kafka.openWriter(settings)) {
             if (!clients.exists(settings.topics().writeCheckpoints())) {
                 return List.of(noWriter(copy));
@@ -95,9 +95,7 @@ record WriterChecks(EvenkeelConfig config, KafkaAccess kafka) {
     }
 
     private static Finding noWriter(IndexCopy copy) {
-        return copy.hasOwnGroup()
-                ? Finding.failed("no writer applies " + copy.index().topic(), "evenkeel writer --config FILE")
-                : Finding.failed("group " + copy.group() + " has no member, or the pipeline was never started", null);
+        return Finding.failed("no writer applies " + copy.index().topic(), "evenkeel writer --config FILE");
     }
 
     private List<Finding> snapshots() throws InterruptedException {

@@ -1,11 +1,11 @@
 package io.evenkeel.server.writer;
 
 import io.evenkeel.events.TopicSpec;
+import io.evenkeel.events.acl.RequiredAcls;
+import io.evenkeel.events.acl.Role;
 import io.evenkeel.events.kafka.CompressionLibraries;
 import io.evenkeel.events.kafka.TopicBootstrap;
 import io.evenkeel.events.kafka.TopicMismatchException;
-import io.evenkeel.events.acl.RequiredAcls;
-import io.evenkeel.events.acl.Role;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AccessWatch;
 import io.evenkeel.server.process.MetricsEndpoint;
@@ -42,9 +42,9 @@ public final class WriterProcess {
         if (!replicated.isEmpty()) {
             topics.add(settings.topics().serviceStates());
         }
-        var groups = Stream.concat(settings.ownCopies().stream().map(IndexCopy::group),
+        var groups = Stream.concat(settings.copies().stream().map(IndexCopy::group),
                 Stream.of(settings.topics().replicationGroup()).filter(_ -> !replicated.isEmpty())).toList();
-        var copies = settings.ownCopies().stream().map(copy -> new CopyStatus(copy, InstantSource.system())).toList();
+        var copies = settings.copies().stream().map(copy -> new CopyStatus(copy, InstantSource.system())).toList();
         CompressionLibraries.load();
         var readiness = new Readiness();
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);

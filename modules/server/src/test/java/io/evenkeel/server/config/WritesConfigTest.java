@@ -14,7 +14,6 @@ import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.server.writer.WriterSetup;
-import io.evenkeel.writer.IndexCopy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -96,14 +95,11 @@ final class WritesConfigTest {
     }
 
     @Test
-    void theTopicOfAnotherProgramIsWatchedButNotManaged() {
-        var writes = parse("{name: p, filledBy: queue, maxLag: 5m, topic: shop, groups: {a: one, b: two}}");
+    void theGatesGetTheMaximumLagOfAQueuedIndex() {
+        var writes = parse("{name: p, filledBy: queue, maxLag: 5m}");
 
         var index = writes.indices().getFirst();
-        assertThat(index.topic().name()).isEqualTo("shop");
-        assertThat(index.copies()).extracting(IndexCopy::group).containsExactly("one", "two");
         assertThat(writes.queuesOf(index.service())).containsExactly(new WriteQueue("p", Duration.ofMinutes(5)));
-        assertThat(writes.topics(new Topics())).containsExactly(new Topics().writeCheckpoints());
     }
 
     @ParameterizedTest
@@ -133,9 +129,6 @@ final class WritesConfigTest {
             {name: p, filledBy: replication, maxLag: 5s}           | maxLag: must be
             {name: orders, filledBy: replication}                  | must not overlap with the entry order*
             {name: p, filledBy: queue}, {name: "p*", filledBy: replication} | must not match the direct index p*
-            {name: p, filledBy: queue, topic: t, groups: {a: g}}   | needs groups for both clusters
-            {name: p, filledBy: queue, groups: {a: g, b: g}}       | must not be the group of the other
-            {name: p, filledBy: queue, groups: {c: g}}             | Allowed: a, b
             """)
     void mistakesAreNamed(String entry, String complaint) {
         assertThatThrownBy(() -> parse(entry)).hasMessageContaining(complaint);

@@ -60,7 +60,7 @@ class MetricNamesTest {
         var run = new TopologyMeters(registry);
         var service = new ServiceId("search");
         var index = new QueuedIndex(service, "any", new Topics().writes(service, "any", 1, Duration.ofDays(1)), 1,
-                new ClusterId("a"), new ClusterId("b"), Duration.ofMinutes(2), Map.of(), QueuedIndex.Mode.UPSERT);
+                new ClusterId("a"), new ClusterId("b"), Duration.ofMinutes(2), QueuedIndex.Mode.UPSERT);
         WriterMeters.register(registry, new CopyStatus(index.copies().getFirst(), InstantSource.system()));
         new ReplicationMeters("search", "b", new Counters(), Optional::empty, InstantSource.system()).bindTo(registry);
         var ready = new ServiceRow("search", "a", "b", true, ClusterState.HEALTHY,

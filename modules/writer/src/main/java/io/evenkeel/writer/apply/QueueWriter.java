@@ -40,7 +40,7 @@ public final class QueueWriter implements AutoCloseable {
         for (var status : copies) {
             var worker = new CopyWorker(settings, clients, status);
             threads.put(worker, Thread.ofPlatform().name("writer-" + status.copy().id()).daemon().start(worker::run));
-            if (status.copy().isPrimary() && status.copy().index().hasOwnGroups()) {
+            if (status.copy().isPrimary()) {
                 var index = status.copy().index();
                 var both = copies.stream().filter(each -> each.copy().index().equals(index)).toList();
                 tasks.add(new BackgroundComparison.Task(index.name(), worker::leads,

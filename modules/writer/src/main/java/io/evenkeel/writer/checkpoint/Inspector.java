@@ -26,7 +26,7 @@ public record Inspector(WriterClients clients, IndexCopy copy, LongConsumer lagL
      */
     public Inspection inspect() throws ClusterException, InterruptedException {
         var inspection = inspect(true);
-        if (inspection.startsOver() && copy.hasOwnGroup() && !copy.index().appends()) {
+        if (inspection.startsOver() && !copy.index().appends()) {
             requireReplaceableDocuments(inspection.index());
         }
         return inspection;

@@ -9,7 +9,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,10 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the topic ID, which changes when the topic is recreated
  * @param starts the oldest offsets that are still retained
- * @param isOwnGroup false if another program commits the offsets, in which case they carry no generation
  */
-public record TopicState(String id, List<Long> starts, Map<Integer, OffsetAndMetadata> committed, List<Long> ends,
-        boolean isOwnGroup) {
+public record TopicState(String id, List<Long> starts, Map<Integer, OffsetAndMetadata> committed, List<Long> ends) {
 
     static TopicState read(Admin admin, IndexCopy copy) throws InterruptedException {
         String name = copy.index().topic().name();
@@ -48,7 +45,7 @@ public record TopicState(String id, List<Long> starts, Map<Integer, OffsetAndMet
                 committed.put(partition.partition(), commit);
             }
         }
-        return new TopicState(topic.topicId().toString(), starts, committed, ends, copy.hasOwnGroup());
+        return new TopicState(topic.topicId().toString(), starts, committed, ends);
     }
 
     static List<Long> readEnds(Admin admin, TopicSpec<?> topic) throws InterruptedException {
@@ -79,7 +76,7 @@ public record TopicState(String id, List<Long> starts, Map<Integer, OffsetAndMet
         if (last != null && last.topicId().equals(id)) {
             return padded(last.advance(this).offsets());
         }
-        return isOwnGroup ? origin() : committedOr(starts);
+        return origin();
     }
 
     /** Extends a list of offsets with 0 for each partition that was added later. */
@@ -91,15 +88,6 @@ public record TopicState(String id, List<Long> starts, Map<Integer, OffsetAndMet
     public static List<Long> combine(List<Long> left, List<Long> right, BinaryOperator<Long> choice) {
         return IntStream.range(0, Math.min(left.size(), right.size()))
                 .mapToObj(partition -> choice.apply(left.get(partition), right.get(partition)))
-                .toList();
-    }
-
-    /** Returns the committed offsets, and the given offsets for partitions without a commit. */
-    List<Long> committedOr(List<Long> offsets) {
-        return IntStream.range(0, offsets.size())
-                .mapToObj(partition -> Optional.ofNullable(committed.get(partition))
-                        .map(OffsetAndMetadata::offset)
-                        .orElse(offsets.get(partition)))
                 .toList();
     }
 

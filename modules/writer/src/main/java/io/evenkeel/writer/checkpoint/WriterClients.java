@@ -3,26 +3,20 @@ package io.evenkeel.writer.checkpoint;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.index.IndexClient;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.kafka.KafkaClients;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.writer.IndexCopy;
-import io.evenkeel.writer.WriteFailure;
-import io.evenkeel.writer.WriteFailureException;
 import io.evenkeel.writer.WriterSettings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
-import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /** The Kafka and cluster clients that the writer's threads share. */
 public final class WriterClients implements AutoCloseable {
@@ -89,27 +83,6 @@ public final class WriterClients implements AutoCloseable {
     /** The end offset of each partition. */
     public List<Long> readEnds(TopicSpec<?> topic) throws InterruptedException {
         return TopicState.readEnds(admin, topic);
-    }
-
-    /**
-     * Sets the committed offsets of another program's consumer group.
-     *
-     * @throws ClusterException if the group has active members
-     */
-    public void resetGroup(IndexCopy copy, List<Long> offsets) throws ClusterException, InterruptedException {
-        var commits = new HashMap<TopicPartition, OffsetAndMetadata>();
-        for (int partition = 0; partition < offsets.size(); partition++) {
-            commits.put(new TopicPartition(copy.index().topic().name(), partition),
-                    new OffsetAndMetadata(offsets.get(partition)));
-        }
-        try {
-            KafkaFailures.await(admin.alterConsumerGroupOffsets(copy.group(), commits).all());
-        } catch (UnknownMemberIdException active) {
-            throw new WriteFailureException(
-                    WriteFailure.Kind.REFUSED.because(
-                            "group " + copy.group() + " has members. Stop them, so that its offsets can be reset"),
-                    active);
-        }
     }
 
     public RecordSender sender() {

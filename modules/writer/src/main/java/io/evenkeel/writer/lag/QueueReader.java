@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads how far each copy has applied its topic and whether it has lost data, for the gates and for the steps of a
- * switch. It works with any consumer group, including that of another program. Thread-safe.
+ * switch. Thread-safe.
  */
 public final class QueueReader implements QueueProbe {
 
@@ -57,7 +57,6 @@ public final class QueueReader implements QueueProbe {
     private final WriterClients clients;
     private final Rejections rejections;
     private final Map<IndexCopy, Goal> goals = new ConcurrentHashMap<>();
-    private final Map<IndexCopy, Long> checkpointNanos = new ConcurrentHashMap<>();
     private final Map<QueuedIndex, Deadline> writerMissed = new ConcurrentHashMap<>();
 
     public QueueReader(WriterClients clients) {
@@ -77,7 +76,7 @@ public final class QueueReader implements QueueProbe {
         QueueReading.Comparison comparison = null;
         try {
             try {
-                comparison = readComparison(copy, inspect(copy)).orElse(null);
+                comparison = readComparison(copy, inspect(copy));
             } catch (ClusterException blocked) {
                 obstacle = WriteFailure.of(blocked);
             }
@@ -132,49 +131,36 @@ public final class QueueReader implements QueueProbe {
         return missed.hasPassed() ? about.noWriter() : about.noLag();
     }
 
-    /** Inspects a copy. If another program applies the topic, also publishes the checkpoints on its behalf. */
     private Inspection inspect(IndexCopy copy) throws ClusterException, InterruptedException {
-        if (copy.hasOwnGroup()) {
-            return new Inspector(clients, copy).inspectData();
-        }
-        var inspection = new Inspector(clients, copy).inspect();
-        long now = System.nanoTime();
-        if (inspection.startsOver() || now - checkpointNanos.getOrDefault(copy, now) >= 0) {
-            clients.checkpoints().publish(copy, inspection.checkpoint());
-            checkpointNanos.put(copy, now + settings.checkpointInterval().toNanos());
-        }
-        return inspection;
+        return new Inspector(clients, copy).inspectData();
     }
 
     /**
-     * Returns the latest comparison. Empty if another program applies the topic and the index was never compared.
+     * Returns the latest comparison.
      *
-     * @throws ClusterException if Evenkeel's writer has not compared this copy yet
+     * @throws ClusterException if the writer has not compared this copy yet
      */
-    private Optional<QueueReading.Comparison> readComparison(IndexCopy copy, Inspection inspection)
+    private QueueReading.Comparison readComparison(IndexCopy copy, Inspection inspection)
             throws ClusterException, InterruptedException {
         if (!inspection.index().hasAllShards()) {
             throw WriteFailure.Kind.UNAVAILABLE.exception("one of its older indices lacks a primary shard");
         }
         var last = clients.checkpoints().verification(copy.index());
         var own = last.flatMap(found -> found.about(copy, inspection.checkpoint()));
-        if (own.isEmpty() && copy.index().hasOwnGroups()) {
+        if (own.isEmpty()) {
             throw WriteFailure.Kind.UNAVAILABLE
                     .exception("its documents were not compared with " + copy.peer().cluster() + " yet");
-        }
-        if (own.isEmpty()) {
-            return Optional.empty();
         }
         var found = last.orElseThrow();
         var coverage = found.result().coverage();
         long rejected = rejections.countOneSided(copy, found.offsets());
         // In append mode, a rejected log line does not count as a missing write, because it is kept as a dead letter
         // and replaces no earlier document.
-        return Optional.of(new QueueReading.Comparison(
+        return new QueueReading.Comparison(
                 new Coverage(coverage.documents() + rejected, coverage.leftOut(), coverage.sampled()),
                 own.get().wrong() + rejected, own.get().lacking() + (copy.index().appends() ? 0 : rejected),
-                copy.index().hasOwnGroups() ? found.startedAt() : null,
-                clients.checkpoints().equalAt(copy.index()).orElse(null)));
+                found.startedAt(),
+                clients.checkpoints().equalAt(copy.index()).orElse(null));
     }
 
     private QueueReading.Backlog readBacklog(IndexCopy copy) throws InterruptedException {
@@ -227,8 +213,8 @@ public final class QueueReader implements QueueProbe {
     }
 
     /**
-     * Returns the offset of the first unapplied record in each partition. Most consumers never commit past the marker
-     * that ends a transaction, so the commits alone would show a permanent lag.
+     * Returns the offset of the first unapplied record in each partition. The marker that ends a transaction has an
+     * offset but is not a write, so the commits alone would overstate the lag.
      *
      * @param times receives the append time of each such record
      */
@@ -299,7 +285,7 @@ public final class QueueReader implements QueueProbe {
         if (left > 0) {
             return new CallResult.Pending(copy.id() + " lacks " + left + " writes from before the switch");
         }
-        return readComparison(copy, inspection).flatMap(QueueReading.Comparison::describeWrong)
+        return readComparison(copy, inspection).describeWrong()
                 .<CallResult>map(wrong -> new CallResult.Blocked(copy.id() + ": " + wrong))
                 .orElseGet(() -> new CallResult.Done(copy.id() + " has all writes from before the switch"));
     }

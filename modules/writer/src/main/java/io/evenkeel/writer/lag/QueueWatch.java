@@ -1,8 +1,6 @@
 package io.evenkeel.writer.lag;
 
-import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.ProblemReported;
-import io.evenkeel.core.alert.WriterProblems;
 import io.evenkeel.core.facts.QueueProbe;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaFailures;
@@ -69,13 +67,6 @@ public final class QueueWatch implements AutoCloseable {
     private void read(IndexCopy copy) throws InterruptedException, ExecutionException {
         var reading = reader.read(copy);
         var _ = publisher.send(settings.topics().decisionInputs(), reading);
-        // Report RestoreNeeded only for copies that another program writes, because Evenkeel's writer reports on its
-        // own copies. If an index cannot be checked, leave the alert unchanged, because the index may still need its
-        // restore.
-        if (!copy.hasOwnGroup() && (reading.needsRestore() || reading.problem() == null)) {
-            report(new WriterProblems(reading.service(), reading.cluster(), reading.index())
-                    .report(AlertName.RESTORE_NEEDED, reading.problem()));
-        }
         if (copy.isPrimary()) {
             for (var problem : reader.findProblems(copy.index(), reading.backlog())) {
                 report(problem);

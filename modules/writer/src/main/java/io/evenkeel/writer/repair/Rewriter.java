@@ -64,11 +64,6 @@ final class Rewriter {
      */
     static void requireWritable(WriterClients clients, QueuedIndex index)
             throws ClusterException, InterruptedException {
-        if (!index.hasOwnGroups()) {
-            throw WriteFailure.Kind.UNSAFE.exception(
-                    "another consumer applies its topic, and repaired documents would block that consumer's writes."
-                            + " Restore the index instead");
-        }
         for (var copy : index.copies()) {
             var last = clients.checkpoints().last(copy).orElse(null);
             CheckpointRules.requireOrdered(index, last, clients.readTopic(copy));

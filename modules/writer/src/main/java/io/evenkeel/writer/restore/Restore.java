@@ -86,9 +86,6 @@ public final class Restore implements AutoCloseable {
         var index = new TargetIndex(clients.index(copy)).read()
                 .orElseThrow(() -> new WriteFailureException(WriteFailure.Kind.NEEDS_RESTORE
                         .because(copy.id() + " does not exist. If it is an alias, add it to the restored index")));
-        if (!copy.hasOwnGroup()) {
-            clients.resetGroup(copy, plan.offsets());
-        }
         var last = clients.checkpoints().last(copy);
         // Never use the first generation, because a writer may be starting that generation right now.
         long generation = last.map(Checkpoint::generation).orElse(Checkpoint.FIRST_GENERATION) + 1;
@@ -114,16 +111,13 @@ public final class Restore implements AutoCloseable {
             } else if (now.index().hasWriteBlock()) {
                 throw WriteFailure.Kind.REFUSED
                         .exception(copy.id() + " has a write block. Remove its settings index.blocks.*");
-            } else if (stalled.hasPassed() && copy.hasOwnGroup()) {
+            } else if (stalled.hasPassed()) {
                 throw WriteFailure.Kind.STALLED.exception(clients.hasConsumer(copy)
                         ? "the replay into " + copy.id() + " is stalled. The alert WritesStopped says why"
                         : "no writer is running");
             }
             left = remaining;
-            progress.report(
-                    copy.index().name() + ": waiting for "
-                            + (copy.hasOwnGroup() ? "the writer" : "group " + copy.group()) + " to replay",
-                    first.lag() - left, first.lag());
+            progress.report(copy.index().name() + ": waiting for the writer to replay", first.lag() - left, first.lag());
         }
     }
 

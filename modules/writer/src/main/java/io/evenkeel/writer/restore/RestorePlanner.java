@@ -98,7 +98,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
                 "replay " + topic.lag(topic.starts())
                         + " writes. The index must already contain all writes older than the topic"
                         + (deleted == 0 ? "" : ", also the " + deleted + " writes that Kafka has deleted")
-                        + ". Documents that were deleted directly will return" + describeGroup(copy),
+                        + ". Documents that were deleted directly will return",
                 copy, null, topic.id(), topic.starts());
     }
 
@@ -140,7 +140,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
                     + " and add --taken-by " + copy.peer().cluster() + ", or add --accept-loss");
         }
         String stored = String.join(",", snapshot.select(names));
-        return new IndexPlan.Rebuild(index, description + describeGroup(copy), copy,
+        return new IndexPlan.Rebuild(index, description, copy,
                 new IndexPlan.Source(repository.name(), snapshot, stored), topic.id(), start.offsets());
     }
 
@@ -201,12 +201,6 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
         return new IndexPlan.Blocked(index,
                 "no complete snapshot " + (request.snapshot() == null ? "" : "named " + request.snapshot() + " ")
                         + "in repository " + request.repository() + " has it");
-    }
-
-    private static String describeGroup(IndexCopy copy) {
-        return copy.hasOwnGroup()
-                ? ""
-                : ". Stop the consumers of group " + copy.group() + " first, and start them for the replay";
     }
 
     private String describe(Snapshot snapshot) {

@@ -39,10 +39,8 @@ record RecentWrites(int checked, List<String> lost) {
     static RecentWrites check(Verifier verifier, @Nullable Verification last)
             throws ClusterException, InterruptedException {
         var index = verifier.topic().index();
-        // Skip the check if records may be dropped on purpose: by another program that applies the topic, or by the
-        // ingest pipeline of a log index.
-        if (!index.hasOwnGroups()
-                || (index.appends() && verifier.copies().stream().anyMatch(copy -> copy.storage().hasPipeline()))) {
+        // Skip the check if the ingest pipeline of a log index may drop records on purpose.
+        if (index.appends() && verifier.copies().stream().anyMatch(copy -> copy.storage().hasPipeline())) {
             return NONE;
         }
         var records = verifier.topic().findRecent(_ -> true).records();

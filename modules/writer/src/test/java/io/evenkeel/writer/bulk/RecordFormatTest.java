@@ -43,7 +43,7 @@ final class RecordFormatTest {
     private static Optional<String> defectOfLine(String value) {
         var like = TestCopies.PRODUCTS;
         var logs = new QueuedIndex(like.service(), "logs", like.topic(), 1, like.primary(), like.standby(),
-                like.maxLag(), like.groups(), QueuedIndex.Mode.APPEND);
+                like.maxLag(), QueuedIndex.Mode.APPEND);
         return new RecordFormat(logs).findDefect(new ConsumerRecord<>("writes", 0, 7, null, value.getBytes(UTF_8)));
     }
 

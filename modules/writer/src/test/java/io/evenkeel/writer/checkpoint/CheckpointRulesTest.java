@@ -16,7 +16,7 @@ final class CheckpointRulesTest {
     }
 
     private static TopicState endingAt(long end) {
-        return new TopicState("topic", List.of(0L), Map.of(), List.of(end), true);
+        return new TopicState("topic", List.of(0L), Map.of(), List.of(end));
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 final class ReplayStartTest {
 
-    private static final TopicState TOPIC = new TopicState("topic", List.of(10L), Map.of(), List.of(900L), true);
+    private static final TopicState TOPIC = new TopicState("topic", List.of(10L), Map.of(), List.of(900L));
 
     private final NavigableMap<Instant, Checkpoint> primary = new TreeMap<>();
     private final NavigableMap<Instant, Checkpoint> standby = new TreeMap<>();

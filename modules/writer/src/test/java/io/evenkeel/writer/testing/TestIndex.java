@@ -15,8 +15,8 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.QueueReading;
-import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
+import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.json.Json;
@@ -83,8 +83,6 @@ public final class TestIndex implements AutoCloseable {
     public Duration maxLag = DecisionPolicy.MAX_LAG;
     public int partitions = PARTITIONS;
     public QueuedIndex.Mode mode = QueuedIndex.Mode.UPSERT;
-    /** See {@link QueuedIndex#groups}. */
-    public Map<ClusterId, String> groups = Map.of();
 
     private final TwoClusters clusters;
     private final Map<String, JsonNode> expected = new HashMap<>();
@@ -153,7 +151,7 @@ public final class TestIndex implements AutoCloseable {
 
     public WriterSettings settings() {
         var index = new QueuedIndex(SERVICE, name, topics.writes(SERVICE, name, partitions, Duration.ofDays(7)), epoch,
-                PRIMARY, STANDBY, maxLag, groups, mode);
+                PRIMARY, STANDBY, maxLag, mode);
         var quick = new KafkaSettings(Map.of("bootstrap.servers", kafka.bootstrapServers(), "fetch.max.wait.ms", "50",
                 "retry.backoff.ms", "20"));
         return new WriterSettings(quick, topics, List.of(index),
@@ -296,7 +294,7 @@ public final class TestIndex implements AutoCloseable {
 
     public void startWriter() {
         statuses = BOTH.stream().map(cluster -> new CopyStatus(copy(cluster), InstantSource.system())).toList();
-        writer = new QueueWriter(settings(), statuses.stream().filter(status -> status.copy().hasOwnGroup()).toList(),
+        writer = new QueueWriter(settings(), statuses,
                 List.of());
     }
 

@@ -130,7 +130,7 @@ public final class WritesBench implements Bench {
                      "mappings": {"dynamic": false, "properties": {"price": {"type": "long"}}}}""");
         }
 
-        /** Another group stands for the standby, so that the writer applies the topic once, like the reference. */
+        /** The standby is unreachable, so that the writer applies the topic once, like the reference. */
         double applyWithWriter(DoubleConsumer resident) throws IOException, InterruptedException {
             createIndex();
             var writer = startWriter();
@@ -142,7 +142,6 @@ public final class WritesBench implements Bench {
             return rate;
         }
 
-        /** The one node plays both clusters. */
         private ChildProcess startWriter() throws IOException {
             var config = Files.writeString(world.directory().resolve(index + ".yaml"),
                     world.connections(index)
@@ -150,9 +149,8 @@ public final class WritesBench implements Bench {
                                     vantages: [{name: a, zone: a}]
                                     clusters: [{id: primary, seeds: ["%1$s"]}, {id: standby, seeds: ["http://127.0.0.1:1"]}]
                                     services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
-                                                indices: [{name: %2$s, filledBy: queue, partitions: %3$d, groups: {standby: unused}}]}]
+                                                indices: [{name: %2$s, filledBy: queue, partitions: %3$d}]}]
                                     writer:
-                                      clusters: {standby: {urls: ["%1$s"]}}
                                       metrics: {enabled: false}
                                     """
                                     .formatted(cluster, index, PARTITIONS));
