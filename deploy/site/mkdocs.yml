@@ -24,6 +24,7 @@ exclude_docs: |
   *.tfvars
 not_in_nav: |
   /docs/decisions/0*.md
+  /schemas/
   /deploy/
 
 validation:

@@ -39,10 +39,10 @@
               <sourceDirectory>${maven.multiModuleProjectDirectory}/schemas</sourceDirectory>
               <!-- Types that several events share come first. -->
               <imports>
-                <import>${maven.multiModuleProjectDirectory}/schemas/types</import>
-                <import>${maven.multiModuleProjectDirectory}/schemas/Target.avsc</import>
-                <import>${maven.multiModuleProjectDirectory}/schemas/ActionRequest.avsc</import>
-                <import>${maven.multiModuleProjectDirectory}/schemas/Alert.avsc</import>
+                <import>${maven.multiModuleProjectDirectory}/schemas/public/types</import>
+                <import>${maven.multiModuleProjectDirectory}/schemas/public/Target.avsc</import>
+                <import>${maven.multiModuleProjectDirectory}/schemas/public/ActionRequest.avsc</import>
+                <import>${maven.multiModuleProjectDirectory}/schemas/public/Alert.avsc</import>
               </imports>
               <stringType>String</stringType>
               <fieldVisibility>PRIVATE</fieldVisibility>

@@ -30,6 +30,8 @@ import io.evenkeel.events.avro.StopKind;
 import io.evenkeel.events.avro.Tick;
 import io.evenkeel.events.testing.SampleEvents;
 import java.io.File;
+import org.apache.avro.SchemaParser;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -53,10 +55,29 @@ class EventCodecTest {
         return events().stream().map(event -> EventCodec.encode(event).getSchema()).distinct().toList();
     }
 
+    private static List<File> schemaFiles(String... directories) {
+        return Stream.of(directories)
+                .map(directory -> new File("../../schemas", directory).listFiles((_, name) -> name.endsWith(".avsc")))
+                .flatMap(Stream::of)
+                .toList();
+    }
+
     @Test
     void samplesHaveAnEventOfEverySchema() {
-        var files = new File("../../schemas").list((_, name) -> name.endsWith(".avsc"));
-        assertThat(schemas()).map(schema -> schema.getName() + ".avsc").containsExactlyInAnyOrder(files);
+        assertThat(schemas()).map(schema -> schema.getName() + ".avsc")
+                .containsExactlyInAnyOrderElementsOf(
+                        schemaFiles("public", "internal").stream().map(File::getName).toList());
+    }
+
+    @Test
+    void thePublicSchemasNeedNoInternalSchema() throws IOException {
+        var parser = new SchemaParser();
+        for (var file : schemaFiles("public/types", "public")) {
+            parser.parse(file);
+        }
+
+        // This call fails if a schema refers to a type that none of the parsed files defines.
+        assertThat(parser.getParsedNamedSchemas()).isNotEmpty();
     }
 
     @ParameterizedTest

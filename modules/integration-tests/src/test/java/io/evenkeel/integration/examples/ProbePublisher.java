@@ -30,7 +30,10 @@ public final class ProbePublisher implements AutoCloseable {
     private final KafkaProducer<String, byte[]> producer;
     private long counter;
 
-    /** @param avro Confluent's KafkaAvroSerializer, or Evenkeel's */
+    /**
+     * @param schemas the directory {@code schemas/public} of Evenkeel's repository
+     * @param avro Confluent's KafkaAvroSerializer, or Evenkeel's
+     */
     public ProbePublisher(String topic, File schemas, Map<String, Object> settings, Serializer<Object> avro,
             String signingKey) throws IOException, GeneralSecurityException {
         var parser = new Schema.Parser();

@@ -62,7 +62,7 @@ final class SigningKeysFaultIT {
 
     private static void publish(PipelineBench bench, NodeTarget node, String keyOf, String... reasons)
             throws Exception {
-        try (var example = new ProbePublisher(TOPICS.probeResults().name(), Path.of("../../schemas").toFile(),
+        try (var example = new ProbePublisher(TOPICS.probeResults().name(), Path.of("../../schemas/public").toFile(),
                 ThirdPartyAgentIT.settings(bench), new ConfluentAvroSerializer(), keyOf.repeat(32))) {
             for (String reason : reasons) {
                 example.publish("one", node.node().name(), node.incarnation(), reason, 3_000);
