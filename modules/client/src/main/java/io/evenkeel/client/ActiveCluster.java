@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks which cluster is active. Background threads poll DNS and check the fallback alias of each cluster. The {@link Routing} makes the decision, and calls read it as an immutable {@link Roles} snapshot.
- * Thread-safe.
+ * Tracks which cluster is active. Background threads poll DNS and check the fallback alias of each cluster. The
+ * {@link Routing} makes the decision, and calls read it as an immutable {@link Roles} snapshot. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The periodic tasks end with their executor.
 final class ActiveCluster implements AutoCloseable {

@@ -12,8 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The routing for a client that knows the URLs of both clusters. The service's DNS name only determines
- * which of them is active.
+ * The routing for a client that knows the URLs of both clusters. The service's DNS name only determines which of them
+ * is active.
  */
 final class ClusterRouting implements Routing {
     /**

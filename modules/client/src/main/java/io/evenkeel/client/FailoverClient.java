@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * {@link #clusters}, searches also fall back to the passive cluster while the active cluster is failing.
  *
  * <p>
- * Build one client per service, share it between threads, and close it at shutdown. The client starts even if DNS
- * or Elasticsearch is down. The builder itself is not thread-safe.
+ * Build one client per service, share it between threads, and close it at shutdown. The client starts even if DNS or
+ * Elasticsearch is down. The builder itself is not thread-safe.
  *
  * <p>
  * A write that was not sent fails with a {@link NotSentException}, and is safe to retry. A write whose result is
@@ -224,8 +224,8 @@ public final class FailoverClient {
     }
 
     ElasticsearchTransportBase buildTransport(InstantSource clock) {
-        var settings = new Settings(shared, service, clusters, resolver, staleDnsWindow, deadline,
-                maxConnections, probeIndex, staleAnswers, getsFallBack);
+        var settings = new Settings(shared, service, clusters, resolver, staleDnsWindow, deadline, maxConnections,
+                probeIndex, staleAnswers, getsFallBack);
         var dispatcher = new Dispatcher(settings, clock, new ClientMeters(registry, shared.host()));
         dispatcher.start();
         return new FailoverTransport(new FailoverHttpClient(dispatcher, OptionalInt.empty()), null, mapper);

@@ -122,7 +122,7 @@ final class TwoClusters implements PublishedZones, AutoCloseable {
         return true;
     }
 
-    void createTopic(String name, int partitions) throws Exception {
+    private void createTopic(String name, int partitions) throws Exception {
         topics.add(name);
         try (var admin = Admin.create(kafka); var consumer = consumer()) {
             admin.createTopics(List.of(new NewTopic(name, partitions, (short) 1))).all().get();

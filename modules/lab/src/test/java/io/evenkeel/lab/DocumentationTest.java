@@ -41,8 +41,10 @@ class DocumentationTest {
     static List<Path> pages() throws IOException {
         try (var docs = Files.walk(ROOT.resolve("docs"))) {
             return Stream
-                    .concat(Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "schemas/README.md", "deploy/README.md").map(ROOT::resolve),
-                            docs.filter(file -> file.toString().endsWith(".md")))
+                    .concat(Stream
+                            .of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "schemas/README.md",
+                                    "deploy/README.md")
+                            .map(ROOT::resolve), docs.filter(file -> file.toString().endsWith(".md")))
                     .sorted()
                     .toList();
         }

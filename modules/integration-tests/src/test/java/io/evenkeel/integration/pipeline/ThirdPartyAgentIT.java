@@ -61,8 +61,8 @@ final class ThirdPartyAgentIT {
 
     private static void upDownUp(NodeReports node, Map<String, Object> settings) throws Exception {
         node.expect(VANTAGE);
-        try (var agent = new ProbePublisher(TOPICS.probeResults().name(), Path.of("../../schemas/public").toFile(), settings,
-                new ConfluentAvroSerializer(), "a".repeat(32))) {
+        try (var agent = new ProbePublisher(TOPICS.probeResults().name(), Path.of("../../schemas/public").toFile(),
+                settings, new ConfluentAvroSerializer(), "a".repeat(32))) {
             for (String reason : List.of("NONE", "READ_TIMEOUT", "NONE")) {
                 agent.publish(node.node().cluster().value(), node.node().name(), "i-1", reason, 3_000);
             }

@@ -121,13 +121,13 @@ final class RestoreAndSwitchFaultIT {
         assertThat(step.read().detail()).endsWith("lacks 300 writes from before the switch");
 
         index.startWriter();
-            try (var load = Executors.newSingleThreadScheduledExecutor()) {
-                var _ = load.scheduleAtFixedRate(() -> index.change(50), 0, 100, TimeUnit.MILLISECONDS);
-                eventually(() -> assertThat(step.read()).isInstanceOf(CallResult.Done.class));
-                assertThat(index.call(STANDBY, "POST", "/_count", "{\"query\": {\"term\": {\"price\": -1}}}")
-                        .path("count")
-                        .asInt()).isEqualTo(300);
-            }
+        try (var load = Executors.newSingleThreadScheduledExecutor()) {
+            var _ = load.scheduleAtFixedRate(() -> index.change(50), 0, 100, TimeUnit.MILLISECONDS);
+            eventually(() -> assertThat(step.read()).isInstanceOf(CallResult.Done.class));
+            assertThat(index.call(STANDBY, "POST", "/_count", "{\"query\": {\"term\": {\"price\": -1}}}")
+                    .path("count")
+                    .asInt()).isEqualTo(300);
+        }
         index.assertApplied(STANDBY);
 
         index.stopWriter();

@@ -33,8 +33,8 @@ final class WriterConfig {
                 """
                 .formatted(index.kafka.bootstrapServers(), index.topics.prefix(), registry, clusters.url(PRIMARY),
                         clusters.access(), index.standbyUrl, clusters.access(), index.name, index.partitions,
-                        index.epoch, index.mode.name().toLowerCase(Locale.ROOT), clusters.auth(),
-                        clusters.auth(), metricsPort);
+                        index.epoch, index.mode.name().toLowerCase(Locale.ROOT), clusters.auth(), clusters.auth(),
+                        metricsPort);
     }
 
     /** Runs a command in this JVM, and returns its output. */

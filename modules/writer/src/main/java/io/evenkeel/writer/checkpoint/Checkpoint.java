@@ -55,8 +55,8 @@ public record Checkpoint(long generation, int epoch, String topicId, List<Long> 
     /** Returns this checkpoint, advanced by what the consumer group has committed since. */
     Checkpoint advance(TopicState topic) {
         var reached = IntStream.range(0, offsets.size())
-                        .mapToObj(partition -> resumeAt(partition, topic.committed().get(partition)))
-                        .toList();
+                .mapToObj(partition -> resumeAt(partition, topic.committed().get(partition)))
+                .toList();
         return new Checkpoint(generation, epoch, topicId, reached, index, histories);
     }
 }

@@ -159,8 +159,7 @@ public final class QueueReader implements QueueProbe {
         return new QueueReading.Comparison(
                 new Coverage(coverage.documents() + rejected, coverage.leftOut(), coverage.sampled()),
                 own.get().wrong() + rejected, own.get().lacking() + (copy.index().appends() ? 0 : rejected),
-                found.startedAt(),
-                clients.checkpoints().equalAt(copy.index()).orElse(null));
+                found.startedAt(), clients.checkpoints().equalAt(copy.index()).orElse(null));
     }
 
     private QueueReading.Backlog readBacklog(IndexCopy copy) throws InterruptedException {

@@ -117,7 +117,8 @@ public final class Restore implements AutoCloseable {
                         : "no writer is running");
             }
             left = remaining;
-            progress.report(copy.index().name() + ": waiting for the writer to replay", first.lag() - left, first.lag());
+            progress.report(copy.index().name() + ": waiting for the writer to replay", first.lag() - left,
+                    first.lag());
         }
     }
 

@@ -294,8 +294,7 @@ public final class TestIndex implements AutoCloseable {
 
     public void startWriter() {
         statuses = BOTH.stream().map(cluster -> new CopyStatus(copy(cluster), InstantSource.system())).toList();
-        writer = new QueueWriter(settings(), statuses,
-                List.of());
+        writer = new QueueWriter(settings(), statuses, List.of());
     }
 
     public void raiseEpoch() {
