@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,15 +75,16 @@ final class ClientSearches {
             boolean excused = view.canary() == Proof.SERVED && hasJustLostANode();
             return count(view, throughEndpoint.and(sample -> !excused || ANSWERED.contains(sample.result())));
         }
+        var onServingNodes = count(view, sample -> node(sample).filter(ClientSearches::takesSearches).isPresent());
+        if (onServingNodes.searches() > 0) {
+            return onServingNodes;
+        }
+        var onAnyNode = count(view, sample -> node(sample).isPresent());
+        if (onAnyNode.searches() > 0) {
+            return onAnyNode;
+        }
         var unproven = view.endpoint();
-        return Stream
-                .<Predicate<SearchSample>>of(sample -> node(sample).filter(ClientSearches::takesSearches).isPresent(),
-                        sample -> node(sample).isPresent(),
-                        sample -> unproven == null || !sample.url().equals(unproven.url()))
-                .map(wanted -> count(view, wanted))
-                .filter(counts -> counts.searches() > 0)
-                .findFirst()
-                .orElse(Counts.NONE);
+        return count(view, sample -> unproven == null || !sample.url().equals(unproven.url()));
     }
 
     private Counts count(ClusterView view, Predicate<SearchSample> wanted) {

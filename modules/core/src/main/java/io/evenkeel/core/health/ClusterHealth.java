@@ -221,10 +221,9 @@ public final class ClusterHealth {
             return view;
         }
         var data = nodes().stream().filter(ClusterHealth::holdsData).toList();
-        return !data.isEmpty() && data.stream()
-                .allMatch(node -> node.isVotedDead() && view.confirmsLossOf(node.target().node().name()))
-                        ? view.withCanary(Proof.FAILED)
-                        : view;
+        boolean allDead =
+                data.stream().allMatch(node -> node.isVotedDead() && view.confirmsLossOf(node.target().node().name()));
+        return !data.isEmpty() && allDead ? view.withCanary(Proof.FAILED) : view;
     }
 
     private static boolean holdsData(NodeHealth node) {

@@ -133,10 +133,17 @@ public record ClusterLevelHealth(ClusterId cluster, List<Vantage> vantages, Clus
         return state == other.state && cause == other.cause && version == other.version
                 && Objects.equals(lostSince, other.lostSince) && vantages.equals(other.vantages)
                 && Objects.equals(trustedFrom, other.trustedFrom) && tallies.keySet().equals(other.tallies.keySet())
-                && tallies.entrySet().stream().allMatch(entry -> {
-                    var tally = other.tallies.get(entry.getKey());
-                    return tally != null && entry.getValue().survivesAs(tally, policy);
-                });
+                && talliesSurviveAs(other, policy);
+    }
+
+    private boolean talliesSurviveAs(ClusterLevelHealth other, ClusterPolicy policy) {
+        for (var entry : tallies.entrySet()) {
+            var tally = other.tallies.get(entry.getKey());
+            if (tally == null || !entry.getValue().survivesAs(tally, policy)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns the transition to UNKNOWN that follows an exception in a rule. */

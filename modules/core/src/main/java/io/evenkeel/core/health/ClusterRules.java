@@ -24,8 +24,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,10 +89,12 @@ final class ClusterRules {
         this.better = policy.cluster().recoveryThreshold();
         this.ballot = ballot();
         var windows = new HashMap<String, SearchWindow>();
-        cluster.tallies()
-                .keySet()
-                .forEach(vantage -> Optional.ofNullable(counted(vantage))
-                        .ifPresent(tally -> windows.put(vantage, tally.searches())));
+        for (String vantage : cluster.tallies().keySet()) {
+            var tally = counted(vantage);
+            if (tally != null) {
+                windows.put(vantage, tally.searches());
+            }
+        }
         this.searchRules = new SearchRules(windows, ballot, policy.cluster().searches(),
                 cluster.status().map(ClusterStatus::searches).orElse(null));
         this.searches = searchRules.measure();
@@ -114,8 +116,11 @@ final class ClusterRules {
             return Optional.empty();
         }
         var verdict = verdict();
-        return verdict.state() == cluster.state() && verdict.cause() == cluster.cause() && !hasOtherVoters()
-                && !hasOtherFinding() ? Optional.empty() : Optional.of(transition(verdict));
+        if (verdict.state() == cluster.state() && verdict.cause() == cluster.cause() && !hasOtherVoters()
+                && !hasOtherFinding()) {
+            return Optional.empty();
+        }
+        return Optional.of(transition(verdict));
     }
 
     /**
@@ -124,9 +129,11 @@ final class ClusterRules {
      */
     Optional<ClusterLevelHealth.Published> measured() {
         var next = searchesIn(cluster.state());
-        return Optional.ofNullable(cluster.published())
-                .filter(last -> searchRules.isNews(next) && !moment.now().isBefore(last.at().plus(MEASURED_EVERY)))
-                .map(last -> new ClusterLevelHealth.Published(last.status().with(next), moment.now()));
+        var last = cluster.published();
+        if (last == null || !searchRules.isNews(next) || moment.now().isBefore(last.at().plus(MEASURED_EVERY))) {
+            return Optional.empty();
+        }
+        return Optional.of(new ClusterLevelHealth.Published(last.status().with(next), moment.now()));
     }
 
     private @Nullable SearchQuality searchesIn(ClusterState state) {
@@ -231,17 +238,12 @@ final class ClusterRules {
 
     /** Returns whether any vantage point has observed overload since searches began to fail. */
     private boolean isOverloadProved() {
-        return cluster.vantages()
-                .stream()
-                .map(vantage -> counted(vantage.name()))
-                .anyMatch(tally -> tally != null && tally.counts().failing() > tally.counts().unusable());
+        return countedTallies().stream().anyMatch(tally -> tally.counts().failing() > tally.counts().unusable());
     }
 
     private String unusable() {
-        long blocked = cluster.vantages()
-                .stream()
-                .map(vantage -> counted(vantage.name()))
-                .filter(tally -> tally != null && Math.max(tally.counts().gone(), tally.counts().unserved()) > 0)
+        long blocked = countedTallies().stream()
+                .filter(tally -> Math.max(tally.counts().gone(), tally.counts().unserved()) > 0)
                 .count();
         return blocked + " of " + cluster.vantages().size() + " vantages cannot use it: ";
     }
@@ -291,14 +293,16 @@ final class ClusterRules {
     }
 
     private boolean isSeenByMajority(LoginProblem problem) {
-        return ballot.decides(vote -> Optional.ofNullable(counted(vote.vantage()))
-                .filter(tally -> tally.login() == problem)
-                .isPresent());
+        return majority(tally -> tally.login() == problem);
     }
 
     private boolean isReplaced() {
-        return ballot
-                .decides(vote -> Optional.ofNullable(tally(vote.vantage())).filter(ClusterTally::replaced).isPresent());
+        return ballot.decides(vote -> seesUnknownCluster(vote.vantage()));
+    }
+
+    private boolean seesUnknownCluster(String vantage) {
+        var tally = tally(vantage);
+        return tally != null && tally.replaced();
     }
 
     private Verdict unchanged() {
@@ -347,10 +351,7 @@ final class ClusterRules {
      * outage.
      */
     private boolean isContested() {
-        return cluster.vantages()
-                .stream()
-                .map(vantage -> counted(vantage.name()))
-                .anyMatch(tally -> tally != null && over(tally.counts()) > better);
+        return countedTallies().stream().anyMatch(tally -> over(tally.counts()) > better);
     }
 
     /** After an outage the cluster must be healthy for {@code minimumHealthy}. Until then it is DEGRADED. */
@@ -366,9 +367,14 @@ final class ClusterRules {
     }
 
     private boolean agreed(ToIntFunction<ClusterCounts> streak, int threshold) {
+        return majority(tally -> streak.applyAsInt(tally.counts()) >= threshold);
+    }
+
+    /** Returns whether a majority of the vantage points has a vote and a tally that matches. */
+    private boolean majority(Predicate<ClusterTally> wanted) {
         return ballot.decides(vote -> {
             var tally = counted(vote.vantage());
-            return tally != null && streak.applyAsInt(tally.counts()) >= threshold;
+            return tally != null && wanted.test(tally);
         });
     }
 
@@ -381,11 +387,13 @@ final class ClusterRules {
         if (threshold == 1 || cluster.state() == outage) {
             return agreed(streak, threshold);
         }
-        return ballot.decides(vote -> {
-            var tally = counted(vote.vantage());
-            return tally != null && streak.applyAsInt(tally.counts()) >= threshold
-                    && (tally.counts().failing() + tally.counts().gone() == 0 || tally.hasFailedFor(FAILING_FOR));
-        });
+        return majority(tally -> streak.applyAsInt(tally.counts()) >= threshold
+                && (tally.counts().failing() + tally.counts().gone() == 0 || tally.hasFailedFor(FAILING_FOR)));
+    }
+
+    /** Returns the tallies of the expected vantage points that have a vote. */
+    private List<ClusterTally> countedTallies() {
+        return cluster.vantages().stream().map(vantage -> counted(vantage.name())).filter(Objects::nonNull).toList();
     }
 
     /** Returns the tally of a vantage point, or null if it has no vote. */
@@ -411,12 +419,8 @@ final class ClusterRules {
         if (outage && next == cluster.state()) {
             return Objects.requireNonNull(cluster.lostSince());
         }
-        var begun = cluster.vantages()
-                .stream()
-                .flatMap(vantage -> Optional.ofNullable(counted(vantage.name())).stream())
-                .flatMap(tally -> Stream.ofNullable(tally.since(next)))
-                .sorted()
-                .toList();
+        var begun =
+                countedTallies().stream().map(tally -> tally.since(next)).filter(Objects::nonNull).sorted().toList();
         var dataNodesDead = health.dataNodesDeadSince();
         if (outage && begun.size() < ballot.majority() && dataNodesDead != null) {
             return dataNodesDead;
@@ -425,12 +429,12 @@ final class ClusterRules {
     }
 
     private String newestSummary() {
-        return evidence().reversed()
-                .stream()
-                .filter(evidence -> !evidence.healthy())
-                .map(Evidence::summary)
-                .findFirst()
-                .orElse("no failure on record");
+        for (var evidence : evidence().reversed()) {
+            if (!evidence.healthy()) {
+                return evidence.summary();
+            }
+        }
+        return "no failure on record";
     }
 
     private List<Evidence> evidence() {
@@ -442,14 +446,17 @@ final class ClusterRules {
                 .toList();
     }
 
+    private ClusterExplanation.View view(Vote vote) {
+        var tally = tally(vote.vantage());
+        if (tally == null) {
+            return new ClusterExplanation.View(vote, null, ClusterCounts.NONE, 0, null);
+        }
+        return new ClusterExplanation.View(vote, tally.newest().observedAt(), tally.counts(),
+                tally.searches().total().percent(SearchWindow.Counts::bad), tally.newest().summary());
+    }
+
     ClusterExplanation explained() {
-        var views = ballot.votes().stream().map(vote -> {
-            var tally = tally(vote.vantage());
-            return tally == null
-                    ? new ClusterExplanation.View(vote, null, ClusterCounts.NONE, 0, null)
-                    : new ClusterExplanation.View(vote, tally.newest().observedAt(), tally.counts(),
-                            tally.searches().total().percent(SearchWindow.Counts::bad), tally.newest().summary());
-        }).toList();
+        var views = ballot.votes().stream().map(this::view).toList();
         var watched = health.vantageTable()
                 .rows()
                 .entrySet()

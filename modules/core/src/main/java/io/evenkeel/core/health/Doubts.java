@@ -19,8 +19,13 @@ final class Doubts {
     /** Returns why the failure of this node probe does not count, or null if it does. */
     static @Nullable String of(NodeProbed result) {
         String ownProblem = of(result.source(), result.timing());
-        return ownProblem == null && result.outcome() instanceof Outcome.Failure(var reason, var detail)
-                && Proof.of(reason) == Proof.OBSERVER ? reason + ": " + detail : ownProblem;
+        if (ownProblem != null) {
+            return ownProblem;
+        }
+        if (result.outcome() instanceof Outcome.Failure(var reason, var detail) && Proof.of(reason) == Proof.OBSERVER) {
+            return reason + ": " + detail;
+        }
+        return null;
     }
 
     /** Returns a reason to distrust the agent regardless of the kind of failure, or null if there is none. */

@@ -74,10 +74,11 @@ final class HealthStep {
      * state or are retired.
      */
     void repeat() {
-        nodes.values()
-                .stream()
-                .filter(node -> node.version() > 0 && node.state() != NodeState.RETIRED)
-                .forEach(node -> keep(null, NodeRules.repeat(node, policy, moment)));
+        for (var node : nodes.values()) {
+            if (node.version() > 0 && node.state() != NodeState.RETIRED) {
+                keep(null, NodeRules.repeat(node, policy, moment));
+            }
+        }
         for (var vantage : cluster.clusterLevel().vantages()) {
             var known = vantages.get(vantage.name());
             if (known != null && known.version() > 0) {
@@ -182,12 +183,11 @@ final class HealthStep {
     private void forget(String name, ClusterLevelHealth before) {
         var known = vantages.get(name);
         vantages.remove(name);
-        if (known != null && known.state() != VantageState.JOINING) {
-            before.vantage(name)
-                    .ifPresent(vantage -> outputs.add(new HealthOutput.VantageChanged(
-                            new VantageTransition(before.cluster(), vantage, known.state(), VantageState.JOINING,
-                                    moment.now(), Versions.next(known.version(), moment.now()), known.version(),
-                                    "no longer expected", policy.revision()))));
+        var vantage = before.vantage(name).orElse(null);
+        if (known != null && known.state() != VantageState.JOINING && vantage != null) {
+            outputs.add(new HealthOutput.VantageChanged(new VantageTransition(before.cluster(), vantage, known.state(),
+                    VantageState.JOINING, moment.now(), Versions.next(known.version(), moment.now()), known.version(),
+                    "no longer expected", policy.revision())));
         }
     }
 
@@ -218,9 +218,11 @@ final class HealthStep {
             nodes.put(name, judged.node());
         }
         checkBy(judged.nextCheck());
-        judged.transition()
-                .ifPresent(transition -> outputs.add(new HealthOutput.NodeChanged(
-                        node.target().masterEligible() ? transition.with(cluster.voters()) : transition)));
+        var transition = judged.transition().orElse(null);
+        if (transition != null) {
+            outputs.add(new HealthOutput.NodeChanged(
+                    node.target().masterEligible() ? transition.with(cluster.voters()) : transition));
+        }
     }
 
     private void judgeVantage(ProbeResult result) {
@@ -255,9 +257,15 @@ final class HealthStep {
 
     private void judgeCluster() {
         var rules = new ClusterRules(cluster, policy, moment);
-        rules.judged()
-                .ifPresentOrElse(this::move,
-                        () -> rules.measured().map(cluster.clusterLevel()::with).ifPresent(cluster::put));
+        var transition = rules.judged();
+        if (transition.isPresent()) {
+            move(transition.get());
+            return;
+        }
+        var measured = rules.measured();
+        if (measured.isPresent()) {
+            cluster.put(cluster.clusterLevel().with(measured.get()));
+        }
     }
 
     private void move(ClusterTransition transition) {

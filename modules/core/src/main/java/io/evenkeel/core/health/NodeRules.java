@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -199,7 +198,8 @@ public final class NodeRules {
         return ballot.votes()
                 .stream()
                 .filter(vote -> Ballot.DOWN.contains(vote.state()))
-                .flatMap(vote -> Optional.ofNullable(node.tally(vote.vantage())).stream())
+                .map(vote -> node.tally(vote.vantage()))
+                .filter(Objects::nonNull)
                 .map(tally -> tally.failures().reason())
                 .distinct()
                 .sorted()
@@ -242,14 +242,16 @@ public final class NodeRules {
         return switch (state) {
             case FLAPPING -> flapping();
             case DOWN, UNREACHABLE, RECOVERING -> recovering();
-            case JOINING, UNKNOWN, DRAINING,
-                    RETIRED ->
-                ballot.decides(Ballot.UP)
-                        ? new Verdict(NodeState.UP, ballot.tally(Ballot.UP, "UP"))
-                        : new Verdict(state == NodeState.JOINING ? NodeState.JOINING : NodeState.UNKNOWN,
-                                "no majority for UP or DOWN");
+            case JOINING -> upOr(NodeState.JOINING);
+            case UNKNOWN, DRAINING, RETIRED -> upOr(NodeState.UNKNOWN);
             case UP, SUSPECT -> upOrSuspect();
         };
+    }
+
+    private Verdict upOr(NodeState otherwise) {
+        return ballot.decides(Ballot.UP)
+                ? new Verdict(NodeState.UP, ballot.tally(Ballot.UP, "UP"))
+                : new Verdict(otherwise, "no majority for UP or DOWN");
     }
 
     private Verdict upOrSuspect() {
@@ -275,11 +277,12 @@ public final class NodeRules {
         if (life.isPresent()) {
             return new Verdict(NodeState.UNREACHABLE, seen + "; but " + LifeSigns.described(life.get()));
         }
-        var unclear = wasDown || confirmed() ? Optional.<LifeSign>empty() : other.unclear(downSince);
-        return unclear.isPresent()
-                ? new Verdict(state == NodeState.UP ? NodeState.SUSPECT : state,
-                        seen + "; but " + LifeSigns.described(unclear.get()) + "; waiting for the next sign of life")
-                : new Verdict(NodeState.DOWN, seen);
+        var unclear = other.unclear(downSince);
+        if (unclear.isPresent() && !wasDown && !confirmed()) {
+            return new Verdict(state == NodeState.UP ? NodeState.SUSPECT : state,
+                    seen + "; but " + LifeSigns.described(unclear.get()) + "; waiting for the next sign of life");
+        }
+        return new Verdict(NodeState.DOWN, seen);
     }
 
     private Verdict withoutMajority() {
@@ -335,11 +338,14 @@ public final class NodeRules {
     }
 
     private boolean healthyLongEnough() {
-        return node.tallies()
-                .stream()
-                .filter(tally -> tally.voteState(nodePolicy, moment) == Vote.State.UP)
-                .flatMap(tally -> Stream.ofNullable(tally.streakSince()))
-                .noneMatch(since -> now.isBefore(since.plus(nodePolicy.minimumHealthy())));
+        for (var tally : node.tallies()) {
+            var since = tally.streakSince();
+            if (tally.voteState(nodePolicy, moment) == Vote.State.UP && since != null
+                    && now.isBefore(since.plus(nodePolicy.minimumHealthy()))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private Instant graceEnd() {
@@ -363,23 +369,24 @@ public final class NodeRules {
      * considered.
      */
     private @Nullable Instant failingSince() {
-        var begun = ballot.votes()
-                .stream()
-                .filter(Vote::isCounted)
-                .flatMap(vote -> Optional.ofNullable(node.tally(vote.vantage())).stream())
-                .flatMap(tally -> Stream.ofNullable(tally.failures().since()))
-                .sorted()
-                .toList();
+        var begun = new ArrayList<Instant>();
+        for (var vote : ballot.votes()) {
+            var tally = node.tally(vote.vantage());
+            if (vote.isCounted() && tally != null && tally.failures().since() != null) {
+                begun.add(tally.failures().since());
+            }
+        }
+        Collections.sort(begun);
         return ballot.sinceMajority(begun).orElse(null);
     }
 
     private String newestFailure() {
-        return evidence().reversed()
-                .stream()
-                .filter(evidence -> !evidence.healthy())
-                .map(Evidence::summary)
-                .findFirst()
-                .orElse("no failure on record");
+        for (var evidence : evidence().reversed()) {
+            if (!evidence.healthy()) {
+                return evidence.summary();
+            }
+        }
+        return "no failure on record";
     }
 
     /** Collects the evidence for a transition. A vantage point without failures contributes its newest result. */
@@ -402,15 +409,18 @@ public final class NodeRules {
         return new NodeRules(node, policy, moment).explained();
     }
 
+    private NodeExplanation.View view(Vote vote) {
+        var tally = node.tally(vote.vantage());
+        if (tally == null) {
+            return new NodeExplanation.View(vote, null, List.of(), 0, null, null);
+        }
+        String threshold = tally.inTrouble() ? nodePolicy.of(tally.failures().reason()).threshold().toString() : null;
+        return new NodeExplanation.View(vote, tally.observedAt(), ResultHistory.described(tally.history()),
+                tally.failures().confirmations(), tally.doubt(), threshold);
+    }
+
     private NodeExplanation explained() {
-        var views = ballot.votes().stream().map(vote -> {
-            var tally = node.tally(vote.vantage());
-            return tally == null
-                    ? new NodeExplanation.View(vote, null, List.of(), 0, null, null)
-                    : new NodeExplanation.View(vote, tally.observedAt(), ResultHistory.described(tally.history()),
-                            tally.failures().confirmations(), tally.doubt(),
-                            tally.inTrouble() ? nodePolicy.of(tally.failures().reason()).threshold().toString() : null);
-        }).toList();
+        var views = ballot.votes().stream().map(this::view).toList();
         return new NodeExplanation(node.target(), NodeRole.of(node.target()), node.state(), node.current().since(),
                 node.current().cause(), node.flaps().decayed(nodePolicy.flapping(), now), ballot.majority(),
                 ballot.zonesNeeded(), views, node.lifeSigns(), evidence(), nextCheck(), nodePolicy, policy.revision());

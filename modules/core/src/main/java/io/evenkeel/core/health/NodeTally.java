@@ -66,7 +66,8 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
 
     private NodeTally succeeded(NodeProbed result, AgentRun sender, Instant observed, NodePolicy policy) {
         boolean scheduled = result.purpose() == Purpose.SCHEDULED;
-        int next = failing ? 1 : streak + (scheduled ? 1 : 0);
+        int added = scheduled ? 1 : 0;
+        int next = failing ? 1 : streak + added;
         boolean recovered = !inTrouble() || next >= policy.recoveryThreshold();
         return new NodeTally(sender, result.source().counter(), observed, false, next,
                 failing || streak == 0 ? observed : streakSince, scheduled ? ResultHistory.succeeded(history) : history,

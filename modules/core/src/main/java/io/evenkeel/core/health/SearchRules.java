@@ -9,7 +9,6 @@ import io.evenkeel.core.health.policy.SearchPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +114,9 @@ record SearchRules(Map<String, SearchWindow> windows, Ballot ballot, SearchPolic
     }
 
     private boolean agreed(Predicate<SearchWindow> condition) {
-        return ballot.decides(vote -> Optional.ofNullable(windows.get(vote.vantage())).filter(condition).isPresent());
+        return ballot.decides(vote -> {
+            var window = windows.get(vote.vantage());
+            return window != null && condition.test(window);
+        });
     }
 }

@@ -25,13 +25,16 @@ record Startup(NodeHealth node, Ballot ballot, NodePolicy policy) {
         boolean diedAfterResponse = ballot.votes()
                 .stream()
                 .anyMatch(votes(tally -> ResultHistory.hasSuccess(tally.history()) && isDead(tally)));
-        return diedAfterResponse || node.lifeSigns()
-                .stream()
-                .filter(life -> life.kind() == LifeSign.Kind.MEMBERSHIP)
-                .findFirst()
-                .map(listed -> !listed.alive() && (node.hasFlapped() || node.target().member().id() != null))
-                .orElseGet(() -> node.hasFlapped()
-                        && majority(tally -> ResultHistory.allowed(tally.history(), policy) == Consequence.REPLACE));
+        if (diedAfterResponse) {
+            return true;
+        }
+        for (var life : node.lifeSigns()) {
+            if (life.kind() == LifeSign.Kind.MEMBERSHIP) {
+                return !life.alive() && (node.hasFlapped() || node.target().member().id() != null);
+            }
+        }
+        return node.hasFlapped()
+                && majority(tally -> ResultHistory.allowed(tally.history(), policy) == Consequence.REPLACE);
     }
 
     /** Returns whether the node alternates so quickly that it reaches neither the threshold for UP nor for DOWN. */
