@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,9 +171,9 @@ public final class AgentComparisons {
             return;
         }
         if (side.partial()) {
-            partial.put(key, before == null
-                    ? new PartialReadings(reading.at(), reading, side)
-                    : new PartialReadings(before.first(), reading, side.keeping(before.seen(), IndexData::endsBefore)));
+            var first = before == null ? reading.at() : before.first();
+            var seen = before == null ? side : side.keeping(before.seen(), IndexData::endsBefore);
+            partial.put(key, new PartialReadings(first, reading, seen));
         } else {
             partial.remove(key);
             bySide.put(key, reading);
@@ -198,13 +197,16 @@ public final class AgentComparisons {
      * much less data for an hour, the documents are assumed to be deleted on purpose.
      */
     private void hold(String key, Side side, Reading reading) {
-        var other =
-                reading.comparison().sides().stream().filter(each -> !each.equals(side) && !each.partial()).findFirst();
+        var other = reading.comparison()
+                .sides()
+                .stream()
+                .filter(each -> !each.equals(side) && !each.partial())
+                .findFirst()
+                .orElse(null);
         var since = Objects.requireNonNullElse(lostAt.get(key), reading.at());
+        boolean isRecent = since.plus(LOSS_COUNTS).isAfter(reading.at());
         var kept = side.keeping(Objects.requireNonNullElse(held.get(key), side),
-                (now, before) -> now.isFractionOf(before)
-                        && (!now.exists() || since.plus(LOSS_COUNTS).isAfter(reading.at())
-                                || other.map(there -> now.isFractionOf(there.index(now.name()))).orElse(true)));
+                (now, before) -> isLost(now, before, isRecent, other));
         held.put(key, kept);
         if (kept.indices().equals(side.indices())) {
             lostAt.remove(key);
@@ -213,11 +215,20 @@ public final class AgentComparisons {
         }
     }
 
+    /** @param other the service's other cluster; null if it was not read completely */
+    private static boolean isLost(IndexData now, IndexData before, boolean isRecent, @Nullable Side other) {
+        if (!now.isFractionOf(before)) {
+            return false;
+        }
+        return !now.exists() || isRecent || other == null || now.isFractionOf(other.index(now.name()));
+    }
+
     private void noteShrinking(String source, Reading reading) {
         var before = complete.get(source);
         if (before != null && reading.at().isAfter(before.at())) {
             for (var side : reading.comparison().sides()) {
-                if (before.comparison().side(side.cluster()).filter(side::hasLessThan).isPresent()) {
+                var earlier = before.comparison().side(side.cluster());
+                if (earlier.isPresent() && side.hasLessThan(earlier.get())) {
                     shrunkAt.put(source + "@" + side.cluster(), reading.at());
                 }
             }
@@ -240,15 +251,19 @@ public final class AgentComparisons {
      */
     List<DataFact> findFacts(Service service, ClusterId target, Strictness strictness, Gaps excused,
             @Nullable Instant checkedAt, Instant now) {
-        return median(service, source -> {
+        var facts = new ArrayList<List<DataFact>>();
+        for (String source : currentSources(service)) {
             var rules = rules(source, service, target);
-            var facts = new ArrayList<>(rules.findFacts(excused, now));
+            var found = new ArrayList<>(rules.findFacts(excused, now));
             if (checkedAt != null) {
-                facts.addAll(rules.findReplicatedFacts(checkedAt, baseline.get(source + "@" + target)));
+                found.addAll(rules.findReplicatedFacts(checkedAt, baseline.get(source + "@" + target)));
             }
-            return List.copyOf(facts);
-        }, Comparator.comparing(strictness::judge, BEST_FIRST))
-                .orElseGet(() -> List.of(new DataFact.Unknown("the data of " + target + " was never compared")));
+            facts.add(found);
+        }
+        if (facts.isEmpty()) {
+            return List.of(new DataFact.Unknown("the data of " + target + " was never compared"));
+        }
+        return median(facts, Comparator.comparing(strictness::judge, BEST_FIRST));
     }
 
     /**
@@ -259,8 +274,8 @@ public final class AgentComparisons {
     Excuses findExcuses(Service service, ClusterId cluster, Gaps failed, Instant now) {
         var quorumLost = outages.periods(cluster, ClusterState.QUORUM_LOST, now);
         return median(service, source -> Excuses.of(failed, quorumLost, writes.get(source + "@" + cluster), now),
-                Comparator.comparing(excuses -> excuses.all().total(), Comparator.reverseOrder()))
-                .orElseGet(() -> Excuses.of(failed, quorumLost, null, now));
+                Comparator.comparing(excuses -> excuses.all().total(), Comparator.reverseOrder()),
+                Excuses.of(failed, quorumLost, null, now));
     }
 
     /**
@@ -269,8 +284,10 @@ public final class AgentComparisons {
      */
     void resetBaseline(Service service, ClusterId cluster) {
         for (String source : sources(service).keySet()) {
-            Optional.ofNullable(bySide.get(source + "@" + cluster))
-                    .ifPresent(reading -> baseline.put(source + "@" + cluster, reading));
+            var reading = bySide.get(source + "@" + cluster);
+            if (reading != null) {
+                baseline.put(source + "@" + cluster, reading);
+            }
         }
     }
 
@@ -281,8 +298,8 @@ public final class AgentComparisons {
         }
         return median(service, source -> Optional.ofNullable(complete.get(source)).map(Reading::at),
                 Comparator.comparing((Optional<Instant> at) -> at.orElse(null),
-                        Comparator.nullsLast(Comparator.<Instant>reverseOrder())))
-                .flatMap(at -> at);
+                        Comparator.nullsLast(Comparator.<Instant>reverseOrder())),
+                Optional.empty());
     }
 
     /** Describes a direct index that is missing or was emptied, even if the other cluster has long been dead. */
@@ -292,77 +309,99 @@ public final class AgentComparisons {
             return Optional.empty();
         }
         return median(service, source -> describeLoss(source, service, direct, cluster),
-                Comparator.comparing(Optional::isPresent)).flatMap(loss -> loss);
+                Comparator.comparing(Optional::isPresent), Optional.empty());
     }
 
     private Optional<String> describeLoss(String source, Service service, DirectIndices direct, ClusterId cluster) {
+        var copy = side(source, cluster);
+        if (copy == null) {
+            return Optional.empty();
+        }
         var original = side(source, service.other(cluster));
-        return side(source, cluster).stream()
-                .flatMap(copy -> copy.indices().stream())
-                .filter(index -> direct.names().contains(index.name()))
-                .flatMap(index -> original.map(side -> index.describeLossOfDue(side.index(index.name())))
-                        .orElseGet(() -> index.describeLoss(index))
-                        .stream())
-                .findFirst()
-                .map(loss -> cluster + " lacks data: " + loss);
+        for (var index : copy.indices()) {
+            if (!direct.names().contains(index.name())) {
+                continue;
+            }
+            var loss = original == null
+                    ? index.describeLoss(index)
+                    : index.describeLossOfDue(original.index(index.name()));
+            if (loss.isPresent()) {
+                return Optional.of(cluster + " lacks data: " + loss.get());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Describes data in the direct indices that the cluster once had and has lost. */
     public Optional<String> describeOwnLoss(Service service, ClusterId cluster) {
         return median(service, source -> describeOwnLoss(source, service, cluster),
-                Comparator.comparing(Optional::isPresent)).flatMap(loss -> loss);
+                Comparator.comparing(Optional::isPresent), Optional.empty());
     }
 
     private Optional<String> describeOwnLoss(String source, Service service, ClusterId cluster) {
         if (partial.contains(source + "@" + cluster)) {
             return Optional.of("shards of its indices cannot be read");
         }
-        return Optional.ofNullable(held.get(source + "@" + cluster))
-                .flatMap(before -> side(source, cluster).flatMap(
-                        now -> now.describeLossSince(before, side(source, service.other(cluster)).orElse(before),
-                                service.replicated().stream().map(DirectIndex::name).toList())));
+        var before = held.get(source + "@" + cluster);
+        var now = side(source, cluster);
+        if (before == null || now == null) {
+            return Optional.empty();
+        }
+        var other = Objects.requireNonNullElse(side(source, service.other(cluster)), before);
+        return now.describeLossSince(before, other, service.replicated().stream().map(DirectIndex::name).toList());
     }
 
     /** Returns whether the cluster had less data in the newest comparison than in the previous one. */
     public boolean hasShrunk(Service service, ClusterId cluster) {
-        return median(service,
-                source -> Optional.ofNullable(complete.get(source))
-                        .filter(reading -> reading.at().equals(shrunkAt.get(source + "@" + cluster)))
-                        .isPresent(),
-                Comparator.<Boolean>naturalOrder()).orElse(false);
+        return median(service, source -> hasShrunk(source, cluster), Comparator.<Boolean>naturalOrder(), false);
+    }
+
+    private boolean hasShrunk(String source, ClusterId cluster) {
+        var reading = complete.get(source);
+        return reading != null && reading.at().equals(shrunkAt.get(source + "@" + cluster));
     }
 
     /** Returns whether the newest reading of the cluster, taken after this time, has found all shards. */
     boolean hasAllShards(Service service, ClusterId cluster, Instant since, Instant now) {
         return median(service, source -> rules(source, service, cluster).hasAllShards(since, now),
-                Comparator.<Boolean>reverseOrder()).orElse(false);
+                Comparator.<Boolean>reverseOrder(), false);
     }
 
     /** Describes what the cluster lacked in the last comparison of both clusters, however little it was. */
     Optional<String> describeLastDifference(Service service, ClusterId cluster) {
         return median(service, source -> rules(source, service, cluster).describeLastDifference(),
-                Comparator.comparing(Optional::isPresent)).flatMap(difference -> difference);
+                Comparator.comparing(Optional::isPresent), Optional.empty());
     }
 
     /**
-     * Returns the median result of the vantage points, or the worse of the two middle results. Empty if no vantage
-     * point has compared the service.
+     * Returns the median result of the vantage points.
      *
      * @param answer computes the result of one source
+     * @param ifNone the result if no vantage point has compared the service
      */
-    private <T> Optional<T> median(Service service, Function<String, T> answer, Comparator<T> bestFirst) {
+    private <T> T median(Service service, Function<String, T> answer, Comparator<T> bestFirst, T ifNone) {
+        var answers = currentSources(service).stream().map(answer).toList();
+        return answers.isEmpty() ? ifNone : median(answers, bestFirst);
+    }
+
+    /** Returns the middle result, or the less favorable of the two middle results. */
+    private static <T> T median(List<T> answers, Comparator<T> bestFirst) {
+        return answers.stream().sorted(bestFirst).toList().get(answers.size() / 2);
+    }
+
+    /** Returns the sources that have not fallen silent. See {@link #SILENT_AFTER}. */
+    private List<String> currentSources(Service service) {
         var sources = sources(service);
         var direct = service.direct();
         var silence = direct == null ? SILENT_AFTER : SILENT_AFTER.plus(direct.maxAge());
-        var answers = sources.entrySet()
-                .stream()
-                .filter(source -> sources.values()
-                        .stream()
-                        .noneMatch(other -> source.getValue().at().plus(silence).isBefore(other.at())))
-                .map(source -> answer.apply(source.getKey()))
-                .sorted(bestFirst)
-                .toList();
-        return answers.stream().skip(answers.size() / 2).findFirst();
+        var current = new ArrayList<String>();
+        for (var source : sources.entrySet()) {
+            var silentFrom = source.getValue().at().plus(silence);
+            if (sources.values().stream().noneMatch(other -> other.at().isAfter(silentFrom))) {
+                current.add(source.getKey());
+            }
+        }
+        return current;
     }
 
     private SortedMap<String, Reading> sources(Service service) {
@@ -381,9 +420,9 @@ public final class AgentComparisons {
                 partial.get(source + "@" + cluster), outages.changedAt(cluster));
     }
 
-    private Optional<Side> side(String source, ClusterId cluster) {
-        return Optional.ofNullable(bySide.get(source + "@" + cluster))
-                .flatMap(reading -> reading.comparison().side(cluster));
+    private @Nullable Side side(String source, ClusterId cluster) {
+        var reading = bySide.get(source + "@" + cluster);
+        return reading == null ? null : reading.comparison().side(cluster).orElse(null);
     }
 
     /**
@@ -391,14 +430,23 @@ public final class AgentComparisons {
      * this cluster than in the service's other cluster. Empty if that is unknown.
      */
     public Optional<Duration> externalLag(Service service, ClusterId cluster, Instant now) {
-        return Optional.ofNullable(service.direct())
-                .flatMap(direct -> median(service,
-                        source -> Optional.ofNullable(complete.get(source))
-                                .filter(reading -> reading.at().plus(direct.maxAge()).isAfter(now))
-                                .flatMap(reading -> reading.comparison().lag(cluster, service.other(cluster))),
-                        Comparator.comparing((Optional<Duration> lag) -> lag.orElse(null),
-                                Comparator.nullsLast(Comparator.<Duration>naturalOrder()))))
-                .flatMap(lag -> lag);
+        var direct = service.direct();
+        if (direct == null) {
+            return Optional.empty();
+        }
+        var oldest = now.minus(direct.maxAge());
+        return median(service, source -> externalLag(source, service, cluster, oldest),
+                Comparator.comparing((Optional<Duration> lag) -> lag.orElse(null),
+                        Comparator.nullsLast(Comparator.<Duration>naturalOrder())),
+                Optional.empty());
+    }
+
+    private Optional<Duration> externalLag(String source, Service service, ClusterId cluster, Instant oldest) {
+        var reading = complete.get(source);
+        if (reading == null || !reading.at().isAfter(oldest)) {
+            return Optional.empty();
+        }
+        return reading.comparison().lag(cluster, service.other(cluster));
     }
 
     /**
@@ -406,13 +454,15 @@ public final class AgentComparisons {
      * time. Empty if there is no such reading. No median applies, because each vantage point takes only samples.
      */
     public Optional<WriteAttempts> findWriteAttempts(Service service, ClusterId cluster, Instant after) {
-        return sources(service).values()
-                .stream()
-                .filter(reading -> reading.at().isAfter(after))
-                .flatMap(reading -> reading.comparison().writes().stream())
-                .filter(activity -> activity.cluster().equals(cluster))
-                .flatMap(activity -> Stream.ofNullable(activity.attempts()))
-                .reduce(WriteAttempts::plus);
+        var attempts = new ArrayList<WriteAttempts>();
+        for (var reading : sources(service).values()) {
+            for (var activity : reading.comparison().writes()) {
+                if (reading.at().isAfter(after) && activity.cluster().equals(cluster) && activity.attempts() != null) {
+                    attempts.add(activity.attempts());
+                }
+            }
+        }
+        return attempts.stream().reduce(WriteAttempts::plus);
     }
 
     /** If indices of the cluster are CCR followers, names them and explains how to promote them. */
@@ -420,13 +470,20 @@ public final class AgentComparisons {
         if (service.direct() == null) {
             return Optional.empty();
         }
-        return median(service, source -> side(source, cluster).map(Side::followers).orElse(List.of()),
-                Comparator.comparingInt(List::size))
-                .filter(followers -> !followers.isEmpty())
-                .map(followers -> cluster + " rejects writes to its CCR followers: " + followers.getFirst()
-                        + (followers.size() > 1 ? " and " + (followers.size() - 1) + " more" : "")
-                        + ". Promote each with POST /INDEX/_ccr/pause_follow, /INDEX/_close, /INDEX/_ccr/unfollow"
-                        + " and /INDEX/_open. On OpenSearch: POST /_plugins/_replication/INDEX/_stop");
+        var followers = median(service, source -> followers(source, cluster), Comparator.comparingInt(List::size),
+                List.<String>of());
+        if (followers.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(cluster + " rejects writes to its CCR followers: " + followers.getFirst()
+                + (followers.size() > 1 ? " and " + (followers.size() - 1) + " more" : "")
+                + ". Promote each with POST /INDEX/_ccr/pause_follow, /INDEX/_close, /INDEX/_ccr/unfollow"
+                + " and /INDEX/_open. On OpenSearch: POST /_plugins/_replication/INDEX/_stop");
+    }
+
+    private List<String> followers(String source, ClusterId cluster) {
+        var side = side(source, cluster);
+        return side == null ? List.of() : side.followers();
     }
 
     /**
@@ -435,7 +492,7 @@ public final class AgentComparisons {
      */
     public List<String> findUncopiedWrites(Service service, ClusterId cluster, Instant after) {
         return median(service, source -> findUncopiedWrites(source, cluster, after),
-                Comparator.comparingInt(List::size)).orElse(List.of());
+                Comparator.comparingInt(List::size), List.of());
     }
 
     private List<String> findUncopiedWrites(String source, ClusterId cluster, Instant after) {

@@ -3,6 +3,7 @@ package io.evenkeel.core.data;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.data.AgentComparisons.PartialReadings;
 import io.evenkeel.core.data.AgentComparisons.Reading;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.time.Durations;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,15 +57,17 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
         }
         // What the target cluster lacked at the last comparison is still missing, unless it has arrived since.
         var earlier = findFacts(name -> index(original, source, name), original,
-                name -> current.apply(name).hasLessThan(index(complete, target, name))
-                        ? index(complete, target, name)
-                        : current.apply(name));
+                name -> fuller(current.apply(name), index(complete, target, name)));
         if (partial != null && hasFollowed(complete, partial)) {
-            return Optional.of(
-                    Stream.concat(earlier.stream(), findFacts(partial.seen()::index, partial.last(), current).stream())
-                            .toList());
+            var facts = new ArrayList<>(earlier);
+            facts.addAll(findFacts(partial.seen()::index, partial.last(), current));
+            return Optional.of(facts);
         }
         return hasKeptUp(complete, own) ? Optional.of(earlier) : Optional.empty();
+    }
+
+    private static IndexData fuller(IndexData current, IndexData compared) {
+        return current.hasLessThan(compared) ? compared : current;
     }
 
     /**
@@ -91,10 +93,10 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
             if (entry.isReplicated()) {
                 continue;
             }
-            var lag = copy.findOverdue(original, entry.maxLag(), reading.agentTime())
-                    .map(period -> excused.between(reading.toKafkaTime(period.from()),
-                            reading.toKafkaTime(period.to())))
-                    .orElse(entry.maxLag());
+            var overdue = copy.findOverdue(original, entry.maxLag(), reading.agentTime()).orElse(null);
+            var lag = overdue == null
+                    ? entry.maxLag()
+                    : excused.between(reading.toKafkaTime(overdue.from()), reading.toKafkaTime(overdue.to()));
             facts.add(new DataFact.Lag(lag, entry.maxLag(),
                     lag.compareTo(entry.maxLag()) > 0
                             ? behind
@@ -128,22 +130,26 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
     }
 
     private boolean hasKeptUp(Reading complete, Reading own) {
+        if (!isFresh(complete.at(), now, UNCOMPARED) || !isFresh(own.at(), now, direct.maxAge())) {
+            return false;
+        }
+        return direct.entries().stream().allMatch(entry -> hasKeptUp(entry, complete, own));
+    }
+
+    private boolean hasKeptUp(DirectIndex entry, Reading complete, Reading own) {
+        var copy = index(own, target, entry.name());
+        var original = index(complete, source, entry.name());
+        if (entry.isReplicated()) {
+            return !copy.isFractionOf(original);
+        }
         var lastWrite = own.at().isBefore(now) ? own.at() : now;
-        return isFresh(complete.at(), now, UNCOMPARED) && isFresh(own.at(), now, direct.maxAge())
-                && direct.entries()
-                        .stream()
-                        .allMatch(entry -> entry.isReplicated()
-                                ? !index(own, target, entry.name()).isFractionOf(index(complete, source, entry.name()))
-                                : index(own, target, entry.name()).hasKeptUp(index(complete, source, entry.name()),
-                                        own.toAgentTime(lastWrite),
-                                        Duration.between(excused.before(lastWrite, entry.maxLag()), lastWrite)));
+        return copy.hasKeptUp(original, own.toAgentTime(lastWrite),
+                Duration.between(excused.before(lastWrite, entry.maxLag()), lastWrite));
     }
 
     private static IndexData index(Reading reading, ClusterId cluster, String name) {
-        return reading.comparison()
-                .side(cluster)
-                .map(side -> side.index(name))
-                .orElseGet(() -> IndexData.missing(name));
+        var side = reading.comparison().side(cluster);
+        return side.isPresent() ? side.get().index(name) : IndexData.missing(name);
     }
 
     /** Returns whether the last complete comparison is recent, or later readings show that the target has kept up. */

@@ -1,6 +1,7 @@
 package io.evenkeel.core.data;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.DataComparison;
@@ -11,6 +12,7 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -55,16 +57,20 @@ public final class Comparisons {
         String signer = Objects.requireNonNullElse(vantage, "");
         var reading = new AgentComparisons.Reading(comparison, receivedAt.minus(comparison.age()));
         comparison.checks().forEach(check -> checks.add(comparison.service(), signer, check, reading.at()));
-        agents.add(signer, reading,
-                cluster -> Optional.ofNullable(replications.get(comparison.service() + "/" + cluster))
-                        .filter(known -> known.leftAt() == null)
-                        .flatMap(KnownReplication::checkedAt));
+        agents.add(signer, reading, cluster -> checkedByWriterAt(comparison.service(), cluster));
+    }
+
+    private Optional<Instant> checkedByWriterAt(ServiceId service, ClusterId cluster) {
+        var known = replications.get(service + "/" + cluster);
+        return known == null || known.leftAt() != null ? Optional.empty() : known.checkedAt();
     }
 
     public void add(QueueReading reading, Instant receivedAt) {
+        String key = reading.cluster() + "/" + reading.index();
+        var known = queues.get(key);
         var at = receivedAt.minus(reading.age());
-        if (queue(reading.cluster(), reading.index()).filter(known -> known.at().isAfter(at)).isEmpty()) {
-            queues.put(reading.cluster() + "/" + reading.index(), new KnownQueue(reading, at));
+        if (known == null || !known.at().isAfter(at)) {
+            queues.put(key, new KnownQueue(reading, at));
         }
     }
 
@@ -100,7 +106,7 @@ public final class Comparisons {
      */
     public void noteMove(Service service, ClusterId left, TrafficMove move) {
         if (!service.replicated().isEmpty()) {
-            long saved = replication(service, left).map(known -> known.reading().unreplicated()).orElse(0L);
+            long saved = countUnreplicated(service, left);
             replications.put(service.id() + "/" + left, KnownReplication.leftBy(move, service, left, saved));
             agents.resetBaseline(service, left);
         }
@@ -111,16 +117,19 @@ public final class Comparisons {
      * replicated index.
      */
     public Optional<KnownReplication> replication(Service service, ClusterId cluster) {
-        return Optional.ofNullable(replications.get(service.id() + "/" + cluster))
-                .filter(_ -> !service.replicated().isEmpty());
+        if (service.replicated().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(replications.get(service.id() + "/" + cluster));
     }
 
     /** Returns the number of unreplicated writes that rewinds have saved, in both clusters. */
     public long countUnreplicated(Service service) {
-        return Stream.of(service.primary(), service.standby())
-                .flatMap(cluster -> replication(service, cluster).stream())
-                .mapToLong(known -> known.reading().unreplicated())
-                .sum();
+        return countUnreplicated(service, service.primary()) + countUnreplicated(service, service.standby());
+    }
+
+    private long countUnreplicated(Service service, ClusterId cluster) {
+        return replication(service, cluster).map(known -> known.reading().unreplicated()).orElse(0L);
     }
 
     /** Returns the last comparison of the index definitions, or empty if there was none. */
@@ -152,8 +161,9 @@ public final class Comparisons {
 
     /** Returns when the oldest comparison or queue reading behind a verdict began, or empty if there is none. */
     public Optional<Instant> checkedAt(Service service, ClusterId cluster) {
-        return Stream.concat(agents.comparedAt(service).stream(), queues(service, cluster).map(KnownQueue::at))
-                .min(Comparator.naturalOrder());
+        var times = new ArrayList<>(queues(service, cluster).map(KnownQueue::at).toList());
+        agents.comparedAt(service).ifPresent(times::add);
+        return times.stream().min(Comparator.naturalOrder());
     }
 
     /**
@@ -161,9 +171,13 @@ public final class Comparisons {
      * service's other cluster has long been dead.
      */
     public Optional<String> describeLoss(Service service, ClusterId cluster) {
-        return queues(service, cluster).flatMap(known -> known.describeLoss().stream())
-                .findFirst()
-                .or(() -> agents.describeLoss(service, cluster));
+        for (var known : queues(service, cluster).toList()) {
+            var loss = known.describeLoss();
+            if (loss.isPresent()) {
+                return loss;
+            }
+        }
+        return agents.describeLoss(service, cluster);
     }
 
     public Stream<KnownQueue> queues(Service service, ClusterId cluster) {
@@ -174,13 +188,16 @@ public final class Comparisons {
      * Returns whether the newest readings of the cluster, taken after this time, have found all shards of the service.
      */
     public boolean hasAllShards(Service service, ClusterId cluster, Instant since, Instant now) {
-        return service.checksData()
-                && service.queues()
-                        .stream()
-                        .allMatch(queue -> queue(cluster, queue.index())
-                                .filter(known -> known.reading().problem() == null && !known.at().isBefore(since))
-                                .isPresent())
-                && (service.direct() == null || agents.hasAllShards(service, cluster, since, now));
+        if (!service.checksData()) {
+            return false;
+        }
+        for (var queue : service.queues()) {
+            var known = queue(cluster, queue.index()).orElse(null);
+            if (known == null || known.reading().problem() != null || known.at().isBefore(since)) {
+                return false;
+            }
+        }
+        return service.direct() == null || agents.hasAllShards(service, cluster, since, now);
     }
 
     public IndexChecks checks() {
@@ -189,7 +206,8 @@ public final class Comparisons {
 
     /** Describes why the cluster rejects the writes of the service. */
     public Optional<String> describeReadOnly(Service service, ClusterId cluster) {
-        return agents.describeFollowers(service, cluster).or(() -> checks.describeWriteBlock(service, cluster));
+        var followers = agents.describeFollowers(service, cluster);
+        return followers.isPresent() ? followers : checks.describeWriteBlock(service, cluster);
     }
 
 }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Answers whether a cluster has the data of the service's other cluster. It collects the facts of all indices, and lets
@@ -47,8 +46,10 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
             return List.of("Unknown: " + service.describeUnchecked(cluster).orElseThrow());
         }
         var lines = new ArrayList<String>();
-        describeCompleteness().ifPresent(complete -> lines
-                .add(complete + ". Any later writes to " + service.other(cluster) + " would be missing"));
+        var complete = describeCompleteness();
+        if (complete.isPresent()) {
+            lines.add(complete.get() + ". Any later writes to " + service.other(cluster) + " would be missing");
+        }
         if (!verdict.allowsMove()) {
             lines.addFirst(
                     cluster + " may lack too much data, so an approval alone moves no traffic: " + verdict.detail());
@@ -102,21 +103,26 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
 
     private List<DataFact> findFactsOfWriters(Excuses excuses) {
         var facts = new ArrayList<DataFact>();
-        if (!service.replicated().isEmpty()) {
-            facts.addAll(replication().map(known -> new ReplicationFacts(service, known).list(excuses, now))
-                    .orElseGet(() -> neverChecked("the replication into " + cluster)));
+        var replication = replication();
+        if (replication.isPresent()) {
+            facts.addAll(new ReplicationFacts(service, replication.get()).list(excuses, now));
+        } else if (!service.replicated().isEmpty()) {
+            facts.add(neverChecked("the replication into " + cluster));
         }
         for (var queue : service.queues()) {
-            facts.addAll(comparisons.queue(cluster, queue.index())
-                    .map(known -> known.facts(queue, comparisons.outages().changedAt(cluster), now))
-                    .orElseGet(() -> neverChecked(cluster + "/" + queue.index())));
+            var known = comparisons.queue(cluster, queue.index());
+            if (known.isPresent()) {
+                facts.addAll(known.get().facts(queue, comparisons.outages().changedAt(cluster), now));
+            } else {
+                facts.add(neverChecked(cluster + "/" + queue.index()));
+            }
         }
         describeBrokenSearches().map(DataFact.BrokenSearches::new).ifPresent(facts::add);
         return facts;
     }
 
-    private static List<DataFact> neverChecked(String what) {
-        return List.of(new DataFact.Unknown(what + " was never checked"));
+    private static DataFact neverChecked(String what) {
+        return new DataFact.Unknown(what + " was never checked");
     }
 
     /**
@@ -124,25 +130,30 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
      * lag, and anything that is unknown.
      */
     public Optional<String> describeDamage() {
-        return findFactsOfWriters(Excuses.NONE).stream()
-                .filter(fact -> !(fact instanceof DataFact.Lag || fact instanceof DataFact.PendingDeletes
-                        || fact instanceof DataFact.Unknown))
-                .filter(Strictness.FALLBACK::blocks)
-                .map(DataFact::detail)
-                .findFirst();
+        for (var fact : findFactsOfWriters(Excuses.NONE)) {
+            boolean isIgnored = fact instanceof DataFact.Lag || fact instanceof DataFact.PendingDeletes
+                    || fact instanceof DataFact.Unknown;
+            if (!isIgnored && Strictness.FALLBACK.blocks(fact)) {
+                return Optional.of(fact.detail());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Describes the first missing alias or differing field type that has outlasted its grace period. */
     public Optional<String> describeBrokenSearches() {
-        return describeBroken(
-                comparisons.definitions(service).stream().flatMap(known -> known.lasting(service).stream()));
+        var definitions = comparisons.definitions(service);
+        return definitions.isEmpty() ? Optional.empty() : describeBroken(definitions.get().lasting(service));
     }
 
-    private Optional<String> describeBroken(Stream<DefinitionDifference> differences) {
-        return differences
-                .filter(found -> cluster.equals(service.primary()) ? found.breaksPrimary() : found.breaksStandby())
-                .findFirst()
-                .map(found -> found.describe(service.primary(), service.standby()));
+    private Optional<String> describeBroken(List<DefinitionDifference> differences) {
+        for (var found : differences) {
+            boolean breaksCluster = cluster.equals(service.primary()) ? found.breaksPrimary() : found.breaksStandby();
+            if (breaksCluster) {
+                return Optional.of(found.describe(service.primary(), service.standby()));
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -153,14 +164,21 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
         var lines = new ArrayList<String>();
         var queues = comparisons.queues(service, cluster).toList();
         queues.forEach(known -> known.describeWrong().ifPresent(lines::add));
-        queues.stream().flatMap(known -> known.describeOldComparison(now).stream()).limit(1).forEach(lines::add);
+        for (var known : queues) {
+            var old = known.describeOldComparison(now);
+            if (old.isPresent()) {
+                lines.add(old.get());
+                break;
+            }
+        }
         if (service.direct() != null) {
             comparisons.agents().describeLastDifference(service, cluster).ifPresent(lines::add);
         }
-        describeBroken(comparisons.definitions(service)
-                .stream()
-                .flatMap(known -> known.differences().stream())
-                .map(KnownDefinitions.Seen::difference)).ifPresent(lines::add);
+        var definitions = comparisons.definitions(service);
+        if (definitions.isPresent()) {
+            var differences = definitions.get().differences().stream().map(KnownDefinitions.Seen::difference).toList();
+            describeBroken(differences).ifPresent(lines::add);
+        }
         replication().ifPresent(known -> lines.addAll(new ReplicationFacts(service, known).describeFlaws()));
         return lines;
     }
@@ -188,11 +206,15 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
     public boolean wasCompleteUntilWritten() {
         var known = replication().orElse(null);
         var lag = replicationLag().orElse(null);
-        return known != null && lag != null
-                && service.replicated()
-                        .stream()
-                        .allMatch(entry -> lag.compareTo(entry.maxLag()) <= 0
-                                && known.wasWrittenOnlyAfter(now.minus(entry.maxLag())));
+        if (known == null || lag == null) {
+            return false;
+        }
+        for (var entry : service.replicated()) {
+            if (lag.compareTo(entry.maxLag()) > 0 || !known.wasWrittenOnlyAfter(now.minus(entry.maxLag()))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private Optional<KnownReplication> replication() {

@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,8 +71,12 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
         }
         var rules = catchUp(excused, now);
         String outdated = "was last compared at " + Times.minute(complete.at(), now);
-        facts.addAll(rules.findFacts(complete, requireNonNull(source.whole()), source.partial(), own)
-                .orElseGet(() -> List.of(withoutComparison(outdated))));
+        var found = rules.findFacts(complete, requireNonNull(source.whole()), source.partial(), own);
+        if (found.isPresent()) {
+            facts.addAll(found.get());
+        } else {
+            facts.add(withoutComparison(outdated));
+        }
         if (!rules.isCurrent(complete, source.partial(), own)) {
             facts.add(new DataFact.NotCompared(describeUnknown(outdated)));
         }
@@ -93,15 +96,15 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
         }
         // If neither cluster has any of the indices, the names are probably mistyped. That must not pass as "nothing is
         // missing".
-        boolean findsNothing = complete != null && covers(complete, source)
-                && Stream.of(source, target)
-                        .flatMap(cluster -> newestSide(cluster).stream())
-                        .flatMap(side -> side.indices().stream())
-                        .noneMatch(IndexData::exists);
-        if (findsNothing) {
+        if (complete != null && covers(complete, source) && !hasAnyIndex(source) && !hasAnyIndex(target)) {
             return Optional.of(new DataFact.Unknown("no cluster has " + String.join(" or ", direct.names())));
         }
         return Optional.empty();
+    }
+
+    private static boolean hasAnyIndex(ClusterReadings cluster) {
+        var side = newestSide(cluster);
+        return side.isPresent() && side.get().indices().stream().anyMatch(IndexData::exists);
     }
 
     /**
@@ -125,11 +128,13 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
         if (isUnchecked && target.partial() == null && !hasSameShards(baseline, own)) {
             return List.of(new DataFact.OtherHistory(target.cluster() + " has other shards than at its last check"));
         }
-        return direct.entries()
-                .stream()
-                .filter(DirectIndex::isReplicated)
-                .flatMap(entry -> findLoss(entry.name(), isUnchecked ? baseline : own).stream())
-                .toList();
+        var losses = new ArrayList<DataFact>();
+        for (var entry : direct.entries()) {
+            if (entry.isReplicated()) {
+                findLoss(entry.name(), isUnchecked ? baseline : own).ifPresent(losses::add);
+            }
+        }
+        return losses;
     }
 
     /**
@@ -153,7 +158,8 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
     }
 
     private static Optional<Side> newestSide(ClusterReadings cluster) {
-        return Optional.ofNullable(cluster.whole()).flatMap(reading -> side(reading, cluster));
+        var whole = cluster.whole();
+        return whole == null ? Optional.empty() : side(whole, cluster);
     }
 
     private boolean hasSameShards(Reading before, Reading now) {
@@ -186,9 +192,9 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
     }
 
     private boolean covers(Reading reading, ClusterReadings cluster) {
-        return side(reading, cluster)
-                .filter(side -> side.indices().stream().map(IndexData::name).toList().containsAll(direct.names()))
-                .isPresent();
+        var side = side(reading, cluster);
+        return side.isPresent()
+                && side.get().indices().stream().map(IndexData::name).toList().containsAll(direct.names());
     }
 
     private static Optional<Side> side(Reading reading, ClusterReadings cluster) {

@@ -3,7 +3,7 @@ package io.evenkeel.core.data;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.time.Gaps;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +45,8 @@ record Excuses(Gaps failed, Gaps masterless) {
 
     /** Returns the periods that are excused for the replicated shards with this activity. */
     Gaps forShards(ReplicatedData.Activity activity) {
-        return failed.plus(Optional.ofNullable(activity.failedReads()).stream().toList())
+        var failedReads = activity.failedReads();
+        return failed.plus(failedReads == null ? List.of() : List.of(failedReads))
                 .since(activity.lastWriteAt())
                 .plus(masterless.periods())
                 .plus(activity.pauses());

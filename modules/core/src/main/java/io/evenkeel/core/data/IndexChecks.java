@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +33,13 @@ public final class IndexChecks {
     public record Known(Instant at, int failed, @Nullable String failure, @Nullable String writeBlock) {
 
         Known after(IndexCheck check, Instant time) {
-            int next = ((failed << 1) | (check.unsearchable() == null ? 0 : 1)) & ((1 << CHECKS_KEPT) - 1);
-            return new Known(time, next, next == 0 ? null : Optional.ofNullable(check.unsearchable()).orElse(failure),
-                    // After a failed search, keep the known write block: the agent may have stopped before it reached
-                    // the blocked index.
-                    check.writeBlock() == null && check.unsearchable() != null ? writeBlock : check.writeBlock());
+            boolean hasFailed = check.unsearchable() != null;
+            int next = ((failed << 1) | (hasFailed ? 1 : 0)) & ((1 << CHECKS_KEPT) - 1);
+            String lastFailure = hasFailed ? check.unsearchable() : failure;
+            // After a failed search, keep the known write block: the agent may have stopped before it reached the
+            // blocked index.
+            String block = hasFailed && check.writeBlock() == null ? writeBlock : check.writeBlock();
+            return new Known(time, next, next == 0 ? null : lastFailure, block);
         }
 
         boolean hasJustFailed() {
@@ -90,9 +91,10 @@ public final class IndexChecks {
         var current = all.stream()
                 .filter(known -> all.stream().noneMatch(other -> known.at().plus(OUTDATED_AFTER).isBefore(other.at())))
                 .toList();
-        var found = current.stream().flatMap(known -> Stream.ofNullable(finding.apply(known))).toList();
-        return service.checksData() && 2 * found.size() >= current.size()
-                ? found.stream().findFirst()
-                : Optional.empty();
+        var found = current.stream().map(finding).filter(Objects::nonNull).toList();
+        if (!service.checksData() || 2 * found.size() < current.size()) {
+            return Optional.empty();
+        }
+        return found.stream().findFirst();
     }
 }

@@ -39,15 +39,17 @@ public record KnownDefinitions(List<Seen> differences, Instant at, @Nullable Str
         if (reading.problem() != null) {
             return new KnownDefinitions(differences, at, reading.problem());
         }
-        var seen = reading.differences()
-                .stream()
-                .map(found -> new Seen(found,
-                        differences.stream()
-                                .filter(known -> known.difference().path().equals(found.path()))
-                                .map(Seen::since)
-                                .findFirst()
-                                .orElse(now)));
-        return new KnownDefinitions(seen.toList(), now, null);
+        var seen = reading.differences().stream().map(found -> new Seen(found, firstSeen(found, now))).toList();
+        return new KnownDefinitions(seen, now, null);
+    }
+
+    private Instant firstSeen(DefinitionDifference found, Instant now) {
+        for (var known : differences) {
+            if (known.difference().path().equals(found.path())) {
+                return known.since();
+            }
+        }
+        return now;
     }
 
     /** Returns the differences that have outlasted their grace period. */

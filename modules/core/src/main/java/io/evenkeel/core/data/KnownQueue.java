@@ -1,7 +1,5 @@
 package io.evenkeel.core.data;
 
-import static java.util.Objects.requireNonNull;
-
 import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.Tolerance;
@@ -27,11 +25,14 @@ public record KnownQueue(QueueReading reading, Instant at) {
 
     /** Returns the age of the oldest unapplied write, in whole seconds. Empty if Kafka could not be read. */
     public Optional<Duration> lag() {
-        return Optional.ofNullable(reading.backlog())
-                .map(backlog -> backlog.writes() == 0 || backlog.oldest() == null
-                        ? 0
-                        : Duration.between(backlog.oldest(), at).toSeconds())
-                .map(seconds -> Duration.ofSeconds(Math.max(0, seconds)));
+        var backlog = reading.backlog();
+        if (backlog == null) {
+            return Optional.empty();
+        }
+        if (backlog.writes() == 0 || backlog.oldest() == null) {
+            return Optional.of(Duration.ZERO);
+        }
+        return Optional.of(Duration.ofSeconds(Math.max(0, Duration.between(backlog.oldest(), at).toSeconds())));
     }
 
     /**
@@ -39,25 +40,30 @@ public record KnownQueue(QueueReading reading, Instant at) {
      * clusters share does not count, because it is no reason to stay on a dead cluster.
      */
     public Optional<Duration> ownLag() {
-        return lag().map(lag -> Duration
-                .ofSeconds(Math.max(0, lag.toSeconds() - requireNonNull(reading.backlog()).sharedSeconds())));
+        var backlog = reading.backlog();
+        if (backlog == null) {
+            return Optional.empty();
+        }
+        long seconds = lag().orElseThrow().toSeconds() - backlog.sharedSeconds();
+        return Optional.of(Duration.ofSeconds(Math.max(0, seconds)));
     }
 
     /**
      * Describes how many documents differ between the two clusters and are wrong in this cluster. Empty if none are.
      */
     Optional<String> describeWrong() {
-        return Optional.ofNullable(reading.comparison())
-                .flatMap(QueueReading.Comparison::describeWrong)
-                .map(wrong -> name() + ": " + wrong);
+        var comparison = reading.comparison();
+        return comparison == null ? Optional.empty() : comparison.describeWrong().map(wrong -> name() + ": " + wrong);
     }
 
     /** Reports if the writer has not compared the index for a long time. */
     public Optional<String> describeOldComparison(Instant now) {
-        return Optional.ofNullable(reading.comparison())
-                .map(QueueReading.Comparison::comparedAt)
-                .filter(now.minus(COMPARISON_IS_OLD)::isAfter)
-                .map(time -> reading.index() + " was last compared at " + Times.minute(time, now));
+        var comparison = reading.comparison();
+        var comparedAt = comparison == null ? null : comparison.comparedAt();
+        if (comparedAt == null || !comparedAt.isBefore(now.minus(COMPARISON_IS_OLD))) {
+            return Optional.empty();
+        }
+        return Optional.of(reading.index() + " was last compared at " + Times.minute(comparedAt, now));
     }
 
     private String howToRepair() {

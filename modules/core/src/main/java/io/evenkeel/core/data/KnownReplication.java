@@ -63,7 +63,8 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
         }
         var known = new KnownReplication(next, now, null, null,
                 next.describe(State.WRITTEN).isEmpty() ? null : Objects.requireNonNullElse(writtenSince, at));
-        boolean isFromBeforeMove = leftAt != null && known.checkedAt().filter(leftAt::isBefore).isEmpty();
+        var checkedAt = known.checkedAt().orElse(null);
+        boolean isFromBeforeMove = leftAt != null && (checkedAt == null || !checkedAt.isAfter(leftAt));
         return isFromBeforeMove ? withUnreplicated(next.unreplicated()) : known;
     }
 
@@ -73,7 +74,8 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
 
     /** Returns the writer's report, converted to the clock of the rules. Empty if no writer has reported. */
     Optional<ReplicatedData> data() {
-        return Optional.ofNullable(reading.data()).map(data -> data.plus(Duration.between(reading.readAt(), at)));
+        var data = reading.data();
+        return data == null ? Optional.empty() : Optional.of(data.plus(Duration.between(reading.readAt(), at)));
     }
 
     /** Returns when a writer last checked the copies. */
@@ -83,7 +85,11 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
 
     /** Returns whether any documents are known to be missing, however few. */
     public boolean lacksDocuments() {
-        return data().stream().flatMap(data -> data.flaws().stream()).anyMatch(flaw -> flaw.missing() > 0);
+        return flaws().stream().anyMatch(flaw -> flaw.missing() > 0);
+    }
+
+    private List<ReplicatedData.Flaw> flaws() {
+        return data().map(ReplicatedData::flaws).orElse(List.of());
     }
 
     /**
@@ -91,22 +97,28 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
      * the writer first waits for the fallback alias to be removed.
      */
     public Optional<String> describeClosing() {
-        return data().stream()
-                .flatMap(data -> data.flaws().stream())
-                .filter(flaw -> flaw.cause() == ReplicatedData.Cause.CLOSING)
-                .findFirst()
-                .map(flaw -> reading.cluster() + "/" + flaw.index()
+        for (var flaw : flaws()) {
+            if (flaw.cause() == ReplicatedData.Cause.CLOSING) {
+                return Optional.of(reading.cluster() + "/" + flaw.index()
                         + " is about to be closed for a moment, to change a setting");
+            }
+        }
+        return Optional.empty();
     }
 
     /** Whether an initial sync or a rewind is making progress. */
     public boolean isSyncing(Instant now) {
-        return data().map(ReplicatedData::progressAt).filter(now.minus(PROGRESS_WITHIN)::isBefore).isPresent();
+        var progressAt = data().map(ReplicatedData::progressAt);
+        return progressAt.isPresent() && progressAt.get().isAfter(now.minus(PROGRESS_WITHIN));
     }
 
     /** The rate and the remaining time of an initial sync or a rewind. Empty if the writer has stopped reporting. */
     public Optional<SyncProgress> findSync(Instant now) {
-        return data().filter(data -> data.checkedAt().plus(RATE_HOLDS_FOR).isAfter(now)).map(ReplicatedData::sync);
+        var data = data().orElse(null);
+        if (data == null || !data.checkedAt().plus(RATE_HOLDS_FOR).isAfter(now)) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(data.sync());
     }
 
     /** Returns the indices that are furthest behind, on the clock of the rules. Empty if no writer has listed them. */
@@ -126,7 +138,7 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
 
     /** Returns why the replication is stopped, is waiting, or cannot be read. */
     public Optional<String> problem() {
-        return Optional.ofNullable(failure).or(() -> Optional.ofNullable(reading.problem()));
+        return Optional.ofNullable(failure != null ? failure : reading.problem());
     }
 
 }

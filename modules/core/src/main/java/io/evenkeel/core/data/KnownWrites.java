@@ -4,8 +4,8 @@ import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.time.Gaps;
 import io.evenkeel.core.time.Gaps.Gap;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +40,11 @@ public record KnownWrites(Instant at, Blocks blocks, @Nullable Polled polled) {
         }
 
         private List<Gap> upTo(Instant now) {
-            return Stream.concat(ended.stream(), Stream.ofNullable(since).map(from -> new Gap(from, now))).toList();
+            var all = new ArrayList<>(ended);
+            if (since != null) {
+                all.add(new Gap(since, now));
+            }
+            return all;
         }
     }
 

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,8 +55,8 @@ record ReplicationFacts(Service service, KnownReplication known) {
         }
         // Name each lag that blocks. If none does, name only the one that is closest to its limit.
         writes.sort(Comparator.comparing(lag -> lag.maxLag().minus(lag.lag())));
-        facts.addAll(
-                writes.stream().limit(Math.max(1, writes.stream().filter(DataFact.Lag::isExceeded).count())).toList());
+        long blocking = writes.stream().filter(DataFact.Lag::isExceeded).count();
+        facts.addAll(writes.stream().limit(Math.max(1, blocking)).toList());
         known.reading().problems().forEach(problem -> toFact(problem).ifPresent(facts::add));
         return facts;
     }
@@ -134,14 +133,16 @@ record ReplicationFacts(Service service, KnownReplication known) {
         if (data == null) {
             return List.of();
         }
-        var flaws = data.flaws().stream().map(this::toFact).map(DataFact::detail);
-        var unused = data.lags()
-                .stream()
-                .filter(this::isUnused)
-                .filter(lag -> oldest(Lag::writesAsOf).filter(lag.writesAsOf()::isBefore).isPresent())
-                .map(lag -> copy(requireNonNull(lag.name())) + " has no alias, and has only the writes up to "
+        var lines = new ArrayList<String>();
+        data.flaws().forEach(flaw -> lines.add(toFact(flaw).detail()));
+        var completeUpTo = oldest(Lag::writesAsOf).orElse(null);
+        for (var lag : data.lags()) {
+            if (isUnused(lag) && completeUpTo != null && lag.writesAsOf().isBefore(completeUpTo)) {
+                lines.add(copy(requireNonNull(lag.name())) + " has no alias, and has only the writes up to "
                         + Times.second(lag.writesAsOf()));
-        return Stream.concat(flaws, unused).toList();
+            }
+        }
+        return lines;
     }
 
     /** See {@link DataJudge#describeCompleteness}. */
@@ -183,13 +184,15 @@ record ReplicationFacts(Service service, KnownReplication known) {
 
     private boolean isUnused(Flaw flaw) {
         String index = flaw.index();
-        return !flaw.hasAlias() && index != null
-                && service.replicated()
-                        .stream()
-                        .filter(entry -> entry.covers(index))
-                        .findFirst()
-                        .filter(this::usesOnlyAliases)
-                        .isPresent();
+        if (flaw.hasAlias() || index == null) {
+            return false;
+        }
+        for (var entry : service.replicated()) {
+            if (entry.covers(index)) {
+                return usesOnlyAliases(entry);
+            }
+        }
+        return false;
     }
 
     /** An entry whose indices have no alias at all is probably a mistake. It must not turn all checks off. */
@@ -208,8 +211,11 @@ record ReplicationFacts(Service service, KnownReplication known) {
      * Returns the limit of an entry. If the report is from before the entries were edited, the shortest one applies.
      */
     private Duration maxLag(String entry) {
-        return findEntry(entry).map(DirectIndex::maxLag)
-                .orElseGet(() -> Collections.min(service.replicated().stream().map(DirectIndex::maxLag).toList()));
+        var found = findEntry(entry);
+        if (found.isPresent()) {
+            return found.get().maxLag();
+        }
+        return Collections.min(service.replicated().stream().map(DirectIndex::maxLag).toList());
     }
 
     private Optional<DirectIndex> findEntry(String inclusion) {
@@ -239,12 +245,11 @@ record ReplicationFacts(Service service, KnownReplication known) {
         if (known.failure() != null) {
             return ": " + known.failure();
         }
-        return known.reading()
-                .problems()
-                .stream()
-                .filter(problem -> problem.index() == null || problem.index().equals(index))
-                .map(problem -> ": " + problem.reason())
-                .findFirst()
-                .orElse("");
+        for (var problem : known.reading().problems()) {
+            if (problem.index() == null || problem.index().equals(index)) {
+                return ": " + problem.reason();
+            }
+        }
+        return "";
     }
 }
