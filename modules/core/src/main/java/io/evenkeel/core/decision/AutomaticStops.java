@@ -4,14 +4,12 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
-import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.order.OneTimeOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Lists the conditions for which Evenkeel has stopped its own actions, such as a storm or a tripped circuit breaker.
@@ -22,9 +20,10 @@ public record AutomaticStops(DecisionState state, DecisionPolicy policy, Instant
     /** Returns the stops of each subject that has any, sorted by subject. */
     public SortedMap<String, List<String>> all() {
         var all = new TreeMap<String, List<String>>();
-        Stream.concat(state.clusters().values().stream().map(cluster -> Subject.of(cluster.cluster())),
-                state.freezes().values().stream().map(Freeze::orderSubject))
-                .forEach(subject -> all.put(subject.toString(), of(subject)));
+        var subjects = new ArrayList<Subject>();
+        state.clusters().values().forEach(cluster -> subjects.add(Subject.of(cluster.cluster())));
+        state.freezes().values().forEach(freeze -> subjects.add(freeze.orderSubject()));
+        subjects.forEach(subject -> all.put(subject.toString(), of(subject)));
         all.values().removeIf(List::isEmpty);
         return all;
     }
@@ -57,7 +56,8 @@ public record AutomaticStops(DecisionState state, DecisionPolicy policy, Instant
 
     private boolean isInReplaceCoolDown(Subject cluster) {
         var since = state.clock().gaps().before(now, policy.safety().replaceCoolDown());
-        var from = state.resumption(cluster).map(OneTimeOrder::givenAt).filter(since::isBefore).orElse(since);
+        var resumedAt = state.resumption(cluster).map(OneTimeOrder::givenAt).orElse(since);
+        var from = resumedAt.isAfter(since) ? resumedAt : since;
         return state.recentActions()
                 .values()
                 .stream()

@@ -16,8 +16,8 @@ import io.evenkeel.core.decision.operation.Progress;
 import io.evenkeel.core.decision.state.WriteBlock;
 import io.evenkeel.core.health.event.ClusterState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * Removes the write blocks and allocation exclusions that operations have set in Elasticsearch.
@@ -46,12 +46,10 @@ final class CleanupRules {
     void unblockActiveClusters() {
         for (var block : step.state().writeBlocks().values()) {
             var status = status(block.service());
-            boolean configured = step.policy()
-                    .service(block.service().value())
-                    .filter(service -> service.uses(block.cluster()))
-                    .isPresent();
+            var service = step.policy().service(block.service().value()).orElse(null);
+            boolean configured = service != null && service.uses(block.cluster());
             boolean misplaced = !status.isSwitching() && (status.active().equals(block.cluster()) || !configured);
-            if (misplaced && unblocking(block.service())
+            if (misplaced && unblocking(block.service()).stream()
                     .noneMatch(cleanup -> cleanup.command().cluster().equals(block.cluster()))) {
                 var cause = new OperationCause.Observed(block.incident(), block.cluster() + " must accept writes");
                 var cleanup = unblock(cause, block.service(), block.cluster());
@@ -86,10 +84,10 @@ final class CleanupRules {
      * blocks stay in the state, so none is forgotten.
      */
     void yieldToSwitch(ServiceId service) {
-        unblocking(service).forEach(cleanup -> {
+        for (var cleanup : unblocking(service)) {
             step.state().operations().remove(cleanup.id());
             step.report(cleanup, OperationProgress.Status.GIVEN_UP, "a switch of " + service + " has begun");
-        });
+        }
     }
 
     void onOutcome(Cleanup cleanup, ActionOutcome outcome) {
@@ -120,11 +118,12 @@ final class CleanupRules {
         step.report(cleanup, OperationProgress.Status.DONE, reason);
     }
 
-    private Stream<Cleanup> unblocking(ServiceId service) {
+    private List<Cleanup> unblocking(ServiceId service) {
         return step.state()
                 .operations(Cleanup.class)
                 .stream()
-                .filter(cleanup -> cleanup.command().subject().equals(service.value()));
+                .filter(cleanup -> cleanup.command().subject().equals(service.value()))
+                .toList();
     }
 
     private ServiceStatus status(ServiceId service) {

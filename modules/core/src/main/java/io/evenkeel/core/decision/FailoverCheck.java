@@ -9,7 +9,6 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.DecisionState;
-import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
 import java.time.Instant;
@@ -46,9 +45,10 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
          */
         public static List<Gap> of(Service service, ClusterId to) {
             var gaps = new ArrayList<Gap>();
-            service.describeUnchecked(to)
-                    .ifPresent(text -> gaps
-                            .add(new Gap(text, "replace checkData: false with the indices of the service")));
+            var unchecked = service.describeUnchecked(to);
+            if (unchecked.isPresent()) {
+                gaps.add(new Gap(unchecked.get(), "replace checkData: false with the indices of the service"));
+            }
             if (service.metric() != null && !service.hasRoute53Checks()) {
                 gaps.add(new Gap(
                         "nothing moves traffic while Evenkeel is down or in dry run, because dns.route53Checks is off",
@@ -63,23 +63,19 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
     public static FailoverCheck of(DecisionState state, DecisionPolicy policy, Service service, Instant now) {
         var active = state.activeOrPrimary(service);
         var cluster = state.cluster(active);
-        var open = state.failover(service.id(), active);
+        var open = state.failover(service.id(), active).orElse(null);
         var failed = AssumedFailure.of(cluster,
                 state.clock().gaps(active).before(now, policy.failover(service).after()), policy, now);
-        String incident = open.map(Fault::incident).orElseGet(() -> IncidentId.of(failed).toString());
+        String incident = open == null ? IncidentId.of(failed).toString() : open.incident();
         var copy = state.copy();
         // Assume only that the failover delay has passed. The cluster has accepted writes until now.
         copy.comparisons().noteOutage(AssumedFailure.of(cluster, now, policy, now));
         // Clear the last verdict, so that a failure that was already decided is decided and published again.
-        open.ifPresent(fault -> copy.put(fault.undecided()));
-        var decision = DecisionRules.apply(copy, policy, new DecisionInput.ClusterChanged(failed), now)
-                .stream()
-                .flatMap(FailoverCheck::decided)
-                .filter(decided -> !decided.gates().isEmpty() && decided.subject().equals(service.id().value())
-                        && decided.incident().equals(incident))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the rules published no decision for service "
-                        + service.id() + "; see the decisions on " + active));
+        if (open != null) {
+            copy.put(open.undecided());
+        }
+        var outputs = DecisionRules.apply(copy, policy, new DecisionInput.ClusterChanged(failed), now);
+        var decision = findVerdict(outputs, service, incident, active);
         var traffic = state.traffic().get(service.id().value());
         var problems = new ArrayList<>(traffic == null
                 ? List.of("Route 53 was not checked yet, which is normal in the first minute after a start. "
@@ -119,21 +115,31 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
     }
 
     private static ActionVerdict assumed(ActionVerdict decided, ClusterSituation cluster) {
-        var gates = decided.gates()
-                .stream()
-                .map(gate -> gate.gate() == GateName.EVIDENCE && gate.isYes()
-                        ? GateAnswer.yes(GateName.EVIDENCE,
-                                "assumed: FAILED, and all " + cluster.expectedVantages().size()
-                                        + " vantage points see it; it is " + cluster.state() + " now")
-                        : gate)
-                .toList();
+        var gates = new ArrayList<GateAnswer>();
+        for (var gate : decided.gates()) {
+            if (gate.gate() == GateName.EVIDENCE && gate.isYes()) {
+                gates.add(GateAnswer.yes(GateName.EVIDENCE,
+                        "assumed: FAILED, and all " + cluster.expectedVantages().size()
+                                + " vantage points see it; it is " + cluster.state() + " now"));
+            } else {
+                gates.add(gate);
+            }
+        }
         return new ActionVerdict(decided.incident(), decided.subject(), decided.action(), decided.verdict(),
                 decided.reason(), gates, decided.requestId(), decided.at(), decided.nextCheckAt(),
                 decided.transitionVersion(), decided.policyRevision(), decided.factAges());
     }
 
-    private static Stream<ActionVerdict> decided(DecisionOutput output) {
-        return output instanceof DecisionOutput.Decided(ActionVerdict verdict) ? Stream.of(verdict) : Stream.empty();
+    private static ActionVerdict findVerdict(List<DecisionOutput> outputs, Service service, String incident,
+            ClusterId active) {
+        for (var output : outputs) {
+            if (output instanceof DecisionOutput.Decided(ActionVerdict verdict) && !verdict.gates().isEmpty()
+                    && verdict.subject().equals(service.id().value()) && verdict.incident().equals(incident)) {
+                return verdict;
+            }
+        }
+        throw new IllegalStateException(
+                "the rules published no decision for service " + service.id() + "; see the decisions on " + active);
     }
 
 }

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +57,7 @@ final class FallbackAliasRules {
     private final GateContext.OrderedSwitch move;
     private final Comparisons comparisons;
     private final DataVerdict data;
-    private final Optional<Instant> checkedAt;
+    private final @Nullable Instant checkedAt;
 
     private FallbackAliasRules(DecisionStep step, Service service, ClusterId cluster) {
         this.service = service;
@@ -66,14 +65,13 @@ final class FallbackAliasRules {
         move = new GateContext.OrderedSwitch(step.state(), step.policy(), service, service.other(cluster), step.now());
         comparisons = step.state().comparisons();
         data = judge(service, step.now());
-        checkedAt = comparisons.checkedAt(service, cluster);
+        checkedAt = comparisons.checkedAt(service, cluster).orElse(null);
     }
 
     /** Returns one decision for each cluster of the service. */
     static List<Mark> decide(DecisionStep step, Service service, ClusterId active) {
-        return Stream.of(service.primary(), service.standby())
-                .map(cluster -> new FallbackAliasRules(step, service, cluster).decide(active))
-                .toList();
+        return List.of(new FallbackAliasRules(step, service, service.primary()).decide(active),
+                new FallbackAliasRules(step, service, service.standby()).decide(active));
     }
 
     /** Judges the data. Once the active cluster is unwell, outdated search results are better than none. */
@@ -83,34 +81,69 @@ final class FallbackAliasRules {
     }
 
     private Mark decide(ClusterId active) {
+        // This updates the history, so it must also run during a hold.
+        var distrust = updateHistory(active);
+        var hold = hold(Predicate.not(StandingOrder.Hold::coversEverything));
+        if (hold.isPresent()) {
+            return Mark.remove(cluster, hold.get());
+        }
+        if (distrust.isPresent()) {
+            return Mark.remove(cluster, distrust.get());
+        }
+        if (cluster.equals(active)) {
+            return Mark.leave(cluster, cluster + " is the active cluster");
+        }
+        if (hasStalledQueue()) {
+            return Mark.remove(cluster, data.detail());
+        }
+        var closing = comparisons.replication(service, cluster).flatMap(KnownReplication::describeClosing);
+        if (closing.isPresent()) {
+            return Mark.remove(cluster, closing.get());
+        }
+        var obstacle = obstacle();
+        if (obstacle.isPresent()) {
+            return Mark.leave(cluster, obstacle.get());
+        }
+        if (checkedAt == null) {
+            return Mark.leave(cluster, "the data of " + cluster + " was never compared");
+        }
+        return new Mark(cluster, Mark.Wish.SET, cluster + " has the data of " + active, checkedAt);
+    }
+
+    /** Updates what the rules remember about the cluster, and returns why its data cannot be trusted now. */
+    private Optional<String> updateHistory(ClusterId active) {
         String key = service.id() + "/" + cluster;
         var before = Objects.requireNonNullElse(move.state().markHistories().get(key), MarkHistory.NONE);
         var activeSince = cluster.equals(active) ? Objects.requireNonNullElse(before.activeSince(), move.now()) : null;
-        var passedAt = data instanceof DataVerdict.CaughtUp ? checkedAt.orElse(before.passedAt()) : before.passedAt();
-        var doubt = outage().or(() -> comparisons.describeLoss(service, cluster))
-                .or(() -> activeSince == null
-                        ? comparisons.about(service, cluster, move.now())
-                                .describeDamage()
-                                .or(() -> lastingLag(passedAt))
-                        : longActive(activeSince))
-                .or(() -> Optional.ofNullable(before.doubtedAt()).flatMap(this::unproven));
-        var doubtedAt = doubt.isEmpty() ? null : Objects.requireNonNullElse(before.doubtedAt(), move.now());
+        var passedAt = data instanceof DataVerdict.CaughtUp && checkedAt != null ? checkedAt : before.passedAt();
+        var distrust = findProblem(activeSince, passedAt);
+        if (distrust.isEmpty() && before.doubtedAt() != null) {
+            distrust = unproven(before.doubtedAt());
+        }
+        var doubtedAt = distrust.isEmpty() ? null : Objects.requireNonNullElse(before.doubtedAt(), move.now());
         move.state().markHistories().put(key, new MarkHistory(activeSince, passedAt, doubtedAt));
-        return hold(Predicate.not(StandingOrder.Hold::coversEverything)).or(() -> doubt)
-                .or(() -> activeSince == null ? stalledQueue().or(this::closing) : Optional.empty())
-                .map(reason -> Mark.remove(cluster, reason))
-                .or(() -> obstacle(active).map(reason -> Mark.leave(cluster, reason)))
-                .orElseGet(() -> new Mark(cluster, Mark.Wish.SET, cluster + " has the data of " + active,
-                        checkedAt.orElseThrow()));
+        return distrust;
     }
 
-    /**
-     * Describes a current outage of the cluster. An outage removes the fallback alias until the data is checked again,
-     * because the cluster may return with different data.
-     */
-    private Optional<String> outage() {
+    private Optional<String> findProblem(@Nullable Instant activeSince, @Nullable Instant passedAt) {
+        // An outage removes the fallback alias until the data is checked again, because the cluster may return with
+        // different data.
         var situation = move.state().cluster(cluster);
-        return situation.isLost() ? Optional.of(cluster + " is " + situation.state()) : Optional.empty();
+        if (situation.isLost()) {
+            return Optional.of(cluster + " is " + situation.state());
+        }
+        var loss = comparisons.describeLoss(service, cluster);
+        if (loss.isPresent()) {
+            return loss;
+        }
+        if (activeSince != null) {
+            return longActive(activeSince);
+        }
+        var damage = comparisons.about(service, cluster, move.now()).describeDamage();
+        if (damage.isPresent()) {
+            return damage;
+        }
+        return lastingLag(passedAt);
     }
 
     /**
@@ -122,38 +155,35 @@ final class FallbackAliasRules {
      * restored, so it gets no grace period.
      */
     private Optional<String> lastingLag(@Nullable Instant passedAt) {
-        return checkedAt.filter(_ -> !data.allowsMove()).flatMap(at -> {
-            if (passedAt == null || at.isAfter(passedAt.plus(SHORT_LAG))) {
-                return lag(service, at);
-            }
-            return comparisons.agents().hasShrunk(service, cluster)
-                    ? lag(service.with(List.of()), at)
-                    : Optional.empty();
-        });
+        if (checkedAt == null || data.allowsMove()) {
+            return Optional.empty();
+        }
+        if (passedAt == null || checkedAt.isAfter(passedAt.plus(SHORT_LAG))) {
+            return lag(service, checkedAt);
+        }
+        if (comparisons.agents().hasShrunk(service, cluster)) {
+            return lag(service.with(List.of()), checkedAt);
+        }
+        return Optional.empty();
     }
 
     private Optional<String> lag(Service judged, Instant at) {
-        return Optional.of(judge(judged, at)).filter(DataVerdict.Behind.class::isInstance).map(DataVerdict::detail);
+        return judge(judged, at) instanceof DataVerdict.Behind behind ? Optional.of(behind.detail()) : Optional.empty();
     }
 
     /**
-     * Describes a queued index whose lag in this cluster is far above {@code maxLag}. Such a lag keeps growing while no
-     * comparison succeeds. It removes the fallback alias without putting the cluster in doubt, because only a
+     * Returns whether the lag of a queued index in this cluster is far above {@code maxLag}. Such a lag keeps growing
+     * while no comparison succeeds. It removes the fallback alias without putting the cluster in doubt, because only a
      * successful comparison could clear that doubt.
      */
-    private Optional<String> stalledQueue() {
-        return service.queues()
-                .stream()
-                .filter(queue -> comparisons.queue(cluster, queue.index())
-                        .flatMap(KnownQueue::ownLag)
-                        .filter(lag -> lag.compareTo(queue.maxLag().plus(SHORT_LAG)) > 0)
-                        .isPresent())
-                .findFirst()
-                .map(_ -> data.detail());
-    }
-
-    private Optional<String> closing() {
-        return comparisons.replication(service, cluster).flatMap(KnownReplication::describeClosing);
+    private boolean hasStalledQueue() {
+        for (var queue : service.queues()) {
+            var lag = comparisons.queue(cluster, queue.index()).flatMap(KnownQueue::ownLag);
+            if (lag.isPresent() && lag.get().compareTo(queue.maxLag().plus(SHORT_LAG)) > 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Optional<String> longActive(Instant activeSince) {
@@ -168,24 +198,28 @@ final class FallbackAliasRules {
      * alias again.
      */
     private Optional<String> unproven(Instant doubtedAt) {
-        return blockingGate().or(() -> checkedAt.filter(doubtedAt::isAfter)
-                .map(_ -> "the data of " + cluster + " has not been checked again yet"));
+        var blocking = blockingGate();
+        if (blocking.isPresent()) {
+            return blocking;
+        }
+        if (checkedAt != null && checkedAt.isBefore(doubtedAt)) {
+            return Optional.of("the data of " + cluster + " has not been checked again yet");
+        }
+        return Optional.empty();
     }
 
     private Optional<String> blockingGate() {
         if (!data.allowsMove()) {
             return Optional.of(data.detail());
         }
-        return Gates.isStandbyReady(move)
-                ? Optional.empty()
-                : Optional
-                        .of(cluster + " has not been HEALTHY for " + Durations.text(move.policy().standbyHealthyFor()));
+        if (!Gates.isStandbyReady(move)) {
+            return Optional
+                    .of(cluster + " has not been HEALTHY for " + Durations.text(move.policy().standbyHealthyFor()));
+        }
+        return Optional.empty();
     }
 
-    private Optional<String> obstacle(ClusterId active) {
-        if (cluster.equals(active)) {
-            return Optional.of(cluster + " is the active cluster");
-        }
+    private Optional<String> obstacle() {
         if (!service.checksData()) {
             return Optional.of("the data of " + cluster + " is not checked: " + service.id() + " lists no indices");
         }
@@ -195,17 +229,19 @@ final class FallbackAliasRules {
         if (move.clusters().stream().anyMatch(each -> move.state().isolations().contains(each.value()))) {
             return Optional.of("a rule of Evenkeel has failed");
         }
-        return hold(StandingOrder.Hold::coversEverything).or(this::blockingGate)
-                .or(() -> Optional.of("the data of " + cluster + " was never compared")
-                        .filter(_ -> checkedAt.isEmpty()));
+        var hold = hold(StandingOrder.Hold::coversEverything);
+        if (hold.isPresent()) {
+            return hold;
+        }
+        return blockingGate();
     }
 
     private Optional<String> hold(Predicate<StandingOrder.Hold> kind) {
-        return move.orders()
-                .holding(List.of(service.id().value(), cluster.value()))
-                .stream()
-                .filter(kind)
-                .findFirst()
-                .map(hold -> hold.by() + " holds " + (hold.coversEverything() ? "everything" : hold.subject()));
+        for (var hold : move.orders().holding(List.of(service.id().value(), cluster.value()))) {
+            if (kind.test(hold)) {
+                return Optional.of(hold.by() + " holds " + (hold.coversEverything() ? "everything" : hold.subject()));
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -52,9 +52,11 @@ final class Faults {
                 .filter(fault -> fault.cluster().equals(id.cluster()))
                 .toList();
         if (known != null && (known.growsWorseBy(transition) || becomesReplaceable(known, transition))) {
-            open.stream()
-                    .filter(fault -> fault.judgement().verdict() != Verdict.ACT)
-                    .forEach(fault -> step.state().put(fault.worsened(transition.at())));
+            for (var fault : open) {
+                if (fault.judgement().verdict() != Verdict.ACT) {
+                    step.state().put(fault.worsened(transition.at()));
+                }
+            }
         }
         switch (transition.to()) {
             case DOWN -> {
@@ -112,31 +114,30 @@ final class Faults {
     }
 
     private void closeFailovers(ClusterTransition transition, List<Service> except) {
-        step.state()
-                .faults()
-                .values()
-                .stream()
-                .filter(fault -> fault.action() == Action.FAIL_OVER && fault.cluster().equals(transition.cluster()))
-                .filter(fault -> except.stream().noneMatch(service -> service.id().value().equals(fault.name())))
-                .forEach(fault -> close(fault, "the cluster is " + transition.to()));
+        for (var fault : step.state().faults().values()) {
+            boolean staysOpen = except.stream().anyMatch(service -> service.id().value().equals(fault.name()));
+            if (fault.action() == Action.FAIL_OVER && fault.cluster().equals(transition.cluster()) && !staysOpen) {
+                close(fault, "the cluster is " + transition.to());
+            }
+        }
     }
 
     private void openFailover(Service service, ClusterTransition transition, Instant since) {
-        var open = step.state().failover(service.id(), transition.cluster());
-        if (open.isEmpty()) {
+        var open = step.state().failover(service.id(), transition.cluster()).orElse(null);
+        if (open == null) {
             step.state()
                     .put(Fault.opened(IncidentId.of(transition).toString(), Action.FAIL_OVER, transition.cluster(),
                             service.id().value(), transition.at(), since, transition.version()));
-        } else if (restartsDelay(transition.from(), step.policy().failover(service))) {
-            open.filter(fault -> fault.judgement().verdict() != Verdict.ACT && fault.firstFailureAt().isBefore(since))
-                    .ifPresent(fault -> step.state().put(fault.worsened(since)));
+        } else if (restartsDelay(transition.from(), step.policy().failover(service))
+                && open.judgement().verdict() != Verdict.ACT && open.firstFailureAt().isBefore(since)) {
+            step.state().put(open.worsened(since));
         }
         if (transition.to() == ClusterState.OVERLOADED && !transition.isUpdate()) {
             // Publish the verdict again, because the alert about an overload ignores any earlier one.
-            step.state()
-                    .failover(service.id(), transition.cluster())
-                    .filter(fault -> fault.judgement().verdict() != Verdict.ACT)
-                    .ifPresent(fault -> step.state().put(fault.undecided()));
+            var fault = step.state().failover(service.id(), transition.cluster()).orElseThrow();
+            if (fault.judgement().verdict() != Verdict.ACT) {
+                step.state().put(fault.undecided());
+            }
         }
     }
 
@@ -165,12 +166,16 @@ final class Faults {
         if (status == Status.REFUSED || status == Status.POSTPONED) {
             step.state().recentActions().remove(operation.id());
         }
-        answeredBy(operation).map(fault -> switch (status) {
+        var fault = answeredBy(operation).orElse(null);
+        if (fault == null) {
+            return;
+        }
+        step.state().put(switch (status) {
             case REFUSED -> fault.refused(step.now(), outcome.detail());
             case POSTPONED, UNKNOWN_EFFECT -> fault.postponed(step.now(), outcome.detail());
             case FAILED -> fault.failed(step.now().plus(DecisionPolicy.RETRY_AFTER));
             case STARTED, SUCCEEDED, ALREADY_DONE -> throw new IllegalArgumentException("no failure: " + outcome);
-        }).ifPresent(step.state()::put);
+        });
     }
 
     /** Handles an abandoned operation. The gates evaluate the fault again immediately. */

@@ -13,17 +13,16 @@ import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.decision.state.Freeze.Kind;
 import io.evenkeel.core.decision.state.NodeCount;
 import io.evenkeel.core.decision.state.NodeSituation;
-import io.evenkeel.core.decision.state.RecentAction;
-import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Starts and ends freezes, which stop replacements when a common cause is likely. There are three kinds: a storm (many
@@ -73,11 +72,12 @@ final class Freezes {
      * service, because it is then allowed to be down.
      */
     private boolean counts(NodeSituation node) {
-        return node.expected() && step.state()
-                .facts(node.target().node().cluster())
-                .instance(node.target().incarnation(), step.now())
-                .filter(ScalingInstance::isAside)
-                .isEmpty();
+        if (!node.expected()) {
+            return false;
+        }
+        var instance =
+                step.state().facts(node.target().node().cluster()).instance(node.target().incarnation(), step.now());
+        return instance.isEmpty() || !instance.get().isAside();
     }
 
     private SortedSet<String> failing(ClusterSituation cluster) {
@@ -124,18 +124,15 @@ final class Freezes {
     boolean tripsCircuitBreaker(Fault fault) {
         var brake = step.policy().safety().brake();
         var since = step.state().clock().gaps().before(step.now(), brake.window());
-        var from = step.state()
-                .resumption(Subject.everything())
-                .map(OneTimeOrder::givenAt)
-                .filter(since::isBefore)
-                .orElse(since);
-        var recent = step.state()
-                .recentActions()
-                .values()
-                .stream()
-                .filter(action -> action.action() == fault.action() && !action.at().isBefore(from))
-                .map(RecentAction::incident);
-        long incidents = Stream.concat(Stream.of(fault.incident()), recent).distinct().count();
+        var resumedAt = step.state().resumption(Subject.everything()).map(OneTimeOrder::givenAt).orElse(since);
+        var from = resumedAt.isAfter(since) ? resumedAt : since;
+        var counted = new HashSet<>(List.of(fault.incident()));
+        for (var action : step.state().recentActions().values()) {
+            if (action.action() == fault.action() && !action.at().isBefore(from)) {
+                counted.add(action.incident());
+            }
+        }
+        int incidents = counted.size();
         if (incidents <= brake.incidents()) {
             return false;
         }
@@ -149,13 +146,13 @@ final class Freezes {
     }
 
     private void check(Kind kind, String subject, NodeCount count, Signs signs) {
-        var known = step.state().freeze(kind, subject);
-        boolean resumedLess = known.filter(freeze -> freeze.resumed() && signs.worse().test(freeze)).isPresent();
-        boolean calm = known.filter(freeze -> freeze.isCalm() && !freeze.resumed()).isPresent();
-        if (signs.begin() && (known.isEmpty() || calm || resumedLess)) {
+        var known = step.state().freeze(kind, subject).orElse(null);
+        boolean resumedLess = known != null && known.resumed() && signs.worse().test(known);
+        boolean calm = known != null && known.isCalm() && !known.resumed();
+        if (signs.begin() && (known == null || calm || resumedLess)) {
             begin(Freeze.begun(kind, subject, step.now(), count));
-        } else {
-            known.ifPresent(freeze -> step.state().put(signs.last() ? freeze.lasting(count) : freeze.calm(step.now())));
+        } else if (known != null) {
+            step.state().put(signs.last() ? known.lasting(count) : known.calm(step.now()));
         }
     }
 
@@ -182,10 +179,10 @@ final class Freezes {
      * has recovered, was removed, or runs on a new instance.
      */
     void leave(NodeId node) {
-        step.state()
-                .freeze(Kind.STORM, node.cluster().value())
-                .filter(storm -> storm.nodes().contains(node.name()))
-                .ifPresent(storm -> step.state().put(storm.without(node.name())));
+        var storm = step.state().freeze(Kind.STORM, node.cluster().value()).orElse(null);
+        if (storm != null && storm.nodes().contains(node.name())) {
+            step.state().put(storm.without(node.name()));
+        }
     }
 
     /**
@@ -193,22 +190,20 @@ final class Freezes {
      * failing nodes of a storm then no longer block each other's replacement.
      */
     void resume(Subject subject, String reason) {
-        step.state()
-                .freezes()
-                .values()
-                .stream()
-                .filter(freeze -> freeze.orderSubject().equals(subject) && !freeze.resumed())
-                .forEach(freeze -> {
-                    switch (freeze.kind()) {
-                        case STORM -> resume(freeze, failing(step.state().cluster(new ClusterId(freeze.subject()))));
-                        case ZONE -> resume(freeze, new TreeSet<>());
-                        case BRAKE -> {
-                            step.state().freezes().remove(freeze.key());
-                            step.state().endedStops().put(EndedStop.BRAKE, new EndedStop(EndedStop.BRAKE, step.now()));
-                        }
-                    }
-                    publish(freeze, Stop.Status.ENDED, reason);
-                });
+        for (var freeze : step.state().freezes().values()) {
+            if (!freeze.orderSubject().equals(subject) || freeze.resumed()) {
+                continue;
+            }
+            switch (freeze.kind()) {
+                case STORM -> resume(freeze, failing(step.state().cluster(new ClusterId(freeze.subject()))));
+                case ZONE -> resume(freeze, new TreeSet<>());
+                case BRAKE -> {
+                    step.state().freezes().remove(freeze.key());
+                    step.state().endedStops().put(EndedStop.BRAKE, new EndedStop(EndedStop.BRAKE, step.now()));
+                }
+            }
+            publish(freeze, Stop.Status.ENDED, reason);
+        }
     }
 
     private void resume(Freeze freeze, SortedSet<String> failing) {
@@ -222,18 +217,15 @@ final class Freezes {
 
     void expire() {
         var coolDown = step.policy().safety().storm().coolDown();
-        step.state()
-                .freezes()
-                .values()
-                .stream()
-                .filter(freeze -> freeze.isCalmSince(step.state().clock().gaps().before(step.now(), coolDown)))
-                .forEach(freeze -> {
-                    step.state().freezes().remove(freeze.key());
-                    if (!freeze.resumed()) {
-                        publish(freeze, Stop.Status.ENDED,
-                                "failures have been below the threshold since " + freeze.calmSince());
-                    }
-                });
+        for (var freeze : step.state().freezes().values()) {
+            if (freeze.isCalmSince(step.state().clock().gaps().before(step.now(), coolDown))) {
+                step.state().freezes().remove(freeze.key());
+                if (!freeze.resumed()) {
+                    publish(freeze, Stop.Status.ENDED,
+                            "failures have been below the threshold since " + freeze.calmSince());
+                }
+            }
+        }
     }
 
     private void publish(Freeze freeze, Stop.Status status, String reason) {

@@ -15,7 +15,7 @@ import io.evenkeel.core.decision.state.RecentAction;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.health.event.Voters;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,27 +52,33 @@ final class GateEvaluator {
     /** Evaluates one fault, so that a rule that throws for one cluster does not affect the other clusters. */
     private void evaluateAlone(Fault fault) {
         try {
-            step.attempt(() -> context(fault).ifPresent(this::evaluate));
+            step.attempt(() -> evaluateFault(fault));
         } catch (RuntimeException thrown) {
             DecisionRules.isolate(step, fault.cluster(), thrown.toString());
         }
     }
 
-    private Optional<GateContext.Automatic> context(Fault fault) {
+    private void evaluateFault(Fault fault) {
         if (fault.judgement().verdict() == Verdict.ACT) {
-            return Optional.empty();
+            return;
         }
-        return switch (fault.action()) {
-            case REPLACE_INSTANCE ->
-                Optional.ofNullable(step.state().cluster(fault.cluster()).nodes().get(fault.name()))
-                        .map(node -> new GateContext.Replacement(step.state(), step.policy(), fault, node,
-                                voters(fault.cluster()), step.now()));
-            case FAIL_OVER -> step.policy()
-                    .service(fault.name())
-                    .map(service -> new GateContext.Failover(step.state(), step.policy(), fault, service,
-                            step.state().cluster(fault.cluster()), step.now()));
-
-        };
+        var cluster = step.state().cluster(fault.cluster());
+        switch (fault.action()) {
+            case REPLACE_INSTANCE -> {
+                var node = cluster.nodes().get(fault.name());
+                if (node != null) {
+                    evaluate(new GateContext.Replacement(step.state(), step.policy(), fault, node,
+                            voters(fault.cluster()), step.now()));
+                }
+            }
+            case FAIL_OVER -> {
+                var service = step.policy().service(fault.name()).orElse(null);
+                if (service != null) {
+                    evaluate(
+                            new GateContext.Failover(step.state(), step.policy(), fault, service, cluster, step.now()));
+                }
+            }
+        }
     }
 
     private Voters voters(ClusterId cluster) {
@@ -154,11 +160,8 @@ final class GateEvaluator {
     }
 
     private String approver(Fault fault) {
-        return step.state()
-                .approval(fault.incident(), fault.subject())
-                .filter(order -> order.activeAt(step.now()))
-                .map(order -> ", approved by " + order.by())
-                .orElse("");
+        var approval = step.state().approval(fault.incident(), fault.subject()).orElse(null);
+        return approval != null && approval.activeAt(step.now()) ? ", approved by " + approval.by() : "";
     }
 
     private static String caveat(GateContext.Automatic context) {
@@ -177,8 +180,10 @@ final class GateEvaluator {
 
     private List<FactAge> factAges(ClusterId cluster) {
         var known = step.state().facts(cluster);
-        return Arrays.stream(FactGroup.values())
-                .flatMap(group -> known.age(group, step.now()).stream().map(age -> new FactAge(group.name(), age)))
-                .toList();
+        var ages = new ArrayList<FactAge>();
+        for (var group : FactGroup.values()) {
+            known.age(group, step.now()).ifPresent(age -> ages.add(new FactAge(group.name(), age)));
+        }
+        return ages;
     }
 }

@@ -210,13 +210,14 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
     }
 
     /**
-     * Returns the state of the service, or empty if it has expired or names an unknown cluster. The cluster can be
+     * Returns the state of the service, or null if it has expired or names an unknown cluster. The cluster can be
      * unknown while a new configuration is rolled out.
      */
-    private Optional<ServiceStatus> current(@Nullable Known known) {
-        return Optional.ofNullable(known)
-                .filter(it -> !hasPassed(ServiceStatus.MAX_AGE, it.at()) && service.uses(it.status().active()))
-                .map(Known::status);
+    private @Nullable ServiceStatus current(@Nullable Known known) {
+        if (known == null || hasPassed(ServiceStatus.MAX_AGE, known.at()) || !service.uses(known.status().active())) {
+            return null;
+        }
+        return known.status();
     }
 
     /**
@@ -229,7 +230,7 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
      */
     public Optional<ClusterId> next(@Nullable Known known, boolean armedByFile, Duration steadyFor) {
         boolean armed = known == null ? armedByFile : known.status().steering().mode() != Mode.DRY_RUN;
-        var status = current(known).orElse(null);
+        var status = current(known);
         if (status != null) {
             if (status.steering().mode() == Mode.MOVING && status.active().equals(service.standby())) {
                 return Optional.empty();
@@ -266,10 +267,11 @@ public record MetricRules(Service service, MetricPolicy policy, MetricHistory hi
      * @param primaryServes called only if the result depends on it
      */
     public boolean isSteady(@Nullable Known known, BooleanSupplier primaryServes) {
+        var status = current(known);
         if (!isSilent()) {
-            return current(known).filter(it -> steers(it) && it.active().equals(service.primary())).isPresent();
+            return status != null && steers(status) && status.active().equals(service.primary());
         }
-        boolean pinned = current(known).filter(it -> it.steering().mode() == Mode.PINNED).isPresent();
+        boolean pinned = status != null && status.steering().mode() == Mode.PINNED;
         return policy.route53Checks() && leadsTo(service.primary()) && (pinned || primaryServes.getAsBoolean());
     }
 

@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,29 +38,26 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
         var plan = start instanceof Instruction.Replace replace
                 ? ofNode(state, policy, order.id(), replace, now)
                 : ofService(state, policy, start, now);
-        var gates = plan.gates()
-                .stream()
-                .map(gate -> !gate.isYes() && start.forced().contains(gate.gate()) && plan.canForce(gate.gate())
-                        ? force(gate, order)
-                        : gate)
-                .toList();
-        return new OperationPlan(plan.context(), start, gates, plan.steps(), plan.warnings());
+        var gates = new ArrayList<GateAnswer>();
+        for (var gate : plan.gates()) {
+            boolean isForced = !gate.isYes() && start.forced().contains(gate.gate()) && plan.canForce(gate.gate());
+            gates.add(isForced ? force(gate, order) : gate);
+        }
+        return new OperationPlan(plan.context(), start, List.copyOf(gates), plan.steps(), plan.warnings());
     }
 
     private static OperationPlan ofNode(DecisionState state, DecisionPolicy policy, String orderId,
             Instruction.Replace start, Instant now) {
-        return state.clusters()
-                .values()
-                .stream()
-                .flatMap(cluster -> cluster.nodes().values().stream())
-                .filter(node -> node.expected() && node.target().node().toString().equals(start.subject()))
-                .filter(node -> node.target().incarnation().equals(start.instance()))
-                .findFirst()
-                .map(node -> ofReplacement(new GateContext.OrderedReplacement(state, policy, node, orderId, now),
-                        start))
-                .orElseGet(() -> refused(start, GateName.INSTANCE,
-                        start.subject() + " is not expected to run on " + start.instance(),
-                        OperationStep.MARKING_UNHEALTHY));
+        for (var cluster : state.clusters().values()) {
+            for (var node : cluster.nodes().values()) {
+                if (node.expected() && node.target().node().toString().equals(start.subject())
+                        && node.target().incarnation().equals(start.instance())) {
+                    return ofReplacement(new GateContext.OrderedReplacement(state, policy, node, orderId, now), start);
+                }
+            }
+        }
+        return refused(start, GateName.INSTANCE, start.subject() + " is not expected to run on " + start.instance(),
+                OperationStep.MARKING_UNHEALTHY);
     }
 
     private static OperationPlan ofService(DecisionState state, DecisionPolicy policy, Instruction.Start start,
@@ -80,16 +76,14 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
             return ofUnblock(new GateContext.OrderedSwitch(state, policy, service, known.status().active(), now), start,
                     known.status());
         }
-        return Stream.of(service.primary(), service.standby())
-                .filter(to -> to.value().equals(move.to()))
-                .findFirst()
-                .map(to -> ofSwitch(new GateContext.OrderedSwitch(state, policy, service, service.other(to), now),
-                        move))
-                .orElseGet(
-                        () -> refused(
-                                start, GateName.SERVICE, service.id() + " has the clusters " + service.primary()
-                                        + " and " + service.standby() + ", not '" + move.to() + "'",
-                                OperationStep.MOVING_TRAFFIC));
+        for (var to : List.of(service.primary(), service.standby())) {
+            if (to.value().equals(move.to())) {
+                return ofSwitch(new GateContext.OrderedSwitch(state, policy, service, service.other(to), now), move);
+            }
+        }
+        String why = service.id() + " has the clusters " + service.primary() + " and " + service.standby() + ", not '"
+                + move.to() + "'";
+        return refused(start, GateName.SERVICE, why, OperationStep.MOVING_TRAFFIC);
     }
 
     /** Returns whether an operator may force this gate. A hold on everything can never be forced. */
@@ -135,10 +129,9 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
     /** Returns the gates that the pre-flight check skips. */
     List<GateName> waived() {
         if (context instanceof GateContext.OrderedReplacement node) {
-            var unproven = node.isDead()
-                    ? Stream.of(GateName.VOTING_CONFIGURATION, GateName.ALLOCATION)
-                    : Stream.of(GateName.EVIDENCE, GateName.MEMBERSHIP, GateName.DISK_HEADROOM);
-            return Stream.concat(unproven, start.forced().stream()).toList();
+            return node.isDead()
+                    ? withForced(GateName.VOTING_CONFIGURATION, GateName.ALLOCATION)
+                    : withForced(GateName.EVIDENCE, GateName.MEMBERSHIP, GateName.DISK_HEADROOM);
         }
         // If the switch skips the write block only because the old cluster is dead, keep the evidence gate: that
         // cluster must still be dead when Route 53 is called.
@@ -146,7 +139,13 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
                 && !steps.contains(OperationStep.CATCHING_UP) && !start.forced().contains(GateName.CATCH_UP)) {
             return start.forced();
         }
-        return Stream.concat(Stream.of(GateName.EVIDENCE), start.forced().stream()).toList();
+        return withForced(GateName.EVIDENCE);
+    }
+
+    private List<GateName> withForced(GateName... unproven) {
+        var waived = new ArrayList<>(List.of(unproven));
+        waived.addAll(start.forced());
+        return List.copyOf(waived);
     }
 
     private static OperationPlan refused(Instruction.Start start, GateName gate, String why, OperationStep step) {
@@ -177,8 +176,9 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
         var steps = SwitchRules.steps(move, unblocked.isEmpty());
         String unblock = CommandLine.of(new Remedy.Unblock(move.service().id()));
         var warnings = new ArrayList<String>();
-        unblocked.ifPresent(
-                why -> warnings.add("Writes may be lost: nothing is blocked or awaited, because " + why + "."));
+        if (unblocked.isPresent()) {
+            warnings.add("Writes may be lost: nothing is blocked or awaited, because " + unblocked.get() + ".");
+        }
         if (steps.contains(OperationStep.BLOCKING_WRITES)) {
             warnings.add("After the switch, " + move.from() + " rejects writes and replication until: " + unblock);
         }
@@ -201,8 +201,9 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
         if (from.isLost()) {
             return Optional.of(from.cluster() + " is " + from.state());
         }
-        return start.forced().contains(GateName.CATCH_UP)
-                ? Optional.of("you force the gate catch-up")
-                : Optional.empty();
+        if (start.forced().contains(GateName.CATCH_UP)) {
+            return Optional.of("you force the gate catch-up");
+        }
+        return Optional.empty();
     }
 }

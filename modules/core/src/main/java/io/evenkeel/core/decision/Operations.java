@@ -6,6 +6,7 @@ import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.Mandate;
 import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.OperationStep.Stage;
@@ -125,11 +126,8 @@ final class Operations {
             return Optional.of("timed out after " + seconds + " s: "
                     + (progress.finding() == null ? progress.step().text() : progress.finding()));
         }
-        return Gates.onOrders(operation.command(), operation.cause().mandate(), step.state().orders(), step.now())
-                .stream()
-                .filter(answer -> !answer.isYes())
-                .findFirst()
-                .map(answer -> answer.gate() + ": " + answer.detail());
+        return GateAnswer.describeFirstBlocking(
+                Gates.onOrders(operation.command(), operation.cause().mandate(), step.state().orders(), step.now()));
     }
 
     void publishRequests() {

@@ -6,6 +6,8 @@ import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.order.OneTimeOrder;
 import io.evenkeel.core.order.StandingOrder;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /** Applies operator commands, releases overrides, and expires both. */
 final class OperatorInputs {
@@ -34,7 +36,8 @@ final class OperatorInputs {
 
     private void end(StandingOrder order) {
         step.state().standingOrders().remove(order.key());
-        step.state().end(order, order.expiresAt().filter(step.now()::isAfter).orElse(step.now()));
+        var expiry = order.expiresAt().orElse(step.now());
+        step.state().end(order, expiry.isBefore(step.now()) ? expiry : step.now());
     }
 
     void onOneTimeOrder(OneTimeOrder order) {
@@ -56,13 +59,11 @@ final class OperatorInputs {
     }
 
     private void approve(OneTimeOrder order, Instruction.Approve approval) {
-        step.state()
-                .faults()
-                .values()
-                .stream()
-                .filter(fault -> fault.incident().equals(approval.incident())
-                        && fault.subject().equals(approval.subject()))
-                .forEach(fault -> step.state().put(fault.approved(step.now())));
+        for (var fault : step.state().faults().values()) {
+            if (fault.incident().equals(approval.incident()) && fault.subject().equals(approval.subject())) {
+                step.state().put(fault.approved(step.now()));
+            }
+        }
         step.state().put(order, approval);
     }
 
@@ -101,9 +102,6 @@ final class OperatorInputs {
     /** Returns how long recent actions are kept: the longest period over which any gate counts them. */
     private Duration longestMemory() {
         var safety = step.policy().safety();
-        var longest = safety.brake().window().compareTo(safety.replaceCoolDown()) > 0
-                ? safety.brake().window()
-                : safety.replaceCoolDown();
-        return longest.compareTo(HOUR) > 0 ? longest : HOUR;
+        return Collections.max(List.of(HOUR, safety.brake().window(), safety.replaceCoolDown()));
     }
 }

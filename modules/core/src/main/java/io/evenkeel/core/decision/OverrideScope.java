@@ -92,12 +92,13 @@ public record OverrideScope(List<String> stopped, List<String> possible) {
                     subject + " may still be replaced"));
         }
         var related = related(subject, services);
-        clusters.stream()
-                .map(ClusterId::value)
-                .filter(related::contains)
-                .forEach(cluster -> lines.add(
-                        line(order, Action.REPLACE_INSTANCE, List.of(cluster), "no node of " + cluster + " is replaced",
-                                (isNode ? "other nodes of " : "nodes of ") + cluster + " may still be replaced")));
+        for (var cluster : clusters) {
+            String name = cluster.value();
+            if (related.contains(name)) {
+                lines.add(line(order, Action.REPLACE_INSTANCE, List.of(name), "no node of " + name + " is replaced",
+                        (isNode ? "other nodes of " : "nodes of ") + name + " may still be replaced"));
+            }
+        }
         for (var service : services) {
             var names = List.of(service.id().value(), service.primary().value(), service.standby().value());
             if (names.stream().anyMatch(related::contains)) {
@@ -123,11 +124,13 @@ public record OverrideScope(List<String> stopped, List<String> possible) {
     private static Set<String> related(Subject subject, Collection<Service> services) {
         var related = new TreeSet<String>();
         related.add(subject.withoutNode().toString());
-        services.stream()
-                .filter(service -> List
-                        .of(Subject.of(service.id()), Subject.of(service.primary()), Subject.of(service.standby()))
-                        .contains(subject))
-                .forEach(service -> related.addAll(List.of(service.primary().value(), service.standby().value())));
+        for (var service : services) {
+            var subjects =
+                    List.of(Subject.of(service.id()), Subject.of(service.primary()), Subject.of(service.standby()));
+            if (subjects.contains(subject)) {
+                related.addAll(List.of(service.primary().value(), service.standby().value()));
+            }
+        }
         return related;
     }
 }

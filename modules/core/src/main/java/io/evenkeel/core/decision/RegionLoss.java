@@ -75,7 +75,18 @@ public record RegionLoss(Service service, ClusterId active, List<Vantage> vantag
         if (losesPipeline()) {
             return Optional.of("Kafka and run are in " + region);
         }
-        return lostSwitch().or(this::missingMajority).or(this::missingWitness);
+        var lostSwitch = lostSwitch();
+        if (lostSwitch.isPresent()) {
+            return lostSwitch;
+        }
+        var missingMajority = missingMajority();
+        if (missingMajority.isPresent()) {
+            return missingMajority;
+        }
+        if (remainingRegions().distinct().count() <= 1) {
+            return Optional.of("the other vantage points are in one Region, so to them the loss looks like a cut link");
+        }
+        return Optional.empty();
     }
 
     private Optional<String> lostSwitch() {
@@ -100,12 +111,6 @@ public record RegionLoss(Service service, ClusterId active, List<Vantage> vantag
                 ? Optional.empty()
                 : Optional.of("only " + remaining + " of " + vantages.size() + " vantage points are outside of "
                         + region + ", and " + majority + " are needed to see its loss");
-    }
-
-    private Optional<String> missingWitness() {
-        return remainingRegions().distinct().count() > 1
-                ? Optional.empty()
-                : Optional.of("the other vantage points are in one Region, so to them the loss looks like a cut link");
     }
 
     private Stream<String> remainingRegions() {

@@ -3,6 +3,7 @@ package io.evenkeel.core.decision;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.gate.GateContext;
@@ -93,9 +94,14 @@ final class ReplacementRules {
     private void proceed(Replacement replacement) {
         switch (replacement.step()) {
             case EXCLUDING -> step.begin(replacement, OperationStep.DRAINING, replacement.progress().deadline());
-            case DRAINING ->
-                blockingAfterDrain(replacement).ifPresentOrElse(gate -> step.repeat(replacement, PAUSE, gate),
-                        () -> step.begin(replacement, OperationStep.MARKING_UNHEALTHY, overdueAt()));
+            case DRAINING -> {
+                var blocking = blockingAfterDrain(replacement);
+                if (blocking.isPresent()) {
+                    step.repeat(replacement, PAUSE, blocking.get());
+                } else {
+                    step.begin(replacement, OperationStep.MARKING_UNHEALTHY, overdueAt());
+                }
+            }
             case MARKING_UNHEALTHY -> follow(replacement);
             default -> throw new IllegalStateException("a replacement requests nothing in " + replacement.step());
         }
@@ -110,11 +116,8 @@ final class ReplacementRules {
         var context =
                 new GateContext.OrderedReplacement(step.state(), step.policy(), node, replacement.id(), step.now());
         // The hold gate is skipped here, because a hold that was not forced ends the replacement as soon as it arrives.
-        return Gates.answers(context)
-                .stream()
-                .filter(answer -> !answer.isYes() && answer.gate() != GateName.HOLD)
-                .findFirst()
-                .map(answer -> answer.gate() + ": " + answer.detail());
+        var answers = Gates.answers(context).stream().filter(answer -> answer.gate() != GateName.HOLD).toList();
+        return GateAnswer.describeFirstBlocking(answers);
     }
 
     private static boolean isOrdered(Replacement replacement) {
@@ -122,7 +125,10 @@ final class ReplacementRules {
     }
 
     void advance(Replacement replacement) {
-        var obstacle = new Operations(step).obstacle(replacement).or(() -> otherNodeDown(replacement));
+        var obstacle = new Operations(step).obstacle(replacement);
+        if (obstacle.isEmpty()) {
+            obstacle = otherNodeDown(replacement);
+        }
         // Assume after the deadline that the call was made. For an operator command, AWS may have accepted it without a
         // reported outcome, and no fault would request the call again.
         boolean presumed = replacement.progress().isPastDeadline(step.now())
@@ -142,16 +148,14 @@ final class ReplacementRules {
         if (replacement.step().stage() != OperationStep.Stage.PREPARE) {
             return Optional.empty();
         }
-        return step.state()
-                .cluster(replacement.cluster())
-                .nodes()
-                .values()
-                .stream()
-                .filter(node -> node.state() == NodeState.DOWN && node.target().holdsData())
-                .map(node -> node.target().node())
-                .filter(node -> !node.equals(replacement.command().node()))
-                .findFirst()
-                .map(node -> node + " is DOWN");
+        for (var node : step.state().cluster(replacement.cluster()).nodes().values()) {
+            var id = node.target().node();
+            if (node.state() == NodeState.DOWN && node.target().holdsData()
+                    && !id.equals(replacement.command().node())) {
+                return Optional.of(id + " is DOWN");
+            }
+        }
+        return Optional.empty();
     }
 
     /** Ends the overdue replacements of a cluster that an operator has resumed, so that the gates decide again. */
@@ -172,7 +176,7 @@ final class ReplacementRules {
      */
     private boolean mustStayExcluded(Replacement replacement) {
         var instance = step.state().facts(replacement.cluster()).facts().instance(replacement.command().instanceId());
-        return replacement.drainedNodeId() != null && instance.filter(old -> !old.stays()).isPresent();
+        return replacement.drainedNodeId() != null && instance.isPresent() && !instance.get().stays();
     }
 
     private static boolean isAccepted(Replacement replacement) {
@@ -252,10 +256,11 @@ final class ReplacementRules {
         var command = replacement.command();
         var capacity = new ClusterCapacity(cluster, step.state().facts(replacement.cluster()));
         var startedAt = replacement.progress().startedAt();
-        return isOrdered(replacement)
-                ? capacity.isWhole(command.autoScalingGroup()::equals, startedAt, command.instanceId())
-                : cluster.dataNodesUp(replacement.excused()) >= replacement.dataNodes()
-                        || capacity.isWhole(_ -> true, startedAt, command.instanceId());
+        if (isOrdered(replacement)) {
+            return capacity.isWhole(command.autoScalingGroup()::equals, startedAt, command.instanceId());
+        }
+        return cluster.dataNodesUp(replacement.excused()) >= replacement.dataNodes()
+                || capacity.isWhole(_ -> true, startedAt, command.instanceId());
     }
 
     private void end(Replacement replacement, String reason) {

@@ -3,7 +3,6 @@ package io.evenkeel.core.decision;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.data.KnownReplication;
 import io.evenkeel.core.data.Strictness;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.gate.GateContext;
@@ -17,7 +16,7 @@ import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the {@link RewindPermit} of each service with replicated indices, which says what the writers may do to the
@@ -60,32 +59,39 @@ final class RewindPermitRules {
     private RewindPermit decide(Service service, ClusterId active) {
         var inactive = service.other(active);
         var move = new GateContext.OrderedSwitch(step.state(), step.policy(), service, inactive, step.now());
-        var doubt = Optional.ofNullable(noteMove(move).doubt());
-        var manual = Gates.isArmed(move) ? doubt : Optional.of("the failover of " + service.id() + " is in dry run");
-        var stop = findStop(move);
-        var mode = stop.isPresent()
-                ? RewindPermit.Mode.STOPPED
-                : manual.isPresent() ? RewindPermit.Mode.MANUAL : RewindPermit.Mode.AUTOMATIC;
-        var expiryBlocker = stop.or(() -> findHold(move, active));
-        return new RewindPermit(mode, stop.or(() -> manual).orElse(null), expiryBlocker.orElse(null),
-                expiryBlocker.or(() -> findUnrest(service, active)).orElse(null));
+        var lastMove = noteMove(move);
+        String stop = findStop(move);
+        if (stop != null) {
+            return new RewindPermit(RewindPermit.Mode.STOPPED, stop);
+        }
+        String expiryBlocker = findHold(move, active);
+        String closeBlocker = expiryBlocker != null ? expiryBlocker : findUnrest(service, active);
+        if (!Gates.isArmed(move)) {
+            return new RewindPermit(RewindPermit.Mode.MANUAL, "the failover of " + service.id() + " is in dry run",
+                    expiryBlocker, closeBlocker);
+        }
+        if (lastMove.doubt() != null) {
+            return new RewindPermit(RewindPermit.Mode.MANUAL, lastMove.doubt(), expiryBlocker, closeBlocker);
+        }
+        return new RewindPermit(RewindPermit.Mode.AUTOMATIC, null, expiryBlocker, closeBlocker);
     }
 
-    private Optional<String> findUnrest(Service service, ClusterId active) {
+    private @Nullable String findUnrest(Service service, ClusterId active) {
         var known = requireNonNull(step.state().services().get(service.id().value()));
         if (known.status().isSwitching() || new SwitchRules(step).of(service.id()).isPresent()) {
-            return Optional.of("the traffic of " + service.id() + " is moving");
+            return "the traffic of " + service.id() + " is moving";
         }
         var state = step.state().cluster(active).state();
-        return state == ClusterState.HEALTHY ? Optional.empty() : Optional.of(active + " is " + state);
+        return state == ClusterState.HEALTHY ? null : active + " is " + state;
     }
 
-    private static Optional<String> findHold(GateContext.OrderedSwitch move, ClusterId cluster) {
-        return move.orders()
-                .holding(List.of(move.service().id().value(), cluster.value()))
-                .stream()
-                .findFirst()
-                .map(held -> held.by() + " holds " + (held.coversEverything() ? "everything" : held.subject()));
+    private static @Nullable String findHold(GateContext.OrderedSwitch move, ClusterId cluster) {
+        var holds = move.orders().holding(List.of(move.service().id().value(), cluster.value()));
+        if (holds.isEmpty()) {
+            return null;
+        }
+        var hold = holds.getFirst();
+        return hold.by() + " holds " + (hold.coversEverything() ? "everything" : hold.subject());
     }
 
     /**
@@ -117,30 +123,34 @@ final class RewindPermitRules {
     private boolean hasOnlyGotTrafficEarly(GateContext.OrderedSwitch move) {
         var comparisons = step.state().comparisons();
         var service = move.service();
-        boolean isAdopted = new SwitchRules(step).of(service.id())
-                .filter(own -> !(own.cause() instanceof OperationCause.Observed))
-                .isEmpty();
+        var current = new SwitchRules(step).of(service.id()).orElse(null);
+        boolean isAdopted = current == null || current.cause() instanceof OperationCause.Observed;
+        var replication = comparisons.replication(service, move.to()).orElse(null);
         // If Evenkeel made the move, missing documents were deleted by another program, and a rewind would repeat those
         // deletes in the old cluster.
-        boolean mayBeWrittenByApplications = isAdopted
-                || comparisons.replication(service, move.to()).filter(KnownReplication::lacksDocuments).isEmpty();
-        return mayBeWrittenByApplications && comparisons.describeLoss(service, move.to())
-                .or(() -> comparisons.agents().describeOwnLoss(service, move.to()))
-                .isEmpty() && comparisons.about(service, move.to(), step.now()).wasCompleteUntilWritten();
+        if (!isAdopted && replication != null && replication.lacksDocuments()) {
+            return false;
+        }
+        if (comparisons.describeLoss(service, move.to()).isPresent()
+                || comparisons.agents().describeOwnLoss(service, move.to()).isPresent()) {
+            return false;
+        }
+        return comparisons.about(service, move.to(), step.now()).wasCompleteUntilWritten();
     }
 
-    private Optional<String> findStop(GateContext.OrderedSwitch move) {
+    private @Nullable String findStop(GateContext.OrderedSwitch move) {
         var service = move.service().id();
-        var hold = findHold(move, move.from());
-        if (hold.isPresent()) {
+        String hold = findHold(move, move.from());
+        if (hold != null) {
             return hold;
         }
         if (step.state().writeBlocks().contains(WriteBlock.key(service, move.from()))) {
-            return Optional.of("a switch has blocked the writes of " + move.from() + ". When all clients have moved: "
-                    + CommandLine.of(new Remedy.Unblock(service)));
+            return "a switch has blocked the writes of " + move.from() + ". When all clients have moved: "
+                    + CommandLine.of(new Remedy.Unblock(service));
         }
-        return step.state().cluster(move.from()).state() == ClusterState.FAILED
-                ? Optional.of(move.from() + " is FAILED")
-                : Optional.empty();
+        if (step.state().cluster(move.from()).state() == ClusterState.FAILED) {
+            return move.from() + " is FAILED";
+        }
+        return null;
     }
 }

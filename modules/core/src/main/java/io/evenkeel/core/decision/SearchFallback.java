@@ -5,11 +5,9 @@ import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.state.DecisionState;
-import io.evenkeel.core.decision.state.KnownMark;
-import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.health.event.ClusterState;
 import java.time.Instant;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether clients could send their searches to the passive cluster now. This reflects the fallback alias that
@@ -32,34 +30,38 @@ public record SearchFallback(ClusterId to, Availability availability, String rea
         if (state.cluster(to).state() == ClusterState.FAILED) {
             return new SearchFallback(to, Availability.UNAVAILABLE, to + " is FAILED");
         }
-        var reading = state.mark(service.id(), to).filter(known -> !known.isOutdated(now)).map(KnownMark::reading);
-        var problem = reading.map(MarkReading::problem);
-        var present = reading.map(MarkReading::present);
-        if (present.isEmpty()) {
+        var known = state.mark(service.id(), to).orElse(null);
+        var reading = known == null || known.isOutdated(now) ? null : known.reading();
+        String problem = reading == null ? null : reading.problem();
+        if (reading == null || reading.present() == null) {
             return new SearchFallback(to, Availability.UNKNOWN,
-                    problem.map("the fallback alias cannot be read: "::concat)
-                            .orElse("the pipeline has not recently read the fallback alias of " + to));
+                    problem == null
+                            ? "the pipeline has not recently read the fallback alias of " + to
+                            : "the fallback alias cannot be read: " + problem);
         }
-        var mark = Optional.ofNullable(state.services().get(service.id().value()))
-                .flatMap(known -> known.status().mark(to))
-                .orElseGet(() -> Mark.leave(to, Gates.whyActiveClusterIsUnknown(state, service.id())));
-        return present.get() ? marked(mark, problem) : unmarked(mark, problem);
+        var situation = state.services().get(service.id().value());
+        var mark = situation == null ? null : situation.status().mark(to).orElse(null);
+        if (mark == null) {
+            mark = Mark.leave(to, Gates.whyActiveClusterIsUnknown(state, service.id()));
+        }
+        return reading.present() ? marked(mark, problem) : unmarked(mark, problem);
     }
 
-    private static SearchFallback marked(Mark mark, Optional<String> problem) {
+    private static SearchFallback marked(Mark mark, @Nullable String problem) {
         return new SearchFallback(mark.cluster(), Availability.AVAILABLE, switch (mark.wish()) {
             case SET -> mark.reason();
             case LEAVE -> mark.cluster() + " keeps its fallback alias, although " + mark.reason();
             case REMOVE -> mark.cluster() + " still has its fallback alias, although " + mark.reason()
-                    + problem.map(". It cannot be removed: "::concat).orElse("");
+                    + (problem == null ? "" : ". It cannot be removed: " + problem);
         });
     }
 
-    private static SearchFallback unmarked(Mark mark, Optional<String> problem) {
-        return new SearchFallback(mark.cluster(), Availability.UNAVAILABLE,
-                mark.wish() == Mark.Wish.SET
-                        ? problem.map("the fallback alias cannot be set: "::concat)
-                                .orElse(mark.cluster() + " gets its fallback alias after the next check of its data")
-                        : mark.reason());
+    private static SearchFallback unmarked(Mark mark, @Nullable String problem) {
+        return new SearchFallback(mark.cluster(), Availability.UNAVAILABLE, switch (mark.wish()) {
+            case SET -> problem == null
+                    ? mark.cluster() + " gets its fallback alias after the next check of its data"
+                    : "the fallback alias cannot be set: " + problem;
+            case LEAVE, REMOVE -> mark.reason();
+        });
     }
 }

@@ -98,9 +98,10 @@ final class ServiceRules {
     /** Records that Route 53 now points to the other cluster. Only an automatic failover starts the cool-down. */
     void complete(Switch move, TrafficMove moved, String reason) {
         var known = known(move.command().service()).withMove(moved);
-        step.policy()
-                .service(move.command().subject())
-                .ifPresent(service -> step.state().comparisons().noteMove(service, move.command().from(), moved));
+        var service = step.policy().service(move.command().subject());
+        if (service.isPresent()) {
+            step.state().comparisons().noteMove(service.get(), move.command().from(), moved);
+        }
         publish(next(known, move.command().to(), new ServicePhase.Stable(), move.cause().incident(), reason),
                 move.cause() instanceof OperationCause.ByFault
                         ? known.failedOver(step.now(), isCoolingDown(known))

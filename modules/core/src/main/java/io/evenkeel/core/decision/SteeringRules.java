@@ -14,7 +14,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides, for each service with a metric, whether Evenkeel controls the traffic or leaves that to Route 53's own
@@ -61,9 +61,8 @@ final class SteeringRules {
 
     private Steering steering(Service service, ClusterId active) {
         var move = new GateContext.OrderedSwitch(step.state(), step.policy(), service, active, step.now());
-        if (new SwitchRules(step).of(service.id())
-                .filter(it -> it.step() == OperationStep.MOVING_TRAFFIC)
-                .isPresent()) {
+        var current = new SwitchRules(step).of(service.id()).orElse(null);
+        if (current != null && current.step() == OperationStep.MOVING_TRAFFIC) {
             return unlessSilent(Mode.MOVING, service);
         }
         if (!Gates.isArmed(move)) {
@@ -77,22 +76,27 @@ final class SteeringRules {
         if (Gates.isStopped(move) || blocks.contains(GateName.APPROVAL)) {
             return unlessSilent(Mode.PINNED, service);
         }
-        return blindness(service, blocks).map(why -> new Steering(Mode.BLIND, true, why))
-                .orElseGet(() -> unlessSilent(Mode.ACTIVE, service));
+        var blindness = blindness(service, blocks);
+        if (blindness.isPresent()) {
+            return new Steering(Mode.BLIND, true, blindness.get());
+        }
+        return unlessSilent(Mode.ACTIVE, service);
     }
 
-    private Optional<Fault> fault(Service service) {
-        return step.state().failover(service.id(), service.primary());
+    private @Nullable Fault fault(Service service) {
+        return step.state().failover(service.id(), service.primary()).orElse(null);
     }
 
     private List<GateName> blocks(Service service) {
-        return fault(service).stream().flatMap(it -> it.judgement().blocks().stream()).map(Fault.Block::gate).toList();
+        var fault = fault(service);
+        return fault == null ? List.of() : fault.judgement().blocks().stream().map(Fault.Block::gate).toList();
     }
 
     private Optional<String> blindness(Service service, List<GateName> blocks) {
         var primary = step.state().cluster(service.primary());
         var standby = step.state().cluster(service.standby());
-        if (Stream.of(primary, standby).anyMatch(it -> step.state().isolations().contains(it.cluster().value()))) {
+        var isolations = step.state().isolations();
+        if (isolations.contains(primary.cluster().value()) || isolations.contains(standby.cluster().value())) {
             return Optional.of("a rule of Evenkeel has failed");
         }
         if (!isJudged(primary)) {
@@ -106,19 +110,19 @@ final class SteeringRules {
                     ? "Evenkeel cannot distinguish a dead " + primary.cluster() + " from a cut link"
                     : primary.cluster() + " has failed, and Evenkeel is too far behind to act");
         }
-        boolean callsFail = fault(service).map(Fault::requests)
-                .filter(requests -> requests.failed() > 0 || requests.delay() != null)
-                .isPresent();
-        return callsFail ? Optional.of("the failover has not worked") : Optional.empty();
+        var fault = fault(service);
+        if (fault != null && (fault.requests().failed() > 0 || fault.requests().delay() != null)) {
+            return Optional.of("the failover has not worked");
+        }
+        return Optional.empty();
     }
 
     private boolean isJudged(ClusterSituation cluster) {
-        return cluster.state() != ClusterState.UNKNOWN && cluster.state() != ClusterState.RETIRED
-                && step.state()
-                        .watermarks()
-                        .of(cluster.cluster())
-                        .filter(upTo -> upTo.plus(MAX_HEALTH_LAG).isAfter(step.now()))
-                        .isPresent();
+        if (cluster.state() == ClusterState.UNKNOWN || cluster.state() == ClusterState.RETIRED) {
+            return false;
+        }
+        var upTo = step.state().watermarks().of(cluster.cluster());
+        return upTo.isPresent() && upTo.get().plus(MAX_HEALTH_LAG).isAfter(step.now());
     }
 
     /**
@@ -126,13 +130,18 @@ final class SteeringRules {
      * Route 53 acts on the values that have arrived, not on those that Evenkeel intends to publish.
      */
     private Steering unlessSilent(Mode mode, Service service) {
+        if (service.hasRoute53Checks() && isSilent(service)) {
+            return new Steering(mode, true, "the metric UsePrimary has no current value");
+        }
+        return new Steering(mode, false, null);
+    }
+
+    private boolean isSilent(Service service) {
         var traffic = step.state().traffic().get(service.id().value());
-        boolean silent = traffic == null
-                || MetricRules.of(service, traffic.check().metric(), null, traffic.at().minus(traffic.check().age()))
-                        .map(MetricRules::isSilent)
-                        .orElse(true);
-        return service.hasRoute53Checks() && silent
-                ? new Steering(mode, true, "the metric UsePrimary has no current value")
-                : new Steering(mode, false, null);
+        if (traffic == null) {
+            return true;
+        }
+        var rules = MetricRules.of(service, traffic.check().metric(), null, traffic.at().minus(traffic.check().age()));
+        return rules.isEmpty() || rules.get().isSilent();
     }
 }

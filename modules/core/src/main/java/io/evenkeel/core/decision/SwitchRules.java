@@ -173,7 +173,10 @@ final class SwitchRules {
     }
 
     void advance(Switch move) {
-        var obstacle = new Operations(step).obstacle(move).or(() -> changedCluster(move));
+        var obstacle = new Operations(step).obstacle(move);
+        if (obstacle.isEmpty()) {
+            obstacle = changedCluster(move);
+        }
         boolean late = move.progress().isPastDeadline(step.now()) && !move.progress().reportedOverdue();
         if (obstacle.isPresent() || (late && move.step() == OperationStep.MOVING_TRAFFIC)) {
             giveUp(move, obstacle
@@ -198,12 +201,14 @@ final class SwitchRules {
         var from = step.state().cluster(move.command().from());
         var to = step.state().cluster(move.command().to());
         var mandate = move.cause().mandate();
-        boolean isExcused = mandate == null
-                ? from.state() == ClusterState.FAILED && step.policy()
-                        .service(move.command().service().value())
-                        .filter(service -> step.state().isRedElsewhere(service, to, step.now()))
-                        .isPresent()
-                : mandate.waived().contains(GateName.STANDBY);
+        boolean isExcused;
+        if (mandate == null) {
+            var service = step.policy().service(move.command().service().value()).orElse(null);
+            isExcused = from.state() == ClusterState.FAILED && service != null
+                    && step.state().isRedElsewhere(service, to, step.now());
+        } else {
+            isExcused = mandate.waived().contains(GateName.STANDBY);
+        }
         if (!to.servesSearches() && !isExcused) {
             return Optional.of(to.cluster() + " is " + to.state() + " now");
         }
@@ -261,14 +266,16 @@ final class SwitchRules {
      * that the operator does not mistake its end for success.
      */
     void forget(ServiceId service, String reason) {
-        boolean ordered = of(service).filter(move -> move.cause() instanceof OperationCause.ByOrder).isPresent();
+        var move = of(service).orElse(null);
+        boolean ordered = move != null && move.cause() instanceof OperationCause.ByOrder;
         end(service, ordered ? OperationProgress.Status.GIVEN_UP : OperationProgress.Status.DONE, reason);
     }
 
     private void end(ServiceId service, OperationProgress.Status status, String reason) {
-        of(service).ifPresent(move -> {
+        var move = of(service).orElse(null);
+        if (move != null) {
             step.state().operations().remove(move.id());
             step.report(move, status, reason);
-        });
+        }
     }
 }

@@ -16,9 +16,9 @@ import io.evenkeel.core.decision.state.ServiceSituation;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,11 +53,16 @@ final class TrafficChecks {
 
     /** Returns the cluster that Route 53 points to, or empty if the check does not show it. */
     private Optional<ClusterId> side(TrafficCheck check, Service service, @Nullable ServiceStatus status) {
-        return MetricRules.of(service, check.metric(), check.name(), step.now().minus(check.age()))
-                .map(rules -> rules.side(status))
-                .orElseGet(() -> Stream.of(service.primary(), service.standby())
-                        .filter(cluster -> cluster.value().equals(check.record()))
-                        .findFirst());
+        var rules = MetricRules.of(service, check.metric(), check.name(), step.now().minus(check.age()));
+        if (rules.isPresent()) {
+            return rules.get().side(status);
+        }
+        for (var cluster : List.of(service.primary(), service.standby())) {
+            if (cluster.value().equals(check.record())) {
+                return Optional.of(cluster);
+            }
+        }
+        return Optional.empty();
     }
 
     private void compare(TrafficCheck check, Service service, ServiceSituation known) {

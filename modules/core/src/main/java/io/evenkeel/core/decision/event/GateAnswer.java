@@ -4,6 +4,7 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,6 +104,16 @@ public record GateAnswer(GateName gate, Answer answer, String detail, @Nullable 
 
     public boolean isYes() {
         return answer == Answer.YES || answer == Answer.SKIPPED;
+    }
+
+    /** Returns the first of these results that does not pass, as {@code gate: detail}. Empty if all of them pass. */
+    public static Optional<String> describeFirstBlocking(List<GateAnswer> answers) {
+        for (var answer : answers) {
+            if (!answer.isYes()) {
+                return Optional.of(answer.gate() + ": " + answer.detail());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns whether the gate had no data, and passed only because facts are optional. */

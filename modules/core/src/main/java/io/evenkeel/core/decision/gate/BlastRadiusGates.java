@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -33,34 +32,33 @@ final class BlastRadiusGates {
     private BlastRadiusGates() {}
 
     static GateAnswer brake(GateContext.NodeAction context) {
-        return context.state()
-                .brake()
-                .map(freeze -> notYet(GateName.BRAKE, "the circuit breaker has tripped: " + freeze.cause().finding())
-                        .endedBy(new Remedy.Resume(freeze.orderSubject())))
-                .orElseGet(() -> yes(GateName.BRAKE, "the circuit breaker has not tripped"));
+        var freeze = context.state().brake().orElse(null);
+        if (freeze == null) {
+            return yes(GateName.BRAKE, "the circuit breaker has not tripped");
+        }
+        return notYet(GateName.BRAKE, "the circuit breaker has tripped: " + freeze.cause().finding())
+                .endedBy(new Remedy.Resume(freeze.orderSubject()));
     }
 
     static GateAnswer zone(GateContext.NodeAction context) {
         String zone = context.node().target().zone();
-        var impaired = context.state().freeze(Freeze.Kind.ZONE, zone).filter(freeze -> !freeze.resumed());
-        return impaired
-                .map(freeze -> no(GateName.ZONE,
-                        "zone impaired: " + freeze.numbers() + " in " + zone + " since " + freeze.since())
-                        .endedBy(new Remedy.Resume(freeze.orderSubject())))
-                .orElseGet(() -> yes(GateName.ZONE,
-                        zone.equals(NodeTarget.UNKNOWN_ZONE) ? "unknown" : zone + " is not impaired"));
+        var freeze = context.state().freeze(Freeze.Kind.ZONE, zone).orElse(null);
+        if (freeze == null || freeze.resumed()) {
+            return yes(GateName.ZONE, zone.equals(NodeTarget.UNKNOWN_ZONE) ? "unknown" : zone + " is not impaired");
+        }
+        return no(GateName.ZONE, "zone impaired: " + freeze.numbers() + " in " + zone + " since " + freeze.since())
+                .endedBy(new Remedy.Resume(freeze.orderSubject()));
     }
 
     static GateAnswer storm(GateContext.NodeAction context) {
-        var storm = context.state()
-                .freeze(Freeze.Kind.STORM, context.clusterId().value())
-                .filter(freeze -> !freeze.resumed());
-        return storm
-                .map(freeze -> waitUntil(freeze.overAt(context.safety().storm().coolDown()), GateName.STORM,
-                        freeze.numbers() + " since " + freeze.since()
-                                + (freeze.isCalm() ? ", fewer since " + freeze.calmSince() : ""))
-                        .endedBy(new Remedy.Resume(freeze.orderSubject())))
-                .orElseGet(() -> yes(GateName.STORM, "no storm stops replacements"));
+        var storm = context.state().freeze(Freeze.Kind.STORM, context.clusterId().value()).orElse(null);
+        if (storm == null || storm.resumed()) {
+            return yes(GateName.STORM, "no storm stops replacements");
+        }
+        String numbers = storm.numbers() + " since " + storm.since()
+                + (storm.isCalm() ? ", fewer since " + storm.calmSince() : "");
+        return waitUntil(storm.overAt(context.safety().storm().coolDown()), GateName.STORM, numbers)
+                .endedBy(new Remedy.Resume(storm.orderSubject()));
     }
 
     static GateAnswer clusterState(GateContext.NodeAction context) {
@@ -93,10 +91,12 @@ final class BlastRadiusGates {
     }
 
     static GateAnswer inFlight(GateContext.NodeAction context) {
-        return replacements(context).filter(other -> other.cluster().equals(context.clusterId()))
-                .findFirst()
-                .map(other -> blockedBy(other, context))
-                .orElseGet(() -> yes(GateName.IN_FLIGHT, "no other node of the cluster is being replaced"));
+        for (var other : replacements(context).toList()) {
+            if (other.cluster().equals(context.clusterId())) {
+                return blockedBy(other, context);
+            }
+        }
+        return yes(GateName.IN_FLIGHT, "no other node of the cluster is being replaced");
     }
 
     private static GateAnswer blockedBy(Operation.Replacement other, GateContext.NodeAction context) {
@@ -126,9 +126,8 @@ final class BlastRadiusGates {
     }
 
     private static String zoneOf(GateContext.NodeAction context, Operation.Replacement other) {
-        return Optional.ofNullable(context.state().cluster(other.cluster()).nodes().get(other.command().node().name()))
-                .map(node -> node.target().zone())
-                .orElse(NodeTarget.UNKNOWN_ZONE);
+        var node = context.state().cluster(other.cluster()).nodes().get(other.command().node().name());
+        return node == null ? NodeTarget.UNKNOWN_ZONE : node.target().zone();
     }
 
     static GateAnswer perHour(GateContext.NodeAction context) {

@@ -43,15 +43,13 @@ final class DataGates {
      * cluster is refused.
      */
     static GateAnswer follower(GateContext.Move move) {
-        return move.state()
-                .comparisons()
-                .agents()
-                .describeFollowers(move.service(), move.to())
-                .map(steps -> isFailover(move)
-                        ? GateAnswer.yes(GateName.FOLLOWER, steps)
-                        : GateAnswer.no(GateName.FOLLOWER, steps))
-                .orElseGet(() -> GateAnswer.yes(GateName.FOLLOWER,
-                        "no index of " + move.to() + " is known as a CCR follower"));
+        var steps = move.state().comparisons().agents().describeFollowers(move.service(), move.to());
+        if (steps.isEmpty()) {
+            return GateAnswer.yes(GateName.FOLLOWER, "no index of " + move.to() + " is known as a CCR follower");
+        }
+        return isFailover(move)
+                ? GateAnswer.yes(GateName.FOLLOWER, steps.get())
+                : GateAnswer.no(GateName.FOLLOWER, steps.get());
     }
 
     static boolean leavesFailedPrimary(GateContext.Move move) {

@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -153,12 +152,13 @@ final class EvidenceGates {
         if (fault.isPresent()) {
             return notYet(GateName.INPUT_LAG, String.join(". ", fault.get().lines()));
         }
-        return context.clusters()
-                .stream()
-                .map(cluster -> inputLag(context, cluster))
-                .filter(answer -> !answer.isYes())
-                .findFirst()
-                .orElseGet(() -> yes(GateName.INPUT_LAG, "up to date"));
+        for (var cluster : context.clusters()) {
+            var answer = inputLag(context, cluster);
+            if (!answer.isYes()) {
+                return answer;
+            }
+        }
+        return yes(GateName.INPUT_LAG, "up to date");
     }
 
     private static GateAnswer inputLag(GateContext context, ClusterId cluster) {
@@ -175,14 +175,14 @@ final class EvidenceGates {
     }
 
     static GateAnswer ruleError(GateContext context) {
-        return context.clusters()
-                .stream()
-                .map(cluster -> context.state().isolations().get(cluster.value()))
-                .filter(Objects::nonNull)
-                .findFirst()
-                .map(isolation -> no(GateName.RULE_ERROR,
+        for (var cluster : context.clusters()) {
+            var isolation = context.state().isolations().get(cluster.value());
+            if (isolation != null) {
+                return no(GateName.RULE_ERROR,
                         "a rule of Evenkeel failed for " + isolation.cluster() + ": " + isolation.error())
-                        .endedBy(isolation.remedy()))
-                .orElseGet(() -> yes(GateName.RULE_ERROR, "no rule has failed"));
+                        .endedBy(isolation.remedy());
+            }
+        }
+        return yes(GateName.RULE_ERROR, "no rule has failed");
     }
 }

@@ -13,13 +13,12 @@ import io.evenkeel.core.facts.ClusterFacts.Copies;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.KnownFacts;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,14 +68,12 @@ record FactGates(ClusterFacts known, FactUse use, String node, @Nullable String 
     }
 
     private GateAnswer noShutdown(ClusterFacts facts) {
-        return facts.shutdowns()
-                .entrySet()
-                .stream()
-                .findFirst()
-                .map(entry -> notYet(GateName.FOREIGN_OPERATION,
-                        entry.getKey() + " has a shutdown registered in Elasticsearch: " + entry.getValue().type()
-                                + ", " + entry.getValue().reason()))
-                .orElseGet(() -> yes(GateName.FOREIGN_OPERATION, "no shutdown is registered"));
+        if (facts.shutdowns().isEmpty()) {
+            return yes(GateName.FOREIGN_OPERATION, "no shutdown is registered");
+        }
+        var first = facts.shutdowns().entrySet().iterator().next();
+        return notYet(GateName.FOREIGN_OPERATION, first.getKey() + " has a shutdown registered in Elasticsearch: "
+                + first.getValue().type() + ", " + first.getValue().reason());
     }
 
     private static GateAnswer groupAtRest(ClusterFacts facts, String name) {
@@ -88,14 +85,13 @@ record FactGates(ClusterFacts known, FactUse use, String node, @Nullable String 
         if (!suspended.isEmpty()) {
             return notYet(GateName.FOREIGN_OPERATION, name + " has " + String.join(", ", suspended) + " suspended");
         }
-        return facts.scalingGroups()
-                .entrySet()
-                .stream()
-                .filter(entry -> entry.getValue().instanceRefresh() != null)
-                .findFirst()
-                .map(entry -> notYet(GateName.FOREIGN_OPERATION,
-                        entry.getKey() + " has an instance refresh: " + entry.getValue().instanceRefresh()))
-                .orElseGet(() -> yes(GateName.FOREIGN_OPERATION, "no shutdown or instance refresh is in progress"));
+        for (var entry : facts.scalingGroups().entrySet()) {
+            var refresh = entry.getValue().instanceRefresh();
+            if (refresh != null) {
+                return notYet(GateName.FOREIGN_OPERATION, entry.getKey() + " has an instance refresh: " + refresh);
+            }
+        }
+        return yes(GateName.FOREIGN_OPERATION, "no shutdown or instance refresh is in progress");
     }
 
     /**
@@ -108,12 +104,15 @@ record FactGates(ClusterFacts known, FactUse use, String node, @Nullable String 
     }
 
     private GateAnswer inService(ClusterFacts facts) {
-        return facts.instance(instanceId)
-                .map(known -> known.lifecycleState().equals("InService")
-                        ? yes(GateName.INSTANCE, instanceId + " is InService")
-                        : notYet(GateName.INSTANCE,
-                                instanceId + " is " + known.lifecycleState() + " in its Auto Scaling group"))
-                .orElseGet(() -> notYet(GateName.INSTANCE, "no Auto Scaling group lists " + instanceId));
+        var instance = facts.instance(instanceId).orElse(null);
+        if (instance == null) {
+            return notYet(GateName.INSTANCE, "no Auto Scaling group lists " + instanceId);
+        }
+        if (!instance.lifecycleState().equals("InService")) {
+            return notYet(GateName.INSTANCE,
+                    instanceId + " is " + instance.lifecycleState() + " in its Auto Scaling group");
+        }
+        return yes(GateName.INSTANCE, instanceId + " is InService");
     }
 
     private GateAnswer aloneOnInstance(ClusterFacts facts) {
@@ -129,41 +128,48 @@ record FactGates(ClusterFacts known, FactUse use, String node, @Nullable String 
      * this node's EC2 instance, and a group that is shrinking already terminates another node.
      */
     GateAnswer capacity() {
-        return answer(GateName.CAPACITY, FactGroup.SCALING, facts -> {
-            var groups = facts.scalingGroups();
-            String numbers = groups.entrySet()
-                    .stream()
-                    .map(entry -> entry.getKey() + " has " + entry.getValue().capacity())
-                    .collect(Collectors.joining(", "));
-            var incomplete = groups.entrySet().stream().filter(entry -> !entry.getValue().isComplete()).findFirst();
-            if (incomplete.isEmpty()) {
-                return yes(GateName.CAPACITY, numbers);
+        return answer(GateName.CAPACITY, FactGroup.SCALING, this::groupsComplete);
+    }
+
+    private GateAnswer groupsComplete(ClusterFacts facts) {
+        var numbers = new ArrayList<String>();
+        for (var entry : facts.scalingGroups().entrySet()) {
+            var group = entry.getValue();
+            String size = entry.getKey() + " has " + group.capacity();
+            if (!group.isComplete()) {
+                String why = size + (group.launchFailure() == null
+                        ? ""
+                        : ", and its last launch failed: " + group.launchFailure());
+                return overridden == GateName.CAPACITY
+                        ? yes(GateName.CAPACITY, why + "; an operator has overridden this gate")
+                        : notYet(GateName.CAPACITY, why);
             }
-            String failure = incomplete.get().getValue().launchFailure();
-            String why = incomplete.get().getKey() + " has " + incomplete.get().getValue().capacity()
-                    + (failure == null ? "" : ", and its last launch failed: " + failure);
-            return overridden == GateName.CAPACITY
-                    ? yes(GateName.CAPACITY, why + "; an operator has overridden this gate")
-                    : notYet(GateName.CAPACITY, why);
-        });
+            numbers.add(size);
+        }
+        return yes(GateName.CAPACITY, String.join(", ", numbers));
     }
 
     /** Defers while the node is a member of the cluster. A member is alive, whatever the probes report. */
     GateAnswer membership() {
-        return answer(GateName.MEMBERSHIP, FactGroup.MEMBERSHIP,
-                facts -> facts.membership().members().contains(node())
-                        ? notYet(GateName.MEMBERSHIP, "the elected master still lists the node as a member")
-                        : yes(GateName.MEMBERSHIP, "not a member"));
+        return answer(GateName.MEMBERSHIP, FactGroup.MEMBERSHIP, this::notMember);
+    }
+
+    private GateAnswer notMember(ClusterFacts facts) {
+        return facts.membership().members().contains(node())
+                ? notYet(GateName.MEMBERSHIP, "the elected master still lists the node as a member")
+                : yes(GateName.MEMBERSHIP, "not a member");
     }
 
     /** Blocks if the node votes in master elections. Such a node is never replaced, whatever its roles are. */
     GateAnswer votingConfiguration() {
-        return answer(GateName.VOTING_CONFIGURATION, FactGroup.MEMBERSHIP,
-                facts -> facts.membership().voters().contains(node())
-                        ? no(GateName.VOTING_CONFIGURATION,
-                                "the node is one of " + facts.membership().voters().size() + " voters")
-                        : yes(GateName.VOTING_CONFIGURATION,
-                                "not one of " + facts.membership().voters().size() + " voters"));
+        return answer(GateName.VOTING_CONFIGURATION, FactGroup.MEMBERSHIP, this::notVoter);
+    }
+
+    private GateAnswer notVoter(ClusterFacts facts) {
+        var voters = facts.membership().voters();
+        return voters.contains(node())
+                ? no(GateName.VOTING_CONFIGURATION, "the node is one of " + voters.size() + " voters")
+                : yes(GateName.VOTING_CONFIGURATION, "not one of " + voters.size() + " voters");
     }
 
     /**
@@ -172,28 +178,31 @@ record FactGates(ClusterFacts known, FactUse use, String node, @Nullable String 
      * @param neighbours the names of nodes that ran on the same instance, and may have left the cluster too
      */
     GateAnswer lastCopy(Collection<String> neighbours) {
-        return answer(GateName.LAST_COPY, FactGroup.COPIES, facts -> {
-            var leaving = facts.leaving();
-            leaving.retainAll(facts.membership().machines().values());
-            leaving.removeAll(facts.copies().leaving());
-            if (!leaving.isEmpty()) {
-                return notYet(GateName.LAST_COPY, "waiting for a new list of shard copies. Instances that are leaving: "
-                        + String.join(", ", leaving));
+        return answer(GateName.LAST_COPY, FactGroup.COPIES, facts -> noLastCopy(facts, neighbours));
+    }
+
+    private GateAnswer noLastCopy(ClusterFacts facts, Collection<String> neighbours) {
+        var leaving = facts.leaving();
+        leaving.retainAll(facts.membership().machines().values());
+        leaving.removeAll(facts.copies().leaving());
+        if (!leaving.isEmpty()) {
+            return notYet(GateName.LAST_COPY, "waiting for a new list of shard copies. Instances that are leaving: "
+                    + String.join(", ", leaving));
+        }
+        var unknown = facts.copies().onUnknownNode();
+        if (unknown != null) {
+            return lastCopies("it is unknown which node had", unknown, facts.copies());
+        }
+        var holders = new TreeSet<>(facts.membership().on(instanceId));
+        holders.addAll(neighbours);
+        holders.add(node());
+        for (String holder : holders) {
+            var last = facts.copies().lastOn().get(holder);
+            if (last != null) {
+                return lastCopies(whoHolds(holder), last, facts.copies());
             }
-            var unknown = facts.copies().onUnknownNode();
-            if (unknown != null) {
-                return lastCopies("it is unknown which node had", unknown, facts.copies());
-            }
-            var holders = new TreeSet<>(facts.membership().on(instanceId));
-            holders.addAll(neighbours);
-            holders.add(node());
-            return holders.stream()
-                    .filter(holder -> facts.copies().lastOn().containsKey(holder))
-                    .findFirst()
-                    .map(holder -> lastCopies(whoHolds(holder),
-                            Objects.requireNonNull(facts.copies().lastOn().get(holder)), facts.copies()))
-                    .orElseGet(() -> yes(GateName.LAST_COPY, "every shard has a copy on another instance"));
-        });
+        }
+        return yes(GateName.LAST_COPY, "every shard has a copy on another instance");
     }
 
     private static GateAnswer lastCopies(String whoHolds, ClusterFacts.LastCopies last, Copies copies) {
@@ -210,29 +219,33 @@ record FactGates(ClusterFacts known, FactUse use, String node, @Nullable String 
 
     /** Defers while Elasticsearch delays shard allocation to wait for the node to come back. */
     GateAnswer allocation() {
-        return answer(GateName.ALLOCATION, FactGroup.ALLOCATION, facts -> {
-            var shards = facts.allocation();
-            String numbers = shards.delayed() + " delayed, " + shards.relocating() + " relocating, "
-                    + shards.initializing() + " initializing, " + shards.unassigned() + " unassigned";
-            return shards.delayed() > 0 ? notYet(GateName.ALLOCATION, numbers) : yes(GateName.ALLOCATION, numbers);
-        });
+        return answer(GateName.ALLOCATION, FactGroup.ALLOCATION, FactGates::noDelayedShard);
+    }
+
+    private static GateAnswer noDelayedShard(ClusterFacts facts) {
+        var shards = facts.allocation();
+        String numbers = shards.delayed() + " delayed, " + shards.relocating() + " relocating, " + shards.initializing()
+                + " initializing, " + shards.unassigned() + " unassigned";
+        return shards.delayed() > 0 ? notYet(GateName.ALLOCATION, numbers) : yes(GateName.ALLOCATION, numbers);
     }
 
     /** Checks that the other nodes have room for the node's data, in case no new node starts. */
     GateAnswer diskHeadroom() {
-        return answer(GateName.DISK_HEADROOM, FactGroup.DISKS, facts -> {
-            long room = facts.disks()
-                    .entrySet()
-                    .stream()
-                    .filter(entry -> !entry.getKey().equals(node()))
-                    .mapToLong(entry -> entry.getValue().availableBytes())
-                    .sum();
-            var own = facts.disks().get(node());
-            long needed = own == null ? 1 : own.usedBytes();
-            String numbers = "the other nodes have " + gibibytes(room) + " free below the high watermark"
-                    + (own == null ? "" : ", " + gibibytes(needed) + " needed");
-            return room >= needed ? yes(GateName.DISK_HEADROOM, numbers) : notYet(GateName.DISK_HEADROOM, numbers);
-        });
+        return answer(GateName.DISK_HEADROOM, FactGroup.DISKS, this::othersHaveRoom);
+    }
+
+    private GateAnswer othersHaveRoom(ClusterFacts facts) {
+        long room = facts.disks()
+                .entrySet()
+                .stream()
+                .filter(entry -> !entry.getKey().equals(node()))
+                .mapToLong(entry -> entry.getValue().availableBytes())
+                .sum();
+        var own = facts.disks().get(node());
+        long needed = own == null ? 1 : own.usedBytes();
+        String numbers = "the other nodes have " + gibibytes(room) + " free below the high watermark"
+                + (own == null ? "" : ", " + gibibytes(needed) + " needed");
+        return room >= needed ? yes(GateName.DISK_HEADROOM, numbers) : notYet(GateName.DISK_HEADROOM, numbers);
     }
 
     private static String gibibytes(long bytes) {
@@ -240,13 +253,15 @@ record FactGates(ClusterFacts known, FactUse use, String node, @Nullable String 
     }
 
     private GateAnswer answer(GateName gate, FactGroup group, Function<ClusterFacts, GateAnswer> fresh) {
-        var age = ages.apply(group);
-        if (use != FactUse.OFF && age.isPresent() && age.get().compareTo(KnownFacts.MAX_AGE) <= 0) {
-            return fresh.apply(known);
+        var age = ages.apply(group).orElse(null);
+        if (age == null) {
+            return unknown(gate, "these facts have not been read yet", use);
         }
-        String why = age.map(old -> "facts are " + old.toSeconds() + " s old, at most " + KnownFacts.MAX_AGE.toSeconds()
-                + " s are allowed").orElse("these facts have not been read yet");
-        return unknown(gate, why, use);
+        if (use == FactUse.OFF || age.compareTo(KnownFacts.MAX_AGE) > 0) {
+            return unknown(gate, "facts are " + age.toSeconds() + " s old, at most " + KnownFacts.MAX_AGE.toSeconds()
+                    + " s are allowed", use);
+        }
+        return fresh.apply(known);
     }
 
     /**

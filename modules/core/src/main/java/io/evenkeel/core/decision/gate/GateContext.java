@@ -107,7 +107,8 @@ public sealed interface GateContext {
          */
         default Instant failingSince() {
             var firstFailure = fault().firstFailureAt();
-            return state().lastStopEnded(action(), subjects()).filter(firstFailure::isBefore).orElse(firstFailure);
+            var stopEnded = state().lastStopEnded(action(), subjects()).orElse(firstFailure);
+            return stopEnded.isAfter(firstFailure) ? stopEnded : firstFailure;
         }
     }
 
@@ -261,14 +262,16 @@ public sealed interface GateContext {
         @Override
         public SortedSet<String> excused() {
             var excused = new TreeSet<String>();
-            state.freeze(Freeze.Kind.STORM, fault.cluster().value())
-                    .map(Freeze::nodes)
-                    .filter(nodes -> nodes.contains(fault.name()))
-                    .ifPresent(nodes -> otherDataNodes().stream()
-                            .filter(other -> !other.holdsDataUp())
-                            .map(other -> other.target().node().name())
-                            .filter(name -> nodes.contains(name))
-                            .forEach(excused::add));
+            var storm = state.freeze(Freeze.Kind.STORM, fault.cluster().value()).orElse(null);
+            if (storm == null || !storm.nodes().contains(fault.name())) {
+                return excused;
+            }
+            for (var other : otherDataNodes()) {
+                String name = other.target().node().name();
+                if (!other.holdsDataUp() && storm.nodes().contains(name)) {
+                    excused.add(name);
+                }
+            }
             return excused;
         }
 

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,11 +95,14 @@ public final class Gates {
     /** Evaluates all gates for an operator command. */
     public static List<GateAnswer> answers(GateContext.Ordered context) {
         return switch (context) {
-            case GateContext.OrderedSwitch move -> SWITCH.stream().map(gate -> gate.ask(move)).toList();
-            case GateContext.OrderedReplacement node ->
-                Stream.concat(ORDERED_REPLACEMENT.stream(), node.isDead() ? IF_DEAD.stream() : Stream.empty())
-                        .map(gate -> gate.ask(node))
-                        .toList();
+            case GateContext.OrderedSwitch move -> askAll(SWITCH, move);
+            case GateContext.OrderedReplacement node -> {
+                var gates = new ArrayList<>(ORDERED_REPLACEMENT);
+                if (node.isDead()) {
+                    gates.addAll(IF_DEAD);
+                }
+                yield askAll(gates, node);
+            }
         };
     }
 
@@ -110,7 +112,15 @@ public final class Gates {
      */
     public static List<GateAnswer> answers(GateContext.Automatic context) {
         var ruleError = EvidenceGates.ruleError(context);
-        return ruleError.isYes() ? Stream.concat(Stream.of(ruleError), others(context)).toList() : List.of(ruleError);
+        if (!ruleError.isYes()) {
+            return List.of(ruleError);
+        }
+        var answers = new ArrayList<>(List.of(ruleError));
+        answers.addAll(switch (context) {
+            case GateContext.Replacement node -> askAll(REPLACEMENT, node);
+            case GateContext.Failover service -> askAll(FAILOVER, service);
+        });
+        return answers;
     }
 
     /**
@@ -118,16 +128,28 @@ public final class Gates {
      * faults to evaluate per second.
      */
     public static Optional<GateAnswer> deciding(GateContext.Automatic context) {
-        return Stream.concat(Stream.of(EvidenceGates.ruleError(context)), others(context))
-                .filter(answer -> !answer.isYes())
-                .findFirst();
+        var ruleError = EvidenceGates.ruleError(context);
+        if (!ruleError.isYes()) {
+            return Optional.of(ruleError);
+        }
+        return switch (context) {
+            case GateContext.Replacement node -> firstBlocking(REPLACEMENT, node);
+            case GateContext.Failover service -> firstBlocking(FAILOVER, service);
+        };
     }
 
-    private static Stream<GateAnswer> others(GateContext.Automatic context) {
-        return switch (context) {
-            case GateContext.Replacement node -> REPLACEMENT.stream().map(gate -> gate.ask(node));
-            case GateContext.Failover service -> FAILOVER.stream().map(gate -> gate.ask(service));
-        };
+    private static <C extends GateContext> List<GateAnswer> askAll(List<Gate<C>> gates, C context) {
+        return gates.stream().map(gate -> gate.ask(context)).toList();
+    }
+
+    private static <C extends GateContext> Optional<GateAnswer> firstBlocking(List<Gate<C>> gates, C context) {
+        for (var gate : gates) {
+            var answer = gate.ask(context);
+            if (!answer.isYes()) {
+                return Optional.of(answer);
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -149,10 +171,10 @@ public final class Gates {
         if (command.cleansUp()) {
             return List.of();
         }
-        var binding = standingOrders.stream()
-                .filter(order -> !(mandate != null && order instanceof StandingOrder.Hold hold
-                        && hold.isForcedBy(mandate)))
-                .toList();
+        var binding = new ArrayList<>(standingOrders);
+        if (mandate != null) {
+            binding.removeIf(order -> order instanceof StandingOrder.Hold hold && hold.isForcedBy(mandate));
+        }
         var orders = new OverridesInForce(binding, now);
         return List.of(OverrideGates.hold(orders, command.names()),
                 OverrideGates.disarm(orders, command.action(), command.names()));

@@ -1,6 +1,5 @@
 package io.evenkeel.core.decision.gate;
 
-import io.evenkeel.core.text.Plural;
 import static io.evenkeel.core.decision.event.GateAnswer.no;
 import static io.evenkeel.core.decision.event.GateAnswer.notYet;
 import static io.evenkeel.core.decision.event.GateAnswer.yes;
@@ -11,9 +10,10 @@ import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.order.Instruction;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.text.Plural;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Gates that check whether the action is armed, and whether an operator must approve it first. */
 final class ModeGates {
@@ -34,18 +34,16 @@ final class ModeGates {
         if (fault.requests().delay() != null) {
             return yes(GateName.APPROVAL, "approved; AWS has not accepted the call yet");
         }
-        var approved = context.state()
-                .approval(fault.incident(), fault.subject())
-                .filter(order -> order.activeAt(context.now()));
-        if (approved.isEmpty()) {
+        var order = context.state().approval(fault.incident(), fault.subject()).orElse(null);
+        if (order == null || !order.activeAt(context.now())) {
             return notYet(GateName.APPROVAL, "a person must approve it").endedBy(approve(fault));
         }
-        var order = approved.get();
-        return order.instruction() instanceof Instruction.Approve approval && approval.appliesTo(fault.version())
-                ? yes(GateName.APPROVAL, "by " + order.by() + ": " + order.reason())
-                : notYet(GateName.APPROVAL,
-                        "the failure has changed since " + order.by() + " approved the action. Approve it again")
-                        .endedBy(approve(fault));
+        if (order.instruction() instanceof Instruction.Approve approval && approval.appliesTo(fault.version())) {
+            return yes(GateName.APPROVAL, "by " + order.by() + ": " + order.reason());
+        }
+        return notYet(GateName.APPROVAL,
+                "the failure has changed since " + order.by() + " approved the action. Approve it again")
+                .endedBy(approve(fault));
     }
 
     /**
@@ -57,13 +55,16 @@ final class ModeGates {
     }
 
     static GateAnswer armed(GateContext.Automatic context) {
-        return armed(context, () -> {
-            var runs = context.state().dryRunsIncluding(context.fault(), context.now());
-            return DRY_RUN + (runs.times() == 1
-                    ? ""
-                    : ", and would have acted here " + Plural.of(runs.times() - 1, "time") + " before, since "
-                            + runs.since());
-        });
+        return armed(context, () -> describeDryRuns(context));
+    }
+
+    private static String describeDryRuns(GateContext.Automatic context) {
+        var runs = context.state().dryRunsIncluding(context.fault(), context.now());
+        if (runs.times() == 1) {
+            return DRY_RUN;
+        }
+        return DRY_RUN + ", and would have acted here " + Plural.of(runs.times() - 1, "time") + " before, since "
+                + runs.since();
     }
 
     /**
@@ -80,8 +81,10 @@ final class ModeGates {
         if (armedBy.isPresent()) {
             return disarm.isYes() ? yes(GateName.ARMED, armedBy.get()) : disarm;
         }
+        var remedies = new ArrayList<>(disarm.remedies());
+        remedies.add(arm(context));
         return no(GateName.ARMED, disarm.isYes() ? dryRun.get() : disarm.detail() + "; it is not armed either")
-                .endedBy(Stream.concat(disarm.remedies().stream(), Stream.of(arm(context))).toList());
+                .endedBy(remedies);
     }
 
     private static Remedy.Order arm(GateContext context) {

@@ -17,9 +17,11 @@ final class NodeGates {
 
     static GateAnswer role(GateContext.NodeAction context) {
         var target = context.node().target();
-        return target.whyNeverReplaced()
-                .map(why -> no(GateName.ROLE, target.masterEligible() ? why + "; " + context.voters() : why))
-                .orElseGet(() -> yes(GateName.ROLE, String.join(",", target.roles())));
+        String why = target.whyNeverReplaced().orElse(null);
+        if (why == null) {
+            return yes(GateName.ROLE, String.join(",", target.roles()));
+        }
+        return no(GateName.ROLE, target.masterEligible() ? why + "; " + context.voters() : why);
     }
 
     /**

@@ -32,11 +32,8 @@ final class OverrideGates {
             return GateAnswer.yes(GateName.HOLD, "no hold applies");
         }
         String numbers = described(holds, "holds", orders.now());
-        return holds.getFirst()
-                .expiresAt()
-                .map(end -> GateAnswer.waitUntil(end, GateName.HOLD, numbers))
-                .orElseGet(() -> GateAnswer.notYet(GateName.HOLD, numbers))
-                .endedBy(remedies(holds));
+        var end = holds.getFirst().expiresAt().orElse(null);
+        return GateAnswer.waitUntil(end, GateName.HOLD, numbers).endedBy(remedies(holds));
     }
 
     static GateAnswer disarm(GateContext context) {

@@ -7,6 +7,7 @@ import io.evenkeel.core.action.Command.FailOver;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.order.OrderRelease;
 import io.evenkeel.core.order.OverrideKeys;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * the topics write to it, and any thread may read it.
  */
 public final class StopSignals {
+
+    private static final String NOT_ARMED = "armed: the configuration file of this process says armed: false";
 
     private final LongSupplier nanoTime;
     private final boolean armed;
@@ -112,7 +114,8 @@ public final class StopSignals {
 
     /** Returns the append time of the newest tick, however old it is. Empty before the first tick. */
     public Optional<Instant> newestTick() {
-        return Optional.ofNullable(newestTick.get()).map(ArrivedTick::appendedAt);
+        var tick = newestTick.get();
+        return tick == null ? Optional.empty() : Optional.of(tick.appendedAt());
     }
 
     /**
@@ -133,16 +136,25 @@ public final class StopSignals {
             return Optional.of("input-lag: this process is " + age(tick.arrivedNanos()).toMillis()
                     + " ms behind Kafka, at most " + ActionTimes.MAX_TICK_AGE.toMillis() + " ms are allowed");
         }
-        return Gates.beforeTheCall(request, standingOrders.values(), tick.appendedAt())
-                .stream()
-                .filter(answer -> !answer.isYes())
-                .findFirst()
-                .map(answer -> answer.gate() + ": " + answer.detail())
-                .or(() -> ofUnknownAge(request))
-                .or(() -> request.command().cleansUp()
-                        ? Optional.empty()
-                        : notArmed(request.command().action(), request.command().armingNames(), tick.appendedAt()))
-                .or(() -> superseded(request, newestVersion));
+        return refusalAt(tick.appendedAt(), request, newestVersion);
+    }
+
+    private Optional<String> refusalAt(Instant now, ActionRequest request, long newestVersion) {
+        var blocking = GateAnswer.describeFirstBlocking(Gates.beforeTheCall(request, standingOrders.values(), now));
+        if (blocking.isPresent()) {
+            return blocking;
+        }
+        if (isOfUnknownAge(request)) {
+            return Optional.of(GateName.DEADLINE + ": Kafka's clock went back after the request was issued");
+        }
+        var command = request.command();
+        if (!command.cleansUp() && !isArmed(command.action(), command.armingNames(), now)) {
+            return Optional.of(NOT_ARMED);
+        }
+        if (command.change() instanceof FailOver over && over.serviceVersion() < newestVersion) {
+            return Optional.of("service-version: " + over.serviceVersion() + " is older than " + newestVersion);
+        }
+        return Optional.empty();
     }
 
     /**
@@ -156,40 +168,34 @@ public final class StopSignals {
             return Optional.of("overrides: the newest overrides cannot be read");
         }
         var orders = new OverridesInForce(standingOrders.values(), now.get());
-        return Stream
-                .of(OverrideGates.hold(orders, List.of(service.value(), cluster.value())),
-                        OverrideGates.disarm(orders, Action.FAIL_OVER,
-                                List.of(service.value(), cluster.value(), active.value())))
-                .filter(answer -> !answer.isYes())
-                .findFirst()
-                .map(answer -> answer.gate() + ": " + answer.detail())
-                .or(() -> notArmed(Action.FAIL_OVER, List.of(service.value(), active.value()), now.get()));
+        var hold = OverrideGates.hold(orders, List.of(service.value(), cluster.value()));
+        var disarm = OverrideGates.disarm(orders, Action.FAIL_OVER,
+                List.of(service.value(), cluster.value(), active.value()));
+        var blocking = GateAnswer.describeFirstBlocking(List.of(hold, disarm));
+        if (blocking.isPresent()) {
+            return blocking;
+        }
+        if (!isArmed(Action.FAIL_OVER, List.of(service.value(), active.value()), now.get())) {
+            return Optional.of(NOT_ARMED);
+        }
+        return Optional.empty();
     }
 
     /**
-     * Refuses an action request that was issued before Kafka's clock went back. The time of the rules has stood still
-     * since then, so the request may be much older than its deadline allows.
+     * Returns whether an action request was issued before Kafka's clock went back. The time of the rules has stood
+     * still since then, so the request may be much older than its deadline allows.
      */
-    private Optional<String> ofUnknownAge(ActionRequest request) {
-        return Optional.ofNullable(wentBackFrom)
-                .filter(from -> request.issuedAt().isBefore(from.plusSeconds(1)))
-                .map(_ -> GateName.DEADLINE + ": Kafka's clock went back after the request was issued");
+    private boolean isOfUnknownAge(ActionRequest request) {
+        var from = wentBackFrom;
+        return from != null && request.issuedAt().isBefore(from.plusSeconds(1));
     }
 
     /**
-     * Refuses the action if the configuration file of this process says {@code armed: false} and no override arms it.
-     * This applies even if the policy in force is armed.
+     * Returns false if the configuration file of this process says {@code armed: false} and no override arms the
+     * action. This applies even if the policy in force is armed.
      */
-    private Optional<String> notArmed(Action action, List<String> armingNames, Instant now) {
-        return armed || new OverridesInForce(standingOrders.values(), now).arming(action, armingNames).isPresent()
-                ? Optional.empty()
-                : Optional.of("armed: the configuration file of this process says armed: false");
-    }
-
-    private static Optional<String> superseded(ActionRequest request, long newestVersion) {
-        return request.command().change() instanceof FailOver over && over.serviceVersion() < newestVersion
-                ? Optional.of("service-version: " + over.serviceVersion() + " is older than " + newestVersion)
-                : Optional.empty();
+    private boolean isArmed(Action action, List<String> armingNames, Instant now) {
+        return armed || new OverridesInForce(standingOrders.values(), now).arming(action, armingNames).isPresent();
     }
 
     private boolean overridesAreKnown() {

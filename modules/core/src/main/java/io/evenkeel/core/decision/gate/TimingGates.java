@@ -85,10 +85,10 @@ final class TimingGates {
         var after = context.failover().after();
         var gaps = context.gaps(context.from());
         var due = gaps.after(begun, after);
+        String symptom = context.isForShare() ? "too many searches fail on " : "clients cannot use ";
         String failing = gaps.between(begun, context.now()).toSeconds() + " s of " + after.toSeconds() + " s since "
                 + (begun.equals(context.fault().firstFailureAt())
-                        ? (context.isForShare() ? "too many searches fail on " : "clients cannot use ")
-                                + context.fault().cluster()
+                        ? symptom + context.fault().cluster()
                         : "the end of a hold");
         return context.now().isBefore(due)
                 ? waitUntil(due, GateName.FAIL_OVER_AFTER, failing)
@@ -112,13 +112,14 @@ final class TimingGates {
         if (!context.now().isBefore(over)) {
             return yes(GateName.REPLACE_COOL_DOWN, "last replacement at " + action.at());
         }
-        return context.state()
-                .resumption(Subject.of(context.clusterId()))
-                .filter(order -> order.givenAt().isAfter(action.at()))
-                .map(order -> yes(GateName.REPLACE_COOL_DOWN, "resumed by " + order.by() + ": " + order.reason()))
-                .orElseGet(() -> waitUntil(over, GateName.REPLACE_COOL_DOWN,
-                        "last replacement in this cluster at " + action.at() + ", the next one not before " + over)
-                        .endedBy(new Remedy.Resume(Subject.of(context.clusterId()))));
+        var cluster = Subject.of(context.clusterId());
+        var resume = context.state().resumption(cluster).orElse(null);
+        if (resume != null && resume.givenAt().isAfter(action.at())) {
+            return yes(GateName.REPLACE_COOL_DOWN, "resumed by " + resume.by() + ": " + resume.reason());
+        }
+        return waitUntil(over, GateName.REPLACE_COOL_DOWN,
+                "last replacement in this cluster at " + action.at() + ", the next one not before " + over)
+                .endedBy(new Remedy.Resume(cluster));
     }
 
     /**

@@ -3,12 +3,12 @@ package io.evenkeel.core.decision.policy;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,10 +112,11 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
 
         /** Returns the names and patterns of the service's indices, the queued ones first. */
         public List<String> indexNames() {
-            return Stream
-                    .concat(queues.stream().map(WriteQueue::index),
-                            direct == null ? Stream.empty() : direct.names().stream())
-                    .toList();
+            var names = new ArrayList<>(queues.stream().map(WriteQueue::index).toList());
+            if (direct != null) {
+                names.addAll(direct.names());
+            }
+            return List.copyOf(names);
         }
 
         /**

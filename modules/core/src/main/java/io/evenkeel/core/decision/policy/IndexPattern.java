@@ -4,7 +4,6 @@ import com.google.re2j.Pattern;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -69,7 +68,7 @@ public record IndexPattern(String inclusion, List<String> exclusions) {
 
     /** The inverse of {@link #parse}. */
     public String expression() {
-        return Stream.concat(Stream.of(inclusion), exclusions.stream()).collect(Collectors.joining(",-"));
+        return exclusions.isEmpty() ? inclusion : inclusion + ",-" + String.join(",-", exclusions);
     }
 
     /** Returns whether this pattern selects the index, by its own name or by one of its aliases. */

@@ -22,6 +22,10 @@ public record ClusterCapacity(ClusterSituation situation, KnownFacts known) {
      * @param without an instance that must have left its group
      */
     public boolean isWhole(Predicate<String> counted, Instant since, String without) {
+        var readAt = known.readAt().get(FactGroup.SCALING);
+        if (readAt == null || !readAt.isAfter(since) || known.facts().instance(without).isPresent()) {
+            return false;
+        }
         var groups = known.facts()
                 .scalingGroups()
                 .entrySet()
@@ -29,15 +33,17 @@ public record ClusterCapacity(ClusterSituation situation, KnownFacts known) {
                 .filter(group -> counted.test(group.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
-        var readAt = known.readAt().get(FactGroup.SCALING);
-        boolean fresh = readAt != null && readAt.isAfter(since);
-        return fresh && !groups.isEmpty() && known.facts().instance(without).isEmpty()
-                && groups.stream()
-                        .allMatch(group -> group.isComplete() && group.instances()
-                                .entrySet()
-                                .stream()
-                                .filter(entry -> entry.getValue().stays())
-                                .allMatch(entry -> isCarrying(entry.getKey())));
+        for (var group : groups) {
+            if (!group.isComplete()) {
+                return false;
+            }
+            for (var instance : group.instances().entrySet()) {
+                if (instance.getValue().stays() && !isCarrying(instance.getKey())) {
+                    return false;
+                }
+            }
+        }
+        return !groups.isEmpty();
     }
 
     private boolean isCarrying(String instanceId) {

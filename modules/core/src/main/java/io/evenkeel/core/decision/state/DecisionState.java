@@ -15,12 +15,12 @@ import io.evenkeel.core.order.StandingOrder;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
 
 /**
  * The complete state of the decision rules, as a set of named tables. {@code DecisionRules} changes it, and the
@@ -159,15 +159,16 @@ public final class DecisionState {
      */
     public List<StandingOrder> orders() {
         var gaps = clock.gaps();
-        return standingOrders.values()
-                .stream()
-                .map(order -> order instanceof StandingOrder.Hold
-                        ? order.lasting()
-                                .map(lasting -> order.withTimes(order.setAt(),
-                                        new Expiry.At(gaps.after(order.setAt(), lasting))))
-                                .orElse(order)
-                        : order)
-                .toList();
+        var extended = new ArrayList<StandingOrder>();
+        for (var order : standingOrders.values()) {
+            var lasting = order.lasting();
+            if (order instanceof StandingOrder.Hold && lasting.isPresent()) {
+                extended.add(order.withTimes(order.setAt(), new Expiry.At(gaps.after(order.setAt(), lasting.get()))));
+            } else {
+                extended.add(order);
+            }
+        }
+        return extended;
     }
 
     /**
@@ -175,9 +176,12 @@ public final class DecisionState {
      * so it starts at the time of the rules instead.
      */
     public void put(StandingOrder order) {
-        var behind = clock.fault()
-                .filter(fault -> order instanceof StandingOrder.Hold && fault.rulesTime().isAfter(order.setAt()));
-        standingOrders.put(order.key(), behind.map(fault -> order.appendedAt(fault.rulesTime())).orElse(order));
+        var fault = clock.fault().orElse(null);
+        if (order instanceof StandingOrder.Hold && fault != null && fault.rulesTime().isAfter(order.setAt())) {
+            standingOrders.put(order.key(), order.appendedAt(fault.rulesTime()));
+        } else {
+            standingOrders.put(order.key(), order);
+        }
     }
 
     /** When the last hold or other stop of actions ended, by subject. */
@@ -200,9 +204,12 @@ public final class DecisionState {
      * there was none.
      */
     public Optional<Instant> lastStopEnded(Action action, List<String> subjects) {
-        String everything = Subject.everything().toString();
-        return Stream.concat(subjects.stream(),
-                action == Action.REPLACE_INSTANCE ? Stream.of(everything, EndedStop.BRAKE) : Stream.of(everything))
+        var keys = new ArrayList<>(subjects);
+        keys.add(Subject.everything().toString());
+        if (action == Action.REPLACE_INSTANCE) {
+            keys.add(EndedStop.BRAKE);
+        }
+        return keys.stream()
                 .map(endedStops::get)
                 .filter(Objects::nonNull)
                 .map(EndedStop::at)
@@ -295,8 +302,10 @@ public final class DecisionState {
 
     /** Stores an approval, and marks an older approval of the same incident and subject as done. */
     public void put(OneTimeOrder order, Instruction.Approve approval) {
-        approval(approval.incident(), approval.subject()).filter(known -> !known.id().equals(order.id()))
-                .ifPresent(this::finish);
+        var older = approval(approval.incident(), approval.subject()).orElse(null);
+        if (older != null && !older.id().equals(order.id())) {
+            finish(older);
+        }
         oneTimeOrders.put(APPROVAL + approval.incident() + "/" + approval.subject(), order);
     }
 

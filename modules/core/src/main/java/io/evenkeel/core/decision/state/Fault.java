@@ -180,12 +180,13 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
         if (judgement.verdict() == Verdict.ACT) {
             return this;
         }
-        var overridden = judgement.blocks()
-                .stream()
-                .map(Block::gate)
-                .filter(gate -> gate == GateName.CAPACITY || gate == GateName.WITNESS)
-                .findFirst()
-                .orElse(judgement.overridden());
+        var overridden = judgement.overridden();
+        for (var block : judgement.blocks()) {
+            if (block.gate() == GateName.CAPACITY || block.gate() == GateName.WITNESS) {
+                overridden = block.gate();
+                break;
+            }
+        }
         return with(new Requests(requests.made(), 0, requests.refused(), now, null),
                 new Judgement(Verdict.CLOSED, List.of(), judgement.dryRun(), overridden));
     }

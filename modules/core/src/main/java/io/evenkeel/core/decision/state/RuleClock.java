@@ -8,6 +8,7 @@ import io.evenkeel.core.time.Gaps;
 import io.evenkeel.core.time.Gaps.Gap;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -156,7 +156,8 @@ public final class RuleClock {
 
     /** Returns the time of the rules, or empty before the first record. */
     public Optional<Instant> now() {
-        return Optional.ofNullable(reading(OWN)).map(Reading::newest);
+        var own = reading(OWN);
+        return own == null ? Optional.empty() : Optional.of(own.newest());
     }
 
     /**
@@ -173,8 +174,9 @@ public final class RuleClock {
      * the cluster.
      */
     public Gaps gaps(ClusterId cluster) {
-        return new Gaps(
-                Stream.concat(gapsOf(OWN).stream(), gapsOf(health(partitions.applyAsInt(cluster))).stream()).toList());
+        var all = new ArrayList<>(gapsOf(OWN));
+        all.addAll(gapsOf(health(partitions.applyAsInt(cluster))));
+        return new Gaps(all);
     }
 
     /**
@@ -189,13 +191,12 @@ public final class RuleClock {
         if (own.isAheadOf(own.last())) {
             return Optional.of(new ClockFault("Kafka's clock went back", own.newest(), own.last()));
         }
-        return byClock().values()
-                .stream()
-                .filter(health -> health.isAheadOf(own.newest()))
-                .map(Reading::newest)
-                .max(Comparator.naturalOrder())
-                .map(ahead -> new ClockFault("The clocks of Kafka's brokers differ, or have differed", ahead,
-                        own.last()));
+        var furthest = Collections.max(byClock().values(), Comparator.comparing(Reading::newest));
+        if (furthest.isAheadOf(own.newest())) {
+            return Optional.of(new ClockFault("The clocks of Kafka's brokers differ, or have differed",
+                    furthest.newest(), own.last()));
+        }
+        return Optional.empty();
     }
 
     private List<Gap> gapsOf(String source) {
