@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.index.IndexClient;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -38,6 +39,10 @@ public record ClusterMetadata(JsonNode metadata) {
     /** The settings of an index that name a pipeline, with the kind of that pipeline. */
     private static final Map<String, String> PIPELINE_SETTINGS =
             Map.of("default_pipeline", INGEST, "final_pipeline", INGEST, "search.default_pipeline", SEARCH);
+    /** The REST endpoint for each kind of definition, including stored scripts and synonym sets. */
+    private static final Map<String, String> APIS = Map.of(INGEST, "/_ingest/pipeline/", SEARCH, "/_search/pipeline/",
+            "component_template", "/_component_template/", "index_template", "/_index_template/", "templates",
+            "/_template/", "scripts", "/_scripts/", "synonyms", "/_synonyms/");
 
     public static ClusterMetadata read(ClusterClient cluster) throws ClusterException {
         return new ClusterMetadata(cluster.get(PATH).orThrow().path("metadata"));
@@ -49,6 +54,10 @@ public record ClusterMetadata(JsonNode metadata) {
 
     public static String nameOf(String path) {
         return path.substring(path.indexOf('.') + 1);
+    }
+
+    public static String urlOf(String path) {
+        return APIS.get(kindOf(path)) + IndexClient.encode(nameOf(path));
     }
 
     public static boolean isPipeline(String path) {

@@ -37,17 +37,10 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
         }
     }
 
-    /**
-     * The API for one kind of definition.
-     *
-     * @param filter the jq filter that turns the response of a GET into the body of a PUT
-     */
-    private record Api(String path, String query, String filter) {}
-
     private static final String PIPELINE = ".[] | del(.created_date_millis, .modified_date_millis)";
-    private static final Map<String, Api> APIS = Map.of("pipelines", new Api("/_ingest/pipeline/", "", PIPELINE),
-            "search_pipelines", new Api("/_search/pipeline/", "", PIPELINE), "scripts",
-            new Api("/_scripts/", "", "{script}"), "synonyms", new Api("/_synonyms/", ALL, "{synonyms_set}"));
+    /** For each kind of definition, the jq filter that turns the response of a GET into the body of a PUT. */
+    private static final Map<String, String> FILTERS = Map.of("pipelines", PIPELINE, "search_pipelines", PIPELINE,
+            "scripts", "{script}", "synonyms", "{synonyms_set}");
 
     /** Reads the definitions of a cluster by path, in a form that is equal if they have the same effect. */
     private interface Reader {
@@ -118,9 +111,10 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
     }
 
     private static String copyCommand(String path, ClusterClient source, ClusterClient target) {
-        var api = requireNonNull(APIS.get(ClusterMetadata.kindOf(path)));
-        String resource = api.path() + IndexClient.encode(ClusterMetadata.nameOf(path));
+        String kind = ClusterMetadata.kindOf(path);
+        String resource = ClusterMetadata.urlOf(path);
+        String query = kind.equals("synonyms") ? ALL : "";
         return "curl -fsS '%s' | jq '%s' | curl -sS -X PUT '%s' -H 'Content-Type: application/json' --data-binary @-"
-                .formatted(source.url() + resource + api.query(), api.filter(), target.url() + resource);
+                .formatted(source.url() + resource + query, requireNonNull(FILTERS.get(kind)), target.url() + resource);
     }
 }
