@@ -211,8 +211,8 @@ final class IndexCopy {
          * for that, because they can be older than the last batch of a shard.
          */
         Round rereadAndVerify(List<ShardWorker> idle) throws ClusterException, InterruptedException {
-            var source = clusters.source().reread(original);
-            var target = clusters.target().reread(copy);
+            var source = clusters.source().state().reread(original);
+            var target = clusters.target().state().reread(copy);
             var round = new Round(source, target,
                     new Primaries(clusters.source().readActive(source), clusters.target().readActive(target)));
             round.verify(idle.stream().filter(shard -> shard.needsCheck(source, round.stats(shard))).toList());

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.evenkeel.core.facts.Tolerance;
 import io.evenkeel.replication.rules.Failure;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,13 +69,13 @@ public record IndexStatus(String index, State state, Progress progress, @Nullabl
         /** Returns the oldest {@link ShardLag#writesAsOf}, or null unless every shard has one. */
         @JsonProperty(access = JsonProperty.Access.READ_ONLY)
         public @Nullable Instant writesAsOf() {
-            return oldest(shards.stream().map(shard -> Optional.ofNullable(shard.writesAsOf())).toList());
+            return oldest(ShardLag::writesAsOf);
         }
 
         /** Returns the oldest {@link ShardLag#deletesAsOf}, or null unless every shard has one. */
         @JsonProperty(access = JsonProperty.Access.READ_ONLY)
         public @Nullable Instant deletesAsOf() {
-            return oldest(shards.stream().map(shard -> Optional.ofNullable(shard.deletesAsOf())).toList());
+            return oldest(ShardLag::deletesAsOf);
         }
 
         /**
@@ -83,13 +83,26 @@ public record IndexStatus(String index, State state, Progress progress, @Nullabl
          */
         @JsonProperty(access = JsonProperty.Access.READ_ONLY)
         public @Nullable Instant completeAsOf() {
-            return oldest(List.of(Optional.ofNullable(writesAsOf()), Optional.ofNullable(deletesAsOf())));
+            var writesAsOf = writesAsOf();
+            var deletesAsOf = deletesAsOf();
+            if (writesAsOf == null || deletesAsOf == null) {
+                return null;
+            }
+            return Collections.min(List.of(writesAsOf, deletesAsOf));
         }
 
-        private static @Nullable Instant oldest(List<Optional<Instant>> times) {
-            return times.contains(Optional.<Instant>empty())
-                    ? null
-                    : times.stream().flatMap(Optional::stream).min(Comparator.naturalOrder()).orElse(null);
+        private @Nullable Instant oldest(Function<ShardLag, @Nullable Instant> asOf) {
+            Instant oldest = null;
+            for (var shard : shards) {
+                var time = asOf.apply(shard);
+                if (time == null) {
+                    return null;
+                }
+                if (oldest == null || time.isBefore(oldest)) {
+                    oldest = time;
+                }
+            }
+            return oldest;
         }
     }
 

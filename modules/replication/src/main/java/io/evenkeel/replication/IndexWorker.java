@@ -136,11 +136,22 @@ final class IndexWorker {
             givesUp = Deadline.after(PATIENCE);
         }
         syncedWrites = synced;
-        var state = failure.map(found -> switch (found.effect()) {
+        var state = failure.isPresent() ? stateAfter(failure.get()) : stateDuring(step, progress);
+        var followed = findCopy(step);
+        return new IndexStatus(Selection.label(name), state, progress, failure.orElse(null),
+                followed == null ? List.of() : followed.definition().differences());
+    }
+
+    private static State stateAfter(Failure failure) {
+        return switch (failure.effect()) {
             case RETRY, YIELD, WAIT -> State.WAITING;
             case REFUSE -> State.REFUSED;
             case STOP -> State.STOPPED;
-        }).orElse(switch (step) {
+        };
+    }
+
+    private static State stateDuring(Step step, IndexStatus.Progress progress) {
+        return switch (step) {
             case Step.AwaitSuccessor _,
                     Step.Retire _,
                     Step.FinishRetiring _ -> State.DELETED;
@@ -151,21 +162,19 @@ final class IndexWorker {
                     Step.Refuse _,
                     Step.Stop _,
                     Step.Wait _ -> State.FILLING;
-        });
-
-        return new IndexStatus(Selection.label(name), state, progress, failure.orElse(null),
-                findCopy(step).map(found -> found.definition().differences()).orElse(List.of()));
+        };
     }
 
-    private Optional<IndexCopy> findCopy(Step step) {
-        return Optional.ofNullable(copy).filter(_ -> step instanceof Step.Follow);
+    private @Nullable IndexCopy findCopy(Step step) {
+        return step instanceof Step.Follow ? copy : null;
     }
 
     /**
      * Returns the ingest and search pipelines that the settings of the copy refer to, such as {@code pipelines.enrich}.
      */
     List<String> pipelines(Step step) {
-        return findCopy(step).map(found -> found.definition().pipelines()).orElse(List.of());
+        var followed = findCopy(step);
+        return followed == null ? List.of() : followed.definition().pipelines();
     }
 
     /** Returns the shards that are not copied because the source is busy, has server errors or does not respond. */
@@ -174,17 +183,21 @@ final class IndexWorker {
     }
 
     Optional<String> findWarning() {
-        return Optional.ofNullable(copy)
-                .filter(IndexCopy::hasExternalVersions)
-                .map(_ -> name
-                        + " has documents with external versions, which replication cannot copy. After a failover,"
-                        + " a late write can overwrite a newer document, and after a failback, writes can fail with 409");
+        if (copy == null || !copy.hasExternalVersions()) {
+            return Optional.empty();
+        }
+        return Optional.of(name
+                + " has documents with external versions, which replication cannot copy. After a failover,"
+                + " a late write can overwrite a newer document, and after a failback, writes can fail with 409");
     }
 
     private Optional<Failure> findFailure(Step step) {
         // If a resync is failing, its error is more useful than the reason why the index was stopped.
-        var resync = main.findFailure().filter(found -> mayResync && found.effect() != Effect.STOP);
-        return resync.or(() -> findCause(step));
+        var failure = main.findFailure();
+        if (mayResync && failure.isPresent() && failure.get().effect() != Effect.STOP) {
+            return failure;
+        }
+        return findCause(step);
     }
 
     private Optional<Failure> findCause(Step step) {
@@ -192,15 +205,9 @@ final class IndexWorker {
             case Step.Refuse(var failure) -> Optional.of(failure);
             case Step.Stop(var failure) -> Optional.of(failure);
             case Step.Wait(var failure) -> Optional.of(failure);
-            case Step.Follow _ ->
-                findStop().or(main::findFailure).or(() -> findCopy(step).flatMap(IndexCopy::findShardFailure));
-            case Step.Close close -> close.equals(closed)
-                    ? Optional.empty()
-                    : findCloseBlocker(close).or(main::findFailure)
-                            .or(() -> Optional
-                                    .of(FailureCode.TRANSIENT.because("it has just been closed in the source")));
-            case Step.Open _ -> main.findFailure()
-                    .or(() -> Optional.of(FailureCode.TRANSIENT.because("it has just been opened in the source")));
+            case Step.Follow _ -> findFollowFailure();
+            case Step.Close close -> findCloseFailure(close);
+            case Step.Open _ -> Optional.of(failureOrTransient("it has just been opened in the source"));
             case Step.AwaitSuccessor _ -> findStop();
             case Step.Create _,
                     Step.Retire _,
@@ -208,22 +215,57 @@ final class IndexWorker {
         };
     }
 
+    private Optional<Failure> findFollowFailure() {
+        var stop = findStop();
+        if (stop.isPresent()) {
+            return stop;
+        }
+        var failure = main.findFailure();
+        if (failure.isPresent()) {
+            return failure;
+        }
+        return copy == null ? Optional.empty() : copy.findShardFailure();
+    }
+
+    private Optional<Failure> findCloseFailure(Step.Close step) {
+        if (step.equals(closed)) {
+            return Optional.empty();
+        }
+        var blocker = findCloseBlocker(step);
+        if (blocker.isPresent()) {
+            return blocker;
+        }
+        return Optional.of(failureOrTransient("it has just been closed in the source"));
+    }
+
+    private Failure failureOrTransient(String message) {
+        return main.findFailure().orElse(FailureCode.TRANSIENT.because(message));
+    }
+
     /** Returns why the copy of a closed index must stay open for now. Sends no request. */
     private Optional<Failure> findCloseBlocker(Step.Close step) {
-        boolean isRecent = !settings.isByHand()
-                && clusters.clock().instant().isBefore(requireNonNull(closedSince).plus(CLOSE_AFTER));
-        return settings.permit()
-                .findCloseBlocker()
-                .map(blocker -> "it is closed in the source. Its copy is open, because " + blocker.message())
-                .or(() -> Optional
-                        .of("it is closed in the source. Its copy follows after " + Durations.text(CLOSE_AFTER))
-                        .filter(_ -> isRecent))
-                .filter(_ -> step.target().isOpen())
-                .map(FailureCode.INDEX_CLOSED::because);
+        if (!step.target().isOpen()) {
+            return Optional.empty();
+        }
+        var blocker = settings.permit().findCloseBlocker();
+        if (blocker.isPresent()) {
+            return Optional.of(FailureCode.INDEX_CLOSED
+                    .because("it is closed in the source. Its copy is open, because " + blocker.get().message()));
+        }
+        if (!settings.isByHand()
+                && clusters.clock().instant().isBefore(requireNonNull(closedSince).plus(CLOSE_AFTER))) {
+            return Optional.of(FailureCode.INDEX_CLOSED
+                    .because("it is closed in the source. Its copy follows after " + Durations.text(CLOSE_AFTER)));
+        }
+        return Optional.empty();
     }
 
     private Optional<Failure> findStop() {
-        return Optional.ofNullable(copy).flatMap(IndexCopy::findStop);
+        return copy == null ? Optional.empty() : copy.findStop();
+    }
+
+    private static boolean hasEffect(Optional<Failure> failure, Effect effect) {
+        return failure.isPresent() && failure.get().effect() == effect;
     }
 
     /** Returns whether the copy has everything that the source had when the index received its current aliases. */
@@ -240,8 +282,7 @@ final class IndexWorker {
             case FILLING, FOLLOWING -> status.hasCaughtUpWith(aliasesSince);
             case INCOMPLETE -> status.hasCaughtUpWith(aliasesSince) && !wasRunning && !mayResync;
             case DELETED -> step instanceof Step.AwaitSuccessor;
-            case WAITING ->
-                givesUp.hasPassed() || findFailure(step).filter(found -> found.effect() == Effect.WAIT).isPresent();
+            case WAITING -> givesUp.hasPassed() || hasEffect(findFailure(step), Effect.WAIT);
             case CLOSED, REFUSED -> true;
             case STOPPED -> !wasRunning && !mayResync;
         };
@@ -250,7 +291,7 @@ final class IndexWorker {
     void work(Step step, IndexStatus status, IndexRules rules) {
         boolean differs = !status.differences().isEmpty();
         mayResync &= !status.follows() || differs;
-        if (mayResync && (differs || findCause(step).filter(found -> found.effect() == Effect.STOP).isPresent())) {
+        if (mayResync && (differs || hasEffect(findCause(step), Effect.STOP))) {
             change(() -> {
                 new CopyCreator(clusters, events).resync(name, rules);
                 mayResync = false;

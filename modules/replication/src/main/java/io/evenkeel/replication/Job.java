@@ -2,9 +2,9 @@ package io.evenkeel.replication;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.ConcurrencyLimits;
 import io.evenkeel.replication.cluster.Counters;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FailureCode.Effect;
@@ -130,13 +130,18 @@ final class Job {
      * another process is replicating the same index.
      */
     Optional<Failure> findFailure() {
-        return Optional.ofNullable(streak)
-                .filter(found -> found.attempts() >= ATTEMPTS_BEFORE_REPORT || found.last().effect() == Effect.REFUSE)
-                .map(Streak::last);
+        var current = streak;
+        if (current == null) {
+            return Optional.empty();
+        }
+        if (current.attempts() >= ATTEMPTS_BEFORE_REPORT || current.last().effect() == Effect.REFUSE) {
+            return Optional.of(current.last());
+        }
+        return Optional.empty();
     }
 
     /** Returns whether the last attempt failed because this cluster was busy or did not respond. */
-    boolean isFailedBy(Cluster cluster) {
+    boolean isFailedBy(ReplicatedCluster cluster) {
         var last = streak;
         return last != null && last.cause() != null && last.cause().isUnavailable(cluster.client().name());
     }

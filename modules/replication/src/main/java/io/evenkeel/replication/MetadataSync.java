@@ -81,14 +81,7 @@ final class MetadataSync {
     boolean run(IndexRules rules, AliasRules aliases, Map<String, IndexStatus> statuses, boolean isSourceWhole,
             boolean isUrgent) {
         var decisions = aliases.decide();
-        var partlySelected = aliases.findPartlySelected()
-                .entrySet()
-                .stream()
-                .map(alias -> "alias " + alias.getKey() + " also points to " + alias.getValue()
-                        + ", which is not selected, so it finds fewer documents in the target. Select that index");
-        blockedAliases =
-                Stream.concat(decisions.stream().flatMap(each -> describeBlocked(each, aliases, statuses).stream()),
-                        partlySelected).toList();
+        blockedAliases = describeBlocked(decisions, aliases, statuses);
         boolean isDone = moveAliases(rules, decisions);
         // Do not expire retired copies if the source has lost data or has unavailable shards, because an operator may
         // need them.
@@ -101,6 +94,19 @@ final class MetadataSync {
         return isDone || givesUp.hasPassed();
     }
 
+    private static List<String> describeBlocked(List<AliasRules.Decision> decisions, AliasRules aliases,
+            Map<String, IndexStatus> statuses) {
+        var lines = new ArrayList<String>();
+        for (var decision : decisions) {
+            describeBlocked(decision, aliases, statuses).ifPresent(lines::add);
+        }
+        for (var alias : aliases.findPartlySelected().entrySet()) {
+            lines.add("alias " + alias.getKey() + " also points to " + alias.getValue()
+                    + ", which is not selected, so it finds fewer documents in the target. Select that index");
+        }
+        return lines;
+    }
+
     /**
      * Describes an alias that cannot follow the source. An alias that is only waiting for an initial sync is not
      * blocked.
@@ -110,12 +116,14 @@ final class MetadataSync {
         if (!(decision instanceof AliasRules.Wait(String alias, var indices))) {
             return Optional.empty();
         }
-        return indices.stream()
-                .map(index -> requireNonNull(statuses.get(index)))
-                .filter(status -> (status.failure() != null || !status.hasFewRejected()) && aliases.mayDiffer(alias))
-                .findFirst()
-                .map(status -> "alias " + alias + " cannot follow the source until " + status.index()
+        for (String index : indices) {
+            var status = requireNonNull(statuses.get(index));
+            if ((status.failure() != null || !status.hasFewRejected()) && aliases.mayDiffer(alias)) {
+                return Optional.of("alias " + alias + " cannot follow the source until " + status.index()
                         + " is copied. Until then, it may return different documents in the target");
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean moveAliases(IndexRules rules, List<AliasRules.Decision> decisions) {
@@ -169,7 +177,9 @@ final class MetadataSync {
      * after a minute, or after a cluster state changes.
      */
     private void noteFailure(String what, ClusterException failed) {
-        otherProblems = Stream.concat(otherProblems.stream(), Stream.of(what + failed.getMessage())).toList();
+        var problems = new ArrayList<>(otherProblems);
+        problems.add(what + failed.getMessage());
+        otherProblems = problems;
         if (Failure.of(failed).effect() != Effect.WAIT) {
             restDoneFor = List.of();
         }
@@ -191,8 +201,10 @@ final class MetadataSync {
         currentPipelines = result.current();
         otherProblems = result.problems();
 
-        warnings = Stream.of(templates.findOrphans(rules.registry()), findUncopied(),
-                IsmPolicies.findWarnings(clusters, rules.selection(), followed)).flatMap(List::stream).toList();
+        var found = new ArrayList<>(templates.findOrphans(rules.registry()));
+        found.addAll(findUncopied());
+        found.addAll(IsmPolicies.findWarnings(clusters, rules.selection(), followed));
+        warnings = found;
     }
 
     /** Describes what the target lacks beside the selected indices. Replication changes none of it. */
@@ -231,6 +243,11 @@ final class MetadataSync {
     }
 
     List<String> warnings() {
-        return Stream.concat(warnings.stream(), capacity().map(RetiredCopies.Capacity::warning).stream()).toList();
+        var all = new ArrayList<>(warnings);
+        var checked = capacity;
+        if (checked != null && checked.warning() != null) {
+            all.add(checked.warning());
+        }
+        return all;
     }
 }

@@ -4,6 +4,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Owners;
 import java.util.HashSet;
@@ -42,7 +43,7 @@ final class OwnerCheck {
         for (String name : rules.names()) {
             var copy = rules.target().indices().get(name);
             var index = rules.source().indices().containsKey(name) ? rules.source().indices().get(name) : copy;
-            String service = index == null ? null : ofTarget.find(index).or(() -> ofSource.find(index)).orElse(null);
+            String service = index == null ? null : findOwner(index, ofTarget, ofSource);
             if (service != null && isFirst && copy == null) {
                 allowed.add(name);
             } else if (service != null && !allowed.contains(name)) {
@@ -53,6 +54,14 @@ final class OwnerCheck {
             }
         }
         inSource = ofSource;
+    }
+
+    private static @Nullable String findOwner(IndexMetadata index, Owners ofTarget, Owners ofSource) {
+        var owner = ofTarget.find(index);
+        if (owner.isPresent()) {
+            return owner.get();
+        }
+        return ofSource.find(index).orElse(null);
     }
 
 }

@@ -14,7 +14,6 @@ import io.evenkeel.replication.rules.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -123,8 +122,8 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
         if (!(step instanceof Step.Follow(var source, var copy))) {
             return List.of();
         }
-        var actual = clusters.target().readDefinition(copy);
-        var changes = clusters.forCopy(copy.name(), clusters.source().readDefinition(source), actual)
+        var actual = clusters.target().state().readDefinition(copy);
+        var changes = clusters.forCopy(copy.name(), clusters.source().state().readDefinition(source), actual)
                 .changesForClosed(actual);
         return changes.propertyStream().map(Map.Entry::getKey).toList();
     }
@@ -136,9 +135,12 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
             if (stored != null) {
                 var loss = stored.value()
                         .findLoss(clusters.source().readStats(source, shard), clusters.target().readStats(copy, shard));
-                var stop = Optional.ofNullable(stored.value().stopped()).or(() -> loss);
-                if (stop.isPresent()) {
-                    throw stop.get().exception();
+                var stop = stored.value().stopped();
+                if (stop != null) {
+                    throw stop.exception();
+                }
+                if (loss.isPresent()) {
+                    throw loss.get().exception();
                 }
             }
         }

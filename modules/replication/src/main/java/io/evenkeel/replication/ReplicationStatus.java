@@ -5,11 +5,11 @@ import io.evenkeel.replication.IndexStatus.State;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,9 +68,15 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
      * @param asOf selects the time of the writes or of the deletes
      */
     public Optional<Instant> findOldest(Function<IndexStatus.Progress, @Nullable Instant> asOf) {
-        var following = findFollowing();
-        var times = following.stream().flatMap(index -> Stream.ofNullable(asOf.apply(index.progress()))).toList();
-        return times.size() < following.size() ? Optional.empty() : times.stream().min(Comparator.naturalOrder());
+        var times = new ArrayList<Instant>();
+        for (var index : findFollowing()) {
+            var time = asOf.apply(index.progress());
+            if (time == null) {
+                return Optional.empty();
+            }
+            times.add(time);
+        }
+        return times.stream().min(Comparator.naturalOrder());
     }
 
     /**

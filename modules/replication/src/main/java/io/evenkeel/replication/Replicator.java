@@ -9,10 +9,10 @@ import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.ApiCheck;
 import io.evenkeel.replication.cluster.CatalogReader;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Counters;
 import io.evenkeel.replication.cluster.Pace;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.definition.CopyReopener;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.definition.RetiredCopies;
@@ -27,6 +27,7 @@ import io.evenkeel.replication.rules.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +41,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,7 +119,8 @@ public final class Replicator implements AutoCloseable {
      * @param events receives a message for each change to the target other than a document write. It may be called from
      *     any thread
      */
-    public Replicator(Cluster source, Cluster target, Settings settings, InstantSource clock, Consumer<String> events) {
+    public Replicator(ReplicatedCluster source, ReplicatedCluster target, Settings settings, InstantSource clock,
+            Consumer<String> events) {
         this.settings = settings;
         this.events = events;
         clusters = new Clusters(source, target, settings.pace().parallel(), clock);
@@ -281,10 +282,12 @@ public final class Replicator implements AutoCloseable {
                 events, isFirstPoll && mayResync(name, rules), now)));
 
         var early = each((name, _) -> rules.next(name, _ -> false));
-        var followed = early.values()
-                .stream()
-                .flatMap(step -> step instanceof Step.Follow follow ? Stream.of(follow) : Stream.empty())
-                .toList();
+        var followed = new ArrayList<Step.Follow>();
+        for (var step : early.values()) {
+            if (step instanceof Step.Follow follow) {
+                followed.add(follow);
+            }
+        }
         var inSource = clusters.source().readStats(followed.stream().map(Step.Follow::source).toList());
         var inTarget = clusters.target().readStats(followed.stream().map(Step.Follow::target).toList());
         workers.forEach((name, worker) -> worker.observe(requireNonNull(early.get(name)), inSource, inTarget, now));
@@ -340,27 +343,33 @@ public final class Replicator implements AutoCloseable {
     }
 
     private List<String> findWarnings(IndexRules rules) {
-        var ignored = rules.findIgnored()
-                .stream()
-                .map(name -> "the stored state lists " + name
-                        + ", which is outside the selection, so replication ignores"
-                        + " it. If it is an old copy, delete it in the target, or select it by name."
-                        + " Otherwise check who can write " + Registry.INDEX);
+        var warnings = new ArrayList<String>();
         // Only "evenkeel replicate" warns about per-cluster settings that match no selected index. In the pipeline,
         // such settings may belong to other services.
-        var unused = clusters.target()
+        if (settings.isByHand()) {
+            warnings.addAll(describeUnusedSettings(rules));
+        }
+        warnings.addAll(metadataSync.warnings());
+        for (var worker : workers.values()) {
+            worker.findWarning().ifPresent(warnings::add);
+        }
+        for (String name : rules.findIgnored()) {
+            warnings.add("the stored state lists " + name + ", which is outside the selection, so replication ignores"
+                    + " it. If it is an old copy, delete it in the target, or select it by name."
+                    + " Otherwise check who can write " + Registry.INDEX);
+        }
+        return List.copyOf(warnings);
+    }
+
+    private List<String> describeUnusedSettings(IndexRules rules) {
+        return clusters.target()
                 .ownSettings()
                 .entries()
                 .stream()
                 .map(PerClusterSettings.Entry::pattern)
                 .distinct()
-                .filter(pattern -> settings.isByHand()
-                        && rules.names().stream().noneMatch(name -> IndexPattern.matches(pattern, name)))
-                .map(pattern -> "the per-cluster settings for " + pattern + " apply to no selected index");
-        return Stream
-                .of(unused, metadataSync.warnings().stream(),
-                        workers.values().stream().flatMap(each -> each.findWarning().stream()), ignored)
-                .flatMap(lines -> lines)
+                .filter(pattern -> rules.names().stream().noneMatch(name -> IndexPattern.matches(pattern, name)))
+                .map(pattern -> "the per-cluster settings for " + pattern + " apply to no selected index")
                 .toList();
     }
 

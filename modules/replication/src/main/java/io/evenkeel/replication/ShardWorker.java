@@ -115,7 +115,8 @@ final class ShardWorker {
         unavailable = null;
         pollsUnavailable = 0;
         sourceWrites = source.maxSeqNo() + 1;
-        if (copy.position().filter(position -> !isTrustworthy(position, source, target)).isEmpty()) {
+        var position = copy.position();
+        if (position.isEmpty() || isTrustworthy(position.get(), source, target)) {
             writes.observe(source.maxSeqNo(), at);
             deletes.observe(source.maxSeqNo(), at);
         }
@@ -161,8 +162,11 @@ final class ShardWorker {
             return copy.mayBeOutdated() || findStop().isPresent();
         }
         long term = original.primaryTerms().get(number);
-        return copy.mayBeOutdated()
-                || copy.position().filter(position -> position.explains(now.source(), term, now.target())).isEmpty();
+        if (copy.mayBeOutdated()) {
+            return true;
+        }
+        var position = copy.position();
+        return position.isEmpty() || !position.get().explains(now.source(), term, now.target());
     }
 
     boolean mayStart(ShardStats source) {
@@ -174,11 +178,13 @@ final class ShardWorker {
     }
 
     boolean needsRead(ShardStats source) {
-        return copy.position().filter(position -> position.needsRead(source)).isPresent();
+        var position = copy.position();
+        return position.isPresent() && position.get().needsRead(source);
     }
 
     private boolean isRetryDue() {
-        return nextRetry.hasPassed() && copy.position().filter(position -> !position.rejected().isEmpty()).isPresent();
+        var position = copy.position();
+        return nextRetry.hasPassed() && position.isPresent() && !position.get().rejected().isEmpty();
     }
 
     /**
@@ -242,7 +248,12 @@ final class ShardWorker {
     }
 
     Optional<Failure> findFailure() {
-        return Optional.ofNullable(unavailable).or(job::findFailure).or(search::findFailure);
+        var missingPrimary = unavailable;
+        if (missingPrimary != null) {
+            return Optional.of(missingPrimary);
+        }
+        var failure = job.findFailure();
+        return failure.isPresent() ? failure : search.findFailure();
     }
 
     boolean isFailedBySource() {

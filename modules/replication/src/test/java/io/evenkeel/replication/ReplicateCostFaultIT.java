@@ -7,11 +7,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.elasticsearch.client.ClusterClient;
-import io.evenkeel.elasticsearch.auth.RequestCredentials;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rewind.Recovery;
 import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rules.Selection;
@@ -231,7 +231,8 @@ final class ReplicateCostFaultIT extends ShopFixture {
     }
 
     private Rewind planRewind(ClusterClient active, ClusterClient old) throws Exception {
-        var rewind = new Rewind(new Clusters(new Cluster(active), new Cluster(old), 4, InstantSource.system()),
+        var rewind = new Rewind(
+                new Clusters(new ReplicatedCluster(active), new ReplicatedCluster(old), 4, InstantSource.system()),
                 new ServiceId(shop.name), new Selection(List.of(shop.name + "*"), Set.of()), _ -> {});
         var _ = rewind.plan(List.of(), Progress.NONE, () -> {});
         return rewind;
@@ -275,8 +276,8 @@ final class ReplicateCostFaultIT extends ShopFixture {
         try (var active = new ClusterClient(
                 new ClusterAccess(List.of(target.url()), RequestCredentials.NONE, NodeCredentials::tls));
                 var old = replication.connectAsSuperuser(PRIMARY)) {
-            new Recovery(new ServiceId(shop.name), new Selection(List.of(shop.name), Set.of()), new Cluster(active),
-                    new Cluster(old), Progress.NONE)
+            new Recovery(new ServiceId(shop.name), new Selection(List.of(shop.name), Set.of()),
+                    new ReplicatedCluster(active), new ReplicatedCluster(old), Progress.NONE)
                     .run(Recovery.Mode.APPLY, judged -> states.merge(judged.state(), 1, Integer::sum));
         }
 

@@ -13,8 +13,8 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.replication.ReplicationStatus.Outcome;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Pace;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.service.CopyComparison;
 import io.evenkeel.replication.service.ReplicatedService;
 import io.evenkeel.replication.testing.FaultyProxy;
@@ -264,8 +264,8 @@ final class ReplicateOddFaultsFaultIT extends ShopFixture {
         try (var live = new LiveReplication(shop, "@*");
                 var service =
                         new ReplicatedService(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY),
-                                Map.of(PRIMARY, new Cluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
-                                        new Cluster(replication.connectAsSuperuser(STANDBY))),
+                                Map.of(PRIMARY, new ReplicatedCluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
+                                        new ReplicatedCluster(replication.connectAsSuperuser(STANDBY))),
                                 Map.of(), Pace.DEFAULT)) {
             live.awaitStatus(ReplicationStatus::isSettled);
             var comparison = new CopyComparison(service,

@@ -12,8 +12,8 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rewind.Recovery;
 import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rules.FailureCode;
@@ -159,7 +159,8 @@ final class StoredStateFaultIT extends ShopFixture {
     private Optional<String> rewind() throws ClusterException, InterruptedException {
         try (var primary = replication.connectAsSuperuser(PRIMARY);
                 var standby = replication.connectAsSuperuser(STANDBY)) {
-            var reversed = new Clusters(new Cluster(standby), new Cluster(primary), 1, InstantSource.system());
+            var reversed = new Clusters(new ReplicatedCluster(standby), new ReplicatedCluster(primary), 1,
+                    InstantSource.system());
             var rewind = new Rewind(reversed, service, new Selection(List.of(shop.name), Set.of()), _ -> {});
             var doubt = rewind.plan(List.of(), Progress.NONE, () -> {}).findDoubt();
             if (doubt.isEmpty()) {

@@ -11,8 +11,8 @@ import io.evenkeel.core.time.Durations;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.replication.Replicator;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Pace;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.rules.Expiry;
 import io.evenkeel.replication.rules.Failure;
@@ -140,8 +140,8 @@ public final class ReplicateCommand implements Callable<Integer> {
                 var targetClient =
                         new ClusterClient(batchSize.applyTo(authOptions.connect(to, waitsAtStart())), "the target");
                 var replicator = new Replicator(
-                        new Cluster(sourceClient, ownSettings.primary()), new Cluster(targetClient,
-                                Cluster.Bulks.of(targetClient.auth(), compresses), ownSettings.standby()),
+                        new ReplicatedCluster(sourceClient, ownSettings.primary()), new ReplicatedCluster(targetClient,
+                                ReplicatedCluster.Bulks.of(targetClient.auth(), compresses), ownSettings.standby()),
                         settings, InstantSource.system(), display::event)) {
             return dryRun ? display.printPlan(replicator.plan()) : run(replicator, display, signal);
         } catch (ClusterException | IllegalStateException failed) {

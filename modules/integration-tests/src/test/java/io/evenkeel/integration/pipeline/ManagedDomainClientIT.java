@@ -30,10 +30,10 @@ import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
 import io.evenkeel.probe.http.TlsTrust;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.ConcurrencyLimits;
 import io.evenkeel.replication.cluster.PointInTime;
 import io.evenkeel.replication.cluster.PrimaryShard;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.cluster.Searchable;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.rules.Failure;
@@ -206,8 +206,8 @@ final class ManagedDomainClientIT {
         try (var proxy = new FaultyProxy(clusters.url(PRIMARY));
                 var client = new ClusterClient(new ClusterAccess(List.of(proxy.url()), RequestCredentials.NONE,
                         TlsTrust.context(Credentials.NONE)))) {
-            var cluster = new Cluster(client);
-            var shard = PrimaryShard.read(cluster, cluster.readCatalog(shop.name).indices().get(shop.name), 0);
+            var cluster = new ReplicatedCluster(client);
+            var shard = PrimaryShard.read(cluster, cluster.state().readCatalog(shop.name).indices().get(shop.name), 0);
             var ids = IntStream.range(0, 10).mapToObj(id -> new DocumentId(String.valueOf(id), null)).toList();
             List<ThrowingCallable> reads =
                     List.of(() -> shard.get(ids, 3), () -> shard.findSeqNos(Searchable.query(List.of("missing")), 1),
@@ -437,7 +437,7 @@ final class ManagedDomainClientIT {
         IntStream.range(0, 9).forEach(id -> writes.put(shop.name + id, unreplicated("medium-" + id, 900_000)));
         try (var client = new ClusterClient(new ClusterAccess(List.of(URI.create(standby.url())),
                 new SigV4Credentials(standby.region()), TlsTrust.context(Credentials.NONE)))) {
-            var store = new UnreplicatedStore(new Cluster(client));
+            var store = new UnreplicatedStore(new ReplicatedCluster(client));
 
             store.save(writes);
 

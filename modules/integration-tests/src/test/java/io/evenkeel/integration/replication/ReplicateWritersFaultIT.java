@@ -12,13 +12,13 @@ import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.elasticsearch.client.ClusterClient;
-import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Pace;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.service.Ownership;
 import io.evenkeel.replication.service.ReplicatedService;
 import io.evenkeel.replication.testing.FaultyProxy;
@@ -140,7 +140,8 @@ final class ReplicateWritersFaultIT extends ShopServiceFixture {
     private static List<ReplicatedService> fourServices(ClusterClient client) {
         return FOUR.stream()
                 .map(id -> new ReplicatedService(new DecisionPolicy.Service(id, PRIMARY, STANDBY),
-                        Map.of(PRIMARY, new Cluster(client), STANDBY, new Cluster(client)), Map.of(), Pace.DEFAULT))
+                        Map.of(PRIMARY, new ReplicatedCluster(client), STANDBY, new ReplicatedCluster(client)),
+                        Map.of(), Pace.DEFAULT))
                 .toList();
     }
 

@@ -1,9 +1,9 @@
 package io.evenkeel.replication.cluster;
 
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.auth.AwsRefusal;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.client.ClusterResponse;
-import io.evenkeel.elasticsearch.auth.AwsRefusal;
 import io.evenkeel.replication.rules.FailureCode;
 import java.util.Map;
 
@@ -43,7 +43,7 @@ public record ApiCheck(ClusterClient cluster) {
     /** Runs the checks for a source, and also checks that the access policy allows {@code PUT}. */
     public void requireTarget() throws ClusterException {
         requireSource();
-        requirePermitted(cluster.send("PUT", Cluster.path(INDEX) + "/_settings", "{}"));
+        requirePermitted(cluster.send("PUT", ReplicatedCluster.path(INDEX) + "/_settings", "{}"));
     }
 
     private PointInTimeApi findApi() throws ClusterException {

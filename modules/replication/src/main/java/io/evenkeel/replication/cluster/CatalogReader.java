@@ -3,12 +3,12 @@ package io.evenkeel.replication.cluster;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.rules.Catalog;
 import io.evenkeel.replication.rules.FailureCode;
-import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.replication.rules.Selection;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -36,14 +36,14 @@ public final class CatalogReader {
 
     public IndexRules read() throws ClusterException {
         while (true) {
-            var source = clusters.source().readCatalog(names);
-            var target = clusters.target().readCatalog(names);
+            var source = clusters.source().state().readCatalog(names);
+            var target = clusters.target().state().readCatalog(names);
             if (source.clusterUuid().equals(target.clusterUuid())) {
                 throw FailureCode.SAME_CLUSTER.exception("both URLs lead to the same cluster, " + source.clusterUuid());
             }
             var registry = clusters.store().readRegistry();
             var rules = new IndexRules(selection, source, target, registry, selected);
-            var needed = selection.covering(findNeeded(rules));
+            var needed = selection.covering(findNeeded(rules).stream());
             boolean isTooOld = lacksNewCopy(target, registry);
             last = registry;
             if (needed.equals(names) && !isTooOld) {
@@ -59,37 +59,46 @@ public final class CatalogReader {
      * was read would otherwise look deleted.
      */
     private boolean lacksNewCopy(Catalog target, Registry registry) {
-        return registry.links()
-                .entrySet()
-                .stream()
-                .filter(link -> link.getValue().targetUuid() != null
-                        && !link.getValue().equals(last.links().get(link.getKey())))
-                .anyMatch(link -> selection.claims(link.getKey(), link.getValue())
-                        && target.find(link.getKey(), link.getValue().targetUuid()) == null);
+        for (var each : registry.links().entrySet()) {
+            String name = each.getKey();
+            var link = each.getValue();
+            boolean isNew = link.targetUuid() != null && !link.equals(last.links().get(name));
+            if (isNew && selection.claims(name, link) && target.find(name, link.targetUuid()) == null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
      * Returns the index names that must be read although the selected patterns may not match them: indices that only an
      * alias or the registry refers to, the other indices of their aliases, and retired copies with their aliases.
      */
-    private Stream<String> findNeeded(IndexRules rules) {
+    private List<String> findNeeded(IndexRules rules) {
+        var needed = new ArrayList<String>();
+        for (String name : rules.names()) {
+            for (var catalog : List.of(rules.source(), rules.target())) {
+                var index = catalog.indices().get(name);
+                if (index != null) {
+                    index.names().forEach(needed::add);
+                }
+            }
+        }
         var registry = rules.registry();
-        var withAliases = rules.names()
-                .stream()
-                .flatMap(name -> Stream.of(rules.source(), rules.target())
-                        .flatMap(catalog -> Stream.ofNullable(catalog.indices().get(name))))
-                .flatMap(IndexMetadata::names);
-        var linked = registry.links()
-                .entrySet()
-                .stream()
-                .filter(link -> selection.claims(link.getKey(), link.getValue()))
-                .map(Map.Entry::getKey);
-        var stored = Stream
-                .of(extra.stream(), linked, registry.retired().stream().map(RetiredCopy::name),
-                        registry.retired().stream().flatMap(RetiredCopy::aliases))
-                .flatMap(each -> each)
-                .filter(Selection::isIndexName);
-        var retired = Stream.of(RetiredCopy.PREFIX + "*").filter(_ -> !registry.retired().isEmpty());
-        return Stream.of(withAliases, stored, retired).flatMap(each -> each);
+        var stored = new ArrayList<>(extra);
+        for (var link : registry.links().entrySet()) {
+            if (selection.claims(link.getKey(), link.getValue())) {
+                stored.add(link.getKey());
+            }
+        }
+        for (var copy : registry.retired()) {
+            stored.add(copy.name());
+            copy.aliases().forEach(stored::add);
+        }
+        stored.stream().filter(Selection::isIndexName).forEach(needed::add);
+        if (!registry.retired().isEmpty()) {
+            needed.add(RetiredCopy.PREFIX + "*");
+        }
+        return needed;
     }
 }

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * The context that all indices of one replication share: both clusters, the state store in the target, the concurrency
  * limits and the clock.
  */
-public record Clusters(Cluster source, Cluster target, StateStore store, ConcurrencyLimits limits,
+public record Clusters(ReplicatedCluster source, ReplicatedCluster target, StateStore store, ConcurrencyLimits limits,
         InstantSource clock) {
 
     /** @param parallel see {@link ConcurrencyLimits} */
-    public Clusters(Cluster source, Cluster target, int parallel, InstantSource clock) {
+    public Clusters(ReplicatedCluster source, ReplicatedCluster target, int parallel, InstantSource clock) {
         this(source, target, new StateStore(target.client()), new ConcurrencyLimits(parallel), clock);
     }
 

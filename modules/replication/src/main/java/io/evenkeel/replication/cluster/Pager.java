@@ -48,7 +48,7 @@ public final class Pager {
         this.window = window;
     }
 
-    public static Pager forDocuments(Cluster cluster) {
+    public static Pager forDocuments(ReplicatedCluster cluster) {
         return new Pager(new BatchSizer(cluster.client().batchSize()), IDS_PER_PAGE);
     }
 

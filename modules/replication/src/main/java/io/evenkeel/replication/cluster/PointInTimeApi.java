@@ -24,7 +24,7 @@ enum PointInTimeApi {
      * as a document.
      */
     ClusterResponse open(ClusterClient cluster, String index, String parameters) throws ClusterException {
-        return cluster.send("POST", Cluster.path(index) + path + "?" + parameters, "");
+        return cluster.send("POST", ReplicatedCluster.path(index) + path + "?" + parameters, "");
     }
 
     ClusterResponse close(ClusterClient cluster, Map<String, String> body) throws ClusterException {

@@ -32,7 +32,8 @@ import java.util.stream.Gatherers;
  * then asks for {@code _primary} instead, and the response must prove that it came from the expected node. See decision
  * 0114.
  */
-public record PrimaryShard(Cluster cluster, IndexMetadata index, int number, ShardStats stats) implements Searchable {
+public record PrimaryShard(ReplicatedCluster cluster, IndexMetadata index, int number, ShardStats stats)
+        implements Searchable {
 
     /**
      * How long to wait for the global checkpoint to pass the writes that were read. The value covers two delays: an
@@ -69,8 +70,9 @@ public record PrimaryShard(Cluster cluster, IndexMetadata index, int number, Sha
     }
 
     /** Reads the current primary of a shard. */
-    public static PrimaryShard read(Cluster cluster, IndexMetadata index, int number) throws ClusterException {
-        var current = cluster.reread(index);
+    public static PrimaryShard read(ReplicatedCluster cluster, IndexMetadata index, int number)
+            throws ClusterException {
+        var current = cluster.state().reread(index);
         return new PrimaryShard(cluster, current, number, cluster.readStats(current, number));
     }
 
@@ -108,7 +110,7 @@ public record PrimaryShard(Cluster cluster, IndexMetadata index, int number, Sha
             pause.take(POLL.multipliedBy(polls));
             last = cluster.readStats(index, number);
         }
-        var now = new PrimaryShard(cluster, cluster.reread(index), number, first);
+        var now = new PrimaryShard(cluster, cluster.state().reread(index), number, first);
         if (now.term() != term() || !last.node().equals(stats.node()) || !last.history().equals(stats.history())) {
             throw replaced();
         }
@@ -165,7 +167,7 @@ public record PrimaryShard(Cluster cluster, IndexMetadata index, int number, Sha
 
     @Override
     public JsonNode search(Map<String, ?> request, boolean mayBeLarge) throws ClusterException {
-        String path = Cluster.path(index.name()) + "/_search?" + OPTIONS + "&";
+        String path = ReplicatedCluster.path(index.name()) + "/_search?" + OPTIONS + "&";
         var response = sendToNode(preference -> cluster.client().search(path + preference, request, mayBeLarge));
         return response.isPresent()
                 ? cluster.index(index.name()).complete(response.get())

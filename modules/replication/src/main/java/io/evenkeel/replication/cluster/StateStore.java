@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateStore {
 
-    private static final String PATH = Cluster.path(Registry.INDEX);
+    private static final String PATH = ReplicatedCluster.path(Registry.INDEX);
     private static final String NO_FIELDS = "{\"enabled\": false}";
 
     private static final String REGISTRY = "registry";
@@ -105,7 +105,7 @@ public final class StateStore {
      * Reads from the state store of the source cluster. Returns empty if the read is denied, because the user of the
      * source is not required to have privileges on the state index.
      */
-    public static <T> Optional<T> readIfAllowed(Cluster cluster, Reader<T> reader) throws ClusterException {
+    public static <T> Optional<T> readIfAllowed(ReplicatedCluster cluster, Reader<T> reader) throws ClusterException {
         try {
             return Optional.of(reader.read(new StateStore(cluster.client())));
         } catch (ClusterException failed) {
@@ -128,10 +128,11 @@ public final class StateStore {
     }
 
     static void createIndex(ClusterClient cluster, String name, String mapping) throws ClusterException {
-        var response = AutoExpand.create(AutoExpand.ONE_REPLICA, replicas -> cluster.send("PUT", Cluster.path(name), """
-                {"settings": {"index.hidden": true, "number_of_shards": 1, "auto_expand_replicas": "%s",
-                              "index.translog.durability": "request"}, "mappings": %s}""".formatted(replicas,
-                mapping)));
+        var response = AutoExpand.create(AutoExpand.ONE_REPLICA,
+                replicas -> cluster.send("PUT", ReplicatedCluster.path(name), """
+                        {"settings": {"index.hidden": true, "number_of_shards": 1, "auto_expand_replicas": "%s",
+                                      "index.translog.durability": "request"}, "mappings": %s}""".formatted(replicas,
+                        mapping)));
         if (!response.errorType().equals("resource_already_exists_exception")) {
             response.orThrow();
         }
@@ -149,8 +150,10 @@ public final class StateStore {
     public List<Position> readPositions(IndexMetadata copy) throws ClusterException {
         var positions = new ArrayList<Position>();
         for (int shard = 0; shard < copy.shards(); shard++) {
-            Optional.ofNullable(readPosition(copy.uuid(), shard, null))
-                    .ifPresent(stored -> positions.add(stored.value()));
+            var stored = readPosition(copy.uuid(), shard, null);
+            if (stored != null) {
+                positions.add(stored.value());
+            }
         }
         return positions;
     }
@@ -170,16 +173,16 @@ public final class StateStore {
         var index = new IndexClient(cluster, Registry.INDEX, false);
         var positions = new HashMap<String, Stored<Position>>();
         var changed = new ArrayList<DocumentId>();
-        MultiGet.withoutSource(index)
-                .get(ids.stream().map(id -> new DocumentId(id, null)).toList())
-                .forEach((id, found) -> {
-                    var stored = known.get(id.id());
-                    if (stored != null && stored.version().equals(version(found))) {
-                        positions.put(id.id(), stored);
-                    } else {
-                        changed.add(id);
-                    }
-                });
+        var versions = MultiGet.withoutSource(index).get(ids.stream().map(id -> new DocumentId(id, null)).toList());
+        for (var found : versions.entrySet()) {
+            String id = found.getKey().id();
+            var stored = known.get(id);
+            if (stored != null && stored.version().equals(version(found.getValue()))) {
+                positions.put(id, stored);
+            } else {
+                changed.add(found.getKey());
+            }
+        }
         for (var part : changed.stream().gather(Gatherers.windowFixed(POSITIONS_AT_ONCE)).toList()) {
             for (var found : MultiGet.withSource(index).get(part).entrySet()) {
                 positions.put(found.getKey().id(), parse(found.getKey().id(), Position.class, found.getValue()));
@@ -261,7 +264,7 @@ public final class StateStore {
      * could be forged.
      */
     private static String pathOf(String id) {
-        return PATH + "/_doc" + Cluster.path(id);
+        return PATH + "/_doc" + ReplicatedCluster.path(id);
     }
 
     private static Write.Unchanged version(JsonNode document) {

@@ -29,7 +29,7 @@ import java.util.zip.GZIPInputStream;
  * Reads and writes the hidden index {@code evenkeel-unreplicated}, in which a cluster keeps the
  * {@link UnreplicatedWrite}s that a rewind has saved. They never expire.
  */
-public record UnreplicatedStore(Cluster cluster) {
+public record UnreplicatedStore(ReplicatedCluster cluster) {
 
     /**
      * The size in bytes of the largest document that can be saved. Once encoded as Base64, a larger one would not fit
@@ -42,7 +42,7 @@ public record UnreplicatedStore(Cluster cluster) {
      * are stored as Base64, which adds a third to their size.
      */
     private static final int LARGEST_UNCOMPRESSED = 4 << 20;
-    private static final String PATH = Cluster.path(Registry.UNREPLICATED);
+    private static final String PATH = ReplicatedCluster.path(Registry.UNREPLICATED);
     private static final String MAPPING = """
             {"dynamic": false, "properties": {"service": {"type": "keyword"}}}""";
     private static final int PAGE = 1_000;
@@ -130,7 +130,7 @@ public record UnreplicatedStore(Cluster cluster) {
 
     /** Visits the saved writes of a service, in the order in which they were saved. */
     public void forEach(ServiceId service, Visitor visitor) throws ClusterException, InterruptedException {
-        var index = cluster.readCatalog(Registry.UNREPLICATED).indices().get(Registry.UNREPLICATED);
+        var index = cluster.state().readCatalog(Registry.UNREPLICATED).indices().get(Registry.UNREPLICATED);
         if (index == null) {
             return;
         }

@@ -1,6 +1,6 @@
 /**
  * Reads the cluster state, the shards and the documents of a cluster, and stores the state of replication. Start at
- * {@link Cluster}, {@link PrimaryShard} and {@link StateStore}.
+ * {@link ReplicatedCluster}, {@link PrimaryShard} and {@link StateStore}.
  */
 @NullMarked
 package io.evenkeel.replication.cluster;

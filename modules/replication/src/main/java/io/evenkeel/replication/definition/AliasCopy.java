@@ -41,8 +41,11 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
 
     public Result apply(List<AliasRules.Decision> decisions, Registry registry) throws ClusterException {
         var indices = new TreeSet<String>();
-        decisions.forEach(
-                decision -> indices.addAll(decision instanceof AliasRules.Point point ? point.indices() : Set.of()));
+        for (var decision : decisions) {
+            if (decision instanceof AliasRules.Point point) {
+                indices.addAll(point.indices());
+            }
+        }
         var inSource = clusters.source().readAliases(indices);
         var inTarget = clusters.target().readAliases(indices);
         var problems = new ArrayList<String>();
@@ -76,18 +79,22 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
     }
 
     private void rememberSoleAlias(AliasRules.Point point, Registry registry) throws ClusterException {
-        for (String index : point.indices().size() == 1 ? point.indices() : Set.<String>of()) {
-            var link = registry.links().get(index);
-            if (link != null && !link.soleAliases().contains(point.alias())) {
-                // Use the current registry entry, because the update for an earlier alias may have changed it.
-                clusters.store().update(current -> {
-                    var now = current.links().getOrDefault(index, link);
-                    return now.sourceUuid().equals(link.sourceUuid())
-                            ? current.replaceLink(index, now, now.withSoleAlias(point.alias()))
-                            : current;
-                });
-            }
+        if (point.indices().size() != 1) {
+            return;
         }
+        String index = point.indices().iterator().next();
+        var link = registry.links().get(index);
+        if (link == null || link.soleAliases().contains(point.alias())) {
+            return;
+        }
+        // Use the current registry entry, because the update for an earlier alias may have changed it.
+        clusters.store().update(current -> {
+            var now = current.links().getOrDefault(index, link);
+            if (!now.sourceUuid().equals(link.sourceUuid())) {
+                return current;
+            }
+            return current.replaceLink(index, now, now.withSoleAlias(point.alias()));
+        });
     }
 
     /** Updates one alias in the target. Returns false if it was already up to date. */
@@ -102,6 +109,7 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
         for (String index : point.indices()) {
             if (!(inSource.getOrDefault(index, actions.nullNode()).path(point.alias()) instanceof ObjectNode wanted)) {
                 if (clusters.source()
+                        .state()
                         .readCatalog(index)
                         .aliases()
                         .getOrDefault(point.alias(), Set.of())

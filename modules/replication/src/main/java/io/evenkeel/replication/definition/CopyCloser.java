@@ -5,8 +5,8 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.client.ClusterResponse;
 import io.evenkeel.elasticsearch.definition.IndexSettings;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.Closure;
 import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.Failure;
@@ -68,11 +68,7 @@ public final class CopyCloser {
         if (copy.isOpen()) {
             requireMayOpen(copy);
         }
-        var closure = Closure.withSource(copy, clusters.clock().instant());
-        clusters.store()
-                .update(registry -> registry.findClosure(copy).isPresent()
-                        ? registry
-                        : registry.withClosure(copy.name(), closure));
+        var _ = storeUnlessClosed(copy, Closure.withSource(copy, clusters.clock().instant()));
         if (copy.isOpen()) {
             requirePermit("it is closed in the source");
             CopyReopener.close(clusters.target(), copy);
@@ -106,8 +102,8 @@ public final class CopyCloser {
     public void changeSettings(IndexMetadata source, IndexMetadata polled, BooleanSupplier isIdle)
             throws ClusterException, InterruptedException {
         // Read the metadata of the copy again, because the caller may just have changed its mapping.
-        var copy = clusters.target().reread(polled);
-        var actual = clusters.target().readDefinition(copy);
+        var copy = clusters.target().state().reread(polled);
+        var actual = clusters.target().state().readDefinition(copy);
         var wanted = clusters.forCopy(copy.name(), IndexDefinition.readCopyable(clusters.source(), source), actual);
         if (wanted.changesForClosed(actual).isEmpty()) {
             return;
@@ -160,7 +156,8 @@ public final class CopyCloser {
         if (clusters.store().readRegistry().findClosure(copy).isEmpty()) {
             clusters.target()
                     .client()
-                    .send("POST", Cluster.path(copy.name()) + "/_open?wait_for_active_shards=0&timeout=20s", "")
+                    .send("POST", ReplicatedCluster.path(copy.name()) + "/_open?wait_for_active_shards=0&timeout=20s",
+                            "")
                     .orThrow();
         }
     }
@@ -224,8 +221,8 @@ public final class CopyCloser {
     private void requireUnchanged(IndexMetadata source, IndexMetadata copy) throws ClusterException {
         clusters.limits().requireRunning();
         // The source must still be available. If it has changed a setting again, another close will follow.
-        var _ = clusters.source().reread(source);
-        if (clusters.target().reread(copy).version() != copy.version() || !clusters.hasOnlyOwnWrites(copy)) {
+        var _ = clusters.source().state().reread(source);
+        if (clusters.target().state().reread(copy).version() != copy.version() || !clusters.hasOnlyOwnWrites(copy)) {
             throw FailureCode.TRANSIENT.exception("the copy has just changed");
         }
     }
@@ -237,12 +234,7 @@ public final class CopyCloser {
     private Optional<String> closeAndChange(IndexMetadata copy, JsonNode changes, JsonNode undo)
             throws ClusterException, InterruptedException {
         var closure = new Closure(copy.uuid(), clusters.clock().instant(), undo.toString());
-        if (!clusters.store()
-                .update(registry -> registry.findClosure(copy).isPresent()
-                        ? registry
-                        : registry.withClosure(copy.name(), closure))
-                .findClosure(copy)
-                .equals(Optional.of(closure))) {
+        if (!storeUnlessClosed(copy, closure).equals(Optional.of(closure))) {
             throw FailureCode.TRANSIENT.exception("another process is closing the copy");
         }
         ClusterResponse response;
@@ -253,7 +245,7 @@ public final class CopyCloser {
             clusters.store().update(registry -> registry.withClosure(copy.name(), closure));
             response = clusters.target()
                     .client()
-                    .send("PUT", Cluster.path(copy.name()) + "/_settings", changes.toString());
+                    .send("PUT", ReplicatedCluster.path(copy.name()) + "/_settings", changes.toString());
         } finally {
             error = CopyReopener.finish(clusters.target(), clusters.store(), copy, closure);
         }
@@ -265,6 +257,15 @@ public final class CopyCloser {
         }
         response.orThrow();
         return error;
+    }
+
+    /** Stores the closure unless the copy already has one, and returns the closure that the copy has afterward. */
+    private Optional<Closure> storeUnlessClosed(IndexMetadata copy, Closure closure) throws ClusterException {
+        var stored = clusters.store()
+                .update(registry -> registry.findClosure(copy).isPresent()
+                        ? registry
+                        : registry.withClosure(copy.name(), closure));
+        return stored.findClosure(copy);
     }
 
     /** Describes a settings change by name only, because a value such as a list of synonyms can be long. */

@@ -2,8 +2,8 @@ package io.evenkeel.replication.definition;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterResponse;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.rules.Catalog;
 import io.evenkeel.replication.rules.Definition;
@@ -11,6 +11,7 @@ import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.Step;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -78,10 +79,9 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
      * source, swapped URLs are still caught, because the target then has other data under this name.
      */
     private boolean isCopyOf(Catalog target, String name) throws ClusterException {
-        return StateStore.readIfAllowed(clusters.source(), StateStore::readRegistry)
-                .map(registry -> registry.links().get(name))
-                .filter(link -> link.sourceCluster().equals(target.clusterUuid()))
-                .isPresent();
+        var registry = StateStore.readIfAllowed(clusters.source(), StateStore::readRegistry).orElse(Registry.EMPTY);
+        var link = registry.links().get(name);
+        return link != null && link.sourceCluster().equals(target.clusterUuid());
     }
 
     private static ClusterException otherData() {
@@ -144,14 +144,17 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
         if (occupant != null) {
             new Retirement(clusters, events).retire(occupant, old, null);
         }
-        var link = source == null
-                ? null
-                : FollowedIndex.to(rules.selection()
-                        .findPattern(source)
-                        .orElseGet(() -> old == null ? rules.selection().patterns().getFirst() : old.selectedBy()),
-                        rules.source(), source);
+        var link = source == null ? null : FollowedIndex.to(findPattern(source, old, rules), rules.source(), source);
         var stored = clusters.store().update(registry -> registry.replaceLink(name, old, link)).links().get(name);
         return Objects.equals(link, stored) ? link : null;
+    }
+
+    private static String findPattern(IndexMetadata source, @Nullable FollowedIndex old, IndexRules rules) {
+        var pattern = rules.selection().findPattern(source);
+        if (pattern.isPresent()) {
+            return pattern.get();
+        }
+        return old == null ? rules.selection().patterns().getFirst() : old.selectedBy();
     }
 
     private IndexMetadata createIndex(IndexMetadata source, Definition definition) throws ClusterException {
@@ -168,7 +171,7 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
             }
             response.orThrow();
         }
-        var copy = clusters.target().readCatalog(source.name()).indices().get(source.name());
+        var copy = clusters.target().state().readCatalog(source.name()).indices().get(source.name());
         if (copy == null) {
             throw FailureCode.TRANSIENT.exception("the target has not created it yet");
         }
@@ -191,7 +194,7 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
         var templates = new TemporaryTemplates(clusters.target());
         templates.add(name, clusters.clock().instant());
         try {
-            return clusters.target().client().send("PUT", Cluster.path(name) + "?timeout=20s", body);
+            return clusters.target().client().send("PUT", ReplicatedCluster.path(name) + "?timeout=20s", body);
         } finally {
             templates.remove(name);
         }

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
-import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.rules.Closure;
 import io.evenkeel.replication.rules.FailureCode;
@@ -49,7 +49,7 @@ public final class CopyReopener {
     private static final Duration STARTED_WITHIN = Duration.ofMinutes(1);
     private static final Duration POLL = Duration.ofMillis(100);
 
-    private final Cluster cluster;
+    private final ReplicatedCluster cluster;
     private final StateStore store;
     private final Selection selection;
     private final Consumer<String> events;
@@ -61,9 +61,10 @@ public final class CopyReopener {
     private final Set<Closure> failed = new HashSet<>();
 
     /** @param events receives a message for each copy that is reopened, or fails to reopen */
-    public CopyReopener(Cluster cluster, Selection selection, Consumer<String> events) {
-        // Use a separate Cluster, because each one caches a single catalog and the replicator requests other names.
-        this.cluster = new Cluster(cluster.client());
+    public CopyReopener(ReplicatedCluster cluster, Selection selection, Consumer<String> events) {
+        // Use a separate ReplicatedCluster, because each one caches a single catalog and the replicator requests other
+        // names.
+        this.cluster = new ReplicatedCluster(cluster.client());
         this.selection = selection;
         this.events = events;
         store = new StateStore(cluster.client());
@@ -114,7 +115,7 @@ public final class CopyReopener {
     }
 
     private void finishAbandoned(String name, Closure closure) throws ClusterException, InterruptedException {
-        var copy = cluster.readCatalog(name).find(name, closure.uuid());
+        var copy = cluster.state().readCatalog(name).find(name, closure.uuid());
         if (copy == null) {
             store.update(registry -> registry.withoutClosure(name, closure));
         } else if (selection.findPattern(copy).isPresent() && selection.findRefusal(copy).isEmpty()) {
@@ -132,7 +133,7 @@ public final class CopyReopener {
      * @return why the new settings failed; empty if they work
      * @throws ClusterException if the copy may still be closed. Its closure is then kept
      */
-    static Optional<String> finish(Cluster cluster, StateStore store, IndexMetadata copy, Closure closure)
+    static Optional<String> finish(ReplicatedCluster cluster, StateStore store, IndexMetadata copy, Closure closure)
             throws ClusterException, InterruptedException {
         var failure = open(cluster, copy);
         var lasting = failure;
@@ -141,7 +142,7 @@ public final class CopyReopener {
             close(cluster, copy);
             // Both engines reject any settings change, with status 400, for an index that they cannot load. Only
             // restoring the missing file, such as a synonym file, helps then.
-            var response = cluster.client().send("PUT", Cluster.path(copy.name()) + "/_settings", undo);
+            var response = cluster.client().send("PUT", ReplicatedCluster.path(copy.name()) + "/_settings", undo);
             if (response.status() != 400) {
                 response.orThrow();
                 lasting = open(cluster, copy);
@@ -156,12 +157,12 @@ public final class CopyReopener {
     }
 
     /** Closes a copy. A failed close can leave a write block behind, which only {@link #open} removes. */
-    static void close(Cluster cluster, IndexMetadata copy) throws ClusterException {
-        if (cluster.readCatalog(copy.name()).find(copy.name(), copy.uuid()) == null) {
+    static void close(ReplicatedCluster cluster, IndexMetadata copy) throws ClusterException {
+        if (cluster.state().readCatalog(copy.name()).find(copy.name(), copy.uuid()) == null) {
             throw FailureCode.TRANSIENT.exception("it has just been deleted in " + cluster.client().name());
         }
         var response = cluster.client()
-                .send("POST", Cluster.path(copy.name()) + "/_close?wait_for_active_shards=0&timeout=20s", "");
+                .send("POST", ReplicatedCluster.path(copy.name()) + "/_close?wait_for_active_shards=0&timeout=20s", "");
         if (!response.orThrow().path("acknowledged").asBoolean()) {
             throw FailureCode.TRANSIENT.exception(cluster.client().name() + " has not closed the copy yet");
         }
@@ -170,10 +171,10 @@ public final class CopyReopener {
     /**
      * Opens a copy, and waits until all primary shards are active. Returns the error if the index itself prevents that.
      */
-    private static Optional<String> open(Cluster cluster, IndexMetadata copy)
+    private static Optional<String> open(ReplicatedCluster cluster, IndexMetadata copy)
             throws ClusterException, InterruptedException {
         var response = cluster.client()
-                .send("POST", Cluster.path(copy.name()) + "/_open?wait_for_active_shards=0&timeout=20s", "");
+                .send("POST", ReplicatedCluster.path(copy.name()) + "/_open?wait_for_active_shards=0&timeout=20s", "");
         if ((response.status() == 400 || response.status() == 500) && !response.exceedsShardLimit()) {
             return Optional.of(response.error());
         }
@@ -181,8 +182,8 @@ public final class CopyReopener {
             throw FailureCode.TRANSIENT.exception(cluster.client().name() + " has not opened the copy yet");
         }
         var deadline = Deadline.after(STARTED_WITHIN);
-        while (!cluster.readUnassigned(List.of(copy.name())).getOrDefault(copy.name(), Set.of()).isEmpty()) {
-            var failure = cluster.findFailedPrimary(copy);
+        while (!cluster.state().readUnassigned(List.of(copy.name())).getOrDefault(copy.name(), Set.of()).isEmpty()) {
+            var failure = cluster.state().findFailedPrimary(copy);
             if (failure.isPresent()) {
                 return failure;
             }

@@ -9,15 +9,14 @@ import io.evenkeel.elasticsearch.definition.ClusterMetadata;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.elasticsearch.index.Digester;
 import io.evenkeel.elasticsearch.index.Storage;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,12 +95,12 @@ public final class IndexDefinition {
     private synchronized void update(IndexMetadata source, IndexMetadata copy) throws ClusterException {
         if (!isCurrent(source, copy)) {
             var original = readCopyable(clusters.source(), source);
-            var actual = clusters.target().readDefinition(copy);
+            var actual = clusters.target().state().readDefinition(copy);
             var wanted = clusters.forCopy(copy.name(), original, actual);
             var settings = wanted.changesFor(actual);
             if (!settings.isEmpty()) {
                 change(copy, "settings", settings);
-                actual = clusters.target().readDefinition(copy);
+                actual = clusters.target().state().readDefinition(copy);
             }
             var refusal = actual.findRefusal();
             if (refusal.isPresent()) {
@@ -111,13 +110,12 @@ public final class IndexDefinition {
             var mapping = wanted.mappingFor(actual);
             if (mapping.isPresent()) {
                 change(copy, "mapping", mapping.get());
-                actual = clusters.target().readDefinition(copy);
+                actual = clusters.target().state().readDefinition(copy);
             }
-            var differences = Stream.concat(describeDifferences(wanted, actual).stream(),
-                    original.findUnexpected(clusters.source().ownSettings().find(List.of(source.name()))).stream())
-                    .toList();
-            followed = new Followed(source.version(), copy.version(), format(wanted, source, copy), differences,
-                    ClusterMetadata.findPipelines(wanted.tree()).toList(),
+            var differences = new ArrayList<>(describeDifferences(wanted, actual));
+            differences.addAll(original.findUnexpected(clusters.source().ownSettings().find(List.of(source.name()))));
+            followed = new Followed(source.version(), copy.version(), format(wanted, source, copy),
+                    List.copyOf(differences), ClusterMetadata.findPipelines(wanted.tree()).toList(),
                     !wanted.changesForClosed(actual).equals(wanted.changesFor(actual)));
         }
     }
@@ -147,11 +145,11 @@ public final class IndexDefinition {
      * @param source null if the source has deleted the index
      */
     public ReadFormat readFormat(@Nullable IndexMetadata source, IndexMetadata copy) throws ClusterException {
-        var definition = clusters.target().readDefinition(copy);
+        var definition = clusters.target().state().readDefinition(copy);
         var own = format(definition, source, copy);
         int maxHits = source == null
                 ? own.maxHits()
-                : Math.min(own.maxHits(), clusters.source().readDefinition(source).maxHits());
+                : Math.min(own.maxHits(), clusters.source().state().readDefinition(source).maxHits());
         return new ReadFormat(own.inSource(), own.inTarget(), maxHits, own.digester(), own.refreshesItself());
     }
 
@@ -167,8 +165,8 @@ public final class IndexDefinition {
      *
      * @throws ClusterException also if the documents of the index cannot be copied exactly
      */
-    static Definition readCopyable(Cluster cluster, IndexMetadata index) throws ClusterException {
-        var definition = cluster.readDefinition(index);
+    static Definition readCopyable(ReplicatedCluster cluster, IndexMetadata index) throws ClusterException {
+        var definition = cluster.state().readDefinition(index);
         var refusal = definition.findRefusal();
         if (refusal.isPresent()) {
             throw FailureCode.UNSUPPORTED_INDEX.exception(refusal.get().cause() + ". " + refusal.get().advice());
@@ -177,7 +175,9 @@ public final class IndexDefinition {
     }
 
     private void change(IndexMetadata copy, String part, JsonNode body) throws ClusterException {
-        var response = clusters.target().client().send("PUT", Cluster.path(copy.name()) + "/_" + part, body.toString());
+        var response = clusters.target()
+                .client()
+                .send("PUT", ReplicatedCluster.path(copy.name()) + "/_" + part, body.toString());
         if (response.needsClosedIndex()) {
             throw FailureCode.STATIC_SETTING_CHANGED.exception("the copy must be closed to change a static setting");
         }
@@ -191,7 +191,7 @@ public final class IndexDefinition {
         response.orThrow();
     }
 
-    private static Object wholeSource(Cluster cluster, IndexMetadata index) throws ClusterException {
-        return Storage.wholeSource(Storage.canHideVectors(cluster.client(), Cluster.path(index.name())));
+    private static Object wholeSource(ReplicatedCluster cluster, IndexMetadata index) throws ClusterException {
+        return Storage.wholeSource(Storage.canHideVectors(cluster.client(), ReplicatedCluster.path(index.name())));
     }
 }

@@ -1,8 +1,8 @@
 package io.evenkeel.replication.definition;
 
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.Selection;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,17 +38,17 @@ public final class IsmPolicies {
         return warnings;
     }
 
-    private static String describe(Cluster cluster, String policy, SortedSet<String> names) {
+    private static String describe(ReplicatedCluster cluster, String policy, SortedSet<String> names) {
         return "in " + cluster.client().name() + ", the ISM policy " + policy + " manages " + names.first()
                 + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "");
     }
 
     /** Returns the managed indices by policy. */
-    private static Map<String, SortedSet<String>> read(Cluster cluster, Selection selection, Collection<String> indices)
-            throws ClusterException {
+    private static Map<String, SortedSet<String>> read(ReplicatedCluster cluster, Selection selection,
+            Collection<String> indices) throws ClusterException {
         var managed = new TreeMap<String, SortedSet<String>>();
         for (String pattern : selection.patterns()) {
-            var response = cluster.client().get("/_plugins/_ism/explain" + Cluster.path(pattern));
+            var response = cluster.client().get("/_plugins/_ism/explain" + ReplicatedCluster.path(pattern));
             for (String index : indices) {
                 var policy = response.body().path(index).path(POLICY);
                 if (policy.isTextual()) {

@@ -38,9 +38,11 @@ public interface Permit {
 
         @Override
         public Optional<Failure> findCloseBlocker() {
+            if (allowsClose) {
+                return Optional.empty();
+            }
             return Optional
-                    .of(FailureCode.DEFINITION_CONFLICT.because("this command closes a copy only with --allow-close"))
-                    .filter(_ -> !allowsClose);
+                    .of(FailureCode.DEFINITION_CONFLICT.because("this command closes a copy only with --allow-close"));
         }
 
         @Override

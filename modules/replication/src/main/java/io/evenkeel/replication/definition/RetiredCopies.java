@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.Expiry;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
@@ -78,23 +78,34 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
                     "the source has deleted " + copy.name() + " more than " + Durations.text(keptFor.get()) + " ago");
             return;
         }
+        String successor = findSuccessor(copy, isCaughtUp);
+        if (successor == null) {
+            return;
+        }
         var target = clusters.target();
-        var successor = Expiry.findSuccessors(copy, rules.target(), rules.registry())
-                .stream()
-                .filter(isCaughtUp)
-                // Skip a closed successor, because its documents cannot be counted.
-                .filter(name -> requireNonNull(rules.target().indices().get(name)).isOpen())
-                .findFirst();
-        boolean isDue = successor.isPresent() && Expiry.isDue(copy, now, target.readDiskUsed());
-        if (successor.isPresent() && (isDue || copy.awaitsSuccessor())
-                && Expiry.isComplete(target.count(successor.get()), target.count(copy.keptAs()))) {
-            if (isDue && (!isRetained || hasSameIds(successor.get(), copy))) {
-                delete(copy, successor.get() + " has replaced it");
-            } else if (copy.awaitsSuccessor()) {
-                clusters.store()
-                        .update(registry -> registry.changeRetired(copy.uuid(), each -> each.awaitingSuccessor(false)));
+        boolean isDue = Expiry.isDue(copy, now, target.readDiskUsed());
+        if (!isDue && !copy.awaitsSuccessor()) {
+            return;
+        }
+        if (!Expiry.isComplete(target.count(successor), target.count(copy.keptAs()))) {
+            return;
+        }
+        if (isDue && (!isRetained || hasSameIds(successor, copy))) {
+            delete(copy, successor + " has replaced it");
+        } else if (copy.awaitsSuccessor()) {
+            clusters.store()
+                    .update(registry -> registry.changeRetired(copy.uuid(), each -> each.awaitingSuccessor(false)));
+        }
+    }
+
+    private @Nullable String findSuccessor(RetiredCopy copy, Predicate<String> isCaughtUp) {
+        for (String name : Expiry.findSuccessors(copy, rules.target(), rules.registry())) {
+            // Skip a closed successor, because its documents cannot be counted.
+            if (isCaughtUp.test(name) && requireNonNull(rules.target().indices().get(name)).isOpen()) {
+                return name;
             }
         }
+        return null;
     }
 
     /**
@@ -122,7 +133,7 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
     }
 
     private void delete(RetiredCopy copy, String reason) throws ClusterException {
-        clusters.target().client().send("DELETE", Cluster.path(copy.keptAs()), "").orThrow();
+        clusters.target().client().send("DELETE", ReplicatedCluster.path(copy.keptAs()), "").orThrow();
         events.accept(copy.keptAs() + ": expired and deleted, because " + reason);
     }
 

@@ -2,16 +2,14 @@ package io.evenkeel.replication.definition;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.index.AutoExpand;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.Expiry;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
-import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.replication.rules.Step;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,24 +28,20 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
      */
     public void afterDeletion(String name, Step.Retire step) throws ClusterException, InterruptedException {
         var link = step.link();
-        var response = clusters.source().client().get(Cluster.path(name) + "/_settings/index.uuid");
+        var response = clusters.source().client().get(ReplicatedCluster.path(name) + "/_settings/index.uuid");
         boolean isGone = response.isIndexNotFound() || (!response.orThrow().isEmpty()
                 && !response.body().findValuesAsText("uuid").contains(link.sourceUuid()));
-        var catalog = clusters.source().readCatalog(name);
+        var catalog = clusters.source().state().readCatalog(name);
         if (!isGone || !catalog.clusterUuid().equals(link.sourceCluster()) || catalog.version() < link.sourceVersion()
                 || catalog.find(name, link.sourceUuid()) != null) {
             throw FailureCode.TRANSIENT.exception("the source does not confirm that it has deleted the index");
         }
         var copy = step.target();
         if (copy != null) {
-            var stopped = clusters.store()
-                    .readPositions(copy)
-                    .stream()
-                    .map(Position::stopped)
-                    .filter(Objects::nonNull)
-                    .findFirst();
-            if (stopped.isPresent()) {
-                throw stopped.get().exception();
+            for (var position : clusters.store().readPositions(copy)) {
+                if (position.stopped() != null) {
+                    throw position.stopped().exception();
+                }
             }
             var registry = clusters.store().readRegistry();
             var closure = registry.findClosure(copy);
@@ -92,12 +86,12 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
     }
 
     private @Nullable IndexMetadata findOriginal(RetiredCopy copy) throws ClusterException {
-        return clusters.target().readCatalog(copy.name()).find(copy.name(), copy.uuid());
+        return clusters.target().state().readCatalog(copy.name()).find(copy.name(), copy.uuid());
     }
 
     private void finish(RetiredCopy copy, IndexMetadata index) throws ClusterException {
         var target = clusters.target();
-        String path = Cluster.path(copy.name());
+        String path = ReplicatedCluster.path(copy.name());
         if (!index.isOpen()) {
             throw FailureCode.INDEX_CLOSED
                     .exception("it is closed in the target. Open it, so that it can be cloned, or delete it");
@@ -110,10 +104,10 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
         }
         boolean isEmpty = target.count(copy.name()) == 0;
         if (!isEmpty) {
-            cloneIndex(target.reread(index), copy.keptAs());
+            cloneIndex(target.state().reread(index), copy.keptAs());
         }
         // Deleting an index cannot be conditional, so check its UUID right before.
-        target.client().send("DELETE", Cluster.path(target.reread(index).name()), "").orThrow();
+        target.client().send("DELETE", ReplicatedCluster.path(target.state().reread(index).name()), "").orThrow();
         clusters.store().deletePositions(index);
         events.accept(copy.name() + (isEmpty
                 ? ": removed the empty index of the target"
@@ -126,7 +120,9 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
         // By default, a clone would get one replica, which would leave a single-node cluster yellow.
         var response = AutoExpand.create(AutoExpand.ONE_REPLICA,
                 replicas -> target.client()
-                        .send("POST", Cluster.path(index.name()) + "/_clone" + Cluster.path(name) + "?timeout=20s",
+                        .send("POST",
+                                ReplicatedCluster.path(index.name()) + "/_clone" + ReplicatedCluster.path(name)
+                                        + "?timeout=20s",
                                 """
                                         {"settings": {"index.hidden": true, "index.blocks.write": true, "index.auto_expand_replicas": "%s"}}"""
                                         .formatted(replicas)));

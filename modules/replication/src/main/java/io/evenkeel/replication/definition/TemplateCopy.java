@@ -11,7 +11,6 @@ import io.evenkeel.elasticsearch.definition.ClusterMetadata;
 import io.evenkeel.elasticsearch.definition.IndexSettings;
 import io.evenkeel.elasticsearch.definition.ReservedNames;
 import io.evenkeel.elasticsearch.index.Digester;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.Failure;
@@ -44,10 +43,6 @@ import java.util.stream.Stream;
  */
 public final class TemplateCopy {
 
-    /** The REST endpoint for each kind of template or pipeline, keyed as in {@link ClusterMetadata}. */
-    private static final Map<String, String> APIS =
-            Map.of("pipelines", "/_ingest/pipeline", "search_pipelines", "/_search/pipeline", "component_template",
-                    "/_component_template", "index_template", "/_index_template", "templates", "/_template");
     /**
      * Date fields of a template or pipeline that are removed before it is copied, because the engine sets them itself
      * and rejects them in a request.
@@ -75,8 +70,8 @@ public final class TemplateCopy {
     public TemplateCopy(Clusters clusters, Selection selection) throws ClusterException {
         this.clusters = clusters;
         this.selection = selection;
-        source = clusters.source().readTemplates();
-        target = clusters.target().readTemplates();
+        source = clusters.source().state().readTemplates();
+        target = clusters.target().state().readTemplates();
     }
 
     /**
@@ -92,7 +87,7 @@ public final class TemplateCopy {
             return result;
         }
         // Delete first, because the target rejects a new template with the same patterns and priority as an old one.
-        deleteOrphans(target.listTemplates().filter(_ -> !hasSourceLostData), isDryRun);
+        deleteOrphans(hasSourceLostData ? Stream.empty() : target.listTemplates(), isDryRun);
         // Also copy the templates that match a selected pattern, or whose own patterns are all inside the selection,
         // because they apply to future indices.
         var applied = Stream.concat(indices.stream(), selection.patterns().stream()).flatMap(source::findTemplates);
@@ -100,7 +95,7 @@ public final class TemplateCopy {
                 .distinct()
                 .filter(this::isCopyable)
                 .toList();
-        var pipelines = clusters.source().readPipelines(indices).values().stream().flatMap(List::stream);
+        var pipelines = clusters.source().state().readPipelines(indices).values().stream().flatMap(List::stream);
         var paths = source
                 .withDependencies(Stream.concat(pipelines, templates.stream().filter(path -> isInside(source, path))));
         var failed = new HashSet<String>();
@@ -121,7 +116,8 @@ public final class TemplateCopy {
         templates.stream().filter(path -> !paths.contains(path)).forEach(path -> reportOutside(path, paths));
         var remaining = target.listTemplates().filter(path -> !result.deleted().contains(path));
         var used = target.withDependencies(remaining);
-        deleteOrphans(target.listComponents().filter(path -> !hasSourceLostData && !used.contains(path)), isDryRun);
+        var unused = target.listComponents().filter(path -> !used.contains(path));
+        deleteOrphans(hasSourceLostData ? Stream.empty() : unused, isDryRun);
         return result;
     }
 
@@ -129,7 +125,7 @@ public final class TemplateCopy {
         var registry = clusters.store().readRegistry();
         for (String path : paths.filter(each -> isOrphan(each, registry) && isUnchanged(each, registry)).toList()) {
             if (!isDryRun) {
-                var response = clusters.target().client().send("DELETE", url(path), "");
+                var response = clusters.target().client().send("DELETE", ClusterMetadata.urlOf(path), "");
                 if (!response.isSuccess() && response.status() != 404) {
                     result.problems().add(path + " is not deleted: " + response.failure().getMessage());
                     continue;
@@ -217,12 +213,13 @@ public final class TemplateCopy {
         var wanted = findWanted(path);
         var actual = findInTarget(path);
         if (differs(path, wanted) || lacksOwnSettings(path, wanted)) {
-            var digests = Stream.of(actual, wanted)
-                    .filter(definition -> !definition.isMissingNode())
-                    .map(definition -> digest(path, definition))
-                    .toList();
+            var digests = new ArrayList<Long>();
             if (!actual.isMissingNode()) {
+                digests.add(digest(path, actual));
                 requireOwn(path, digests.getFirst());
+            }
+            if (!wanted.isMissingNode()) {
+                digests.add(digest(path, wanted));
             }
             requireNoOtherUser(path, indices);
             if (!isDryRun) {
@@ -272,11 +269,12 @@ public final class TemplateCopy {
         var others = new TreeMap<String, List<String>>();
         target.listTemplates().filter(each -> !isInside(target, each)).forEach(each -> others.put(each, List.of(each)));
         if (isPipeline) {
-            clusters.target().readPipelines(List.of("*")).forEach((index, used) -> {
+            for (var pipelines : clusters.target().state().readPipelines(List.of("*")).entrySet()) {
+                String index = pipelines.getKey();
                 if (!indices.contains(index) && !selection.selects(index) && !index.startsWith(RetiredCopy.PREFIX)) {
-                    others.put(index, used);
+                    others.put(index, pipelines.getValue());
                 }
-            });
+            }
         }
         for (var other : others.entrySet()) {
             if (target.withDependencies(other.getValue().stream()).contains(path)) {
@@ -296,11 +294,7 @@ public final class TemplateCopy {
             body.set("mappings", content.mapping().isObject() ? content.mapping() : body.objectNode());
             body.set("aliases", Canonical.aliases(body.path("aliases")));
         }
-        clusters.target().client().send("PUT", url(path), request.toString()).orThrow();
-    }
-
-    private static String url(String path) {
-        return APIS.get(ClusterMetadata.kindOf(path)) + Cluster.path(ClusterMetadata.nameOf(path));
+        clusters.target().client().send("PUT", ClusterMetadata.urlOf(path), request.toString()).orThrow();
     }
 
     private JsonNode findInTarget(String path) {

@@ -2,11 +2,10 @@ package io.evenkeel.replication.definition;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.client.ClusterResponse;
 import io.evenkeel.elasticsearch.client.Sources;
 import io.evenkeel.elasticsearch.definition.ClusterMetadata;
 import io.evenkeel.elasticsearch.definition.ReservedNames;
-import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.FailureCode;
 import java.time.Duration;
@@ -24,7 +23,7 @@ import java.util.function.Predicate;
  * cannot be removed afterward. However, only the matching template with the highest priority applies. So while the copy
  * is being created, an empty template with the exact index name and the highest priority overrides all others.
  */
-public record TemporaryTemplates(Cluster cluster) {
+public record TemporaryTemplates(ReplicatedCluster cluster) {
 
     private static final String API = "/_index_template";
     /**
@@ -53,7 +52,7 @@ public record TemporaryTemplates(Cluster cluster) {
         content.set("settings", definition.copiedSettings());
         content.set("mappings", definition.mapping().isObject() ? definition.mapping() : content.objectNode());
         var response = cluster.client().send("POST", API + "/_simulate?filter_path=error", template.toString());
-        return Optional.of(response).filter(found -> found.status() == 400).map(ClusterResponse::error);
+        return response.status() == 400 ? Optional.of(response.error()) : Optional.empty();
     }
 
     void remove(String index) throws ClusterException {
@@ -84,6 +83,6 @@ public record TemporaryTemplates(Cluster cluster) {
     }
 
     private static String pathOf(String index) {
-        return API + Cluster.path(ReservedNames.TEMPORARY_PREFIX + index);
+        return API + ReplicatedCluster.path(ReservedNames.TEMPORARY_PREFIX + index);
     }
 }

@@ -20,6 +20,7 @@ import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.RewindRules;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
 import io.evenkeel.replication.shard.CopyDamage;
@@ -31,9 +32,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -80,16 +81,21 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
      * resolve it.
      */
     Optional<String> findUnknownStop() throws ClusterException {
-        return readStops().stream()
-                .filter(stop -> stop.code() == FailureCode.UNKNOWN)
-                .findFirst()
-                .map(stop -> "a newer version of Evenkeel has stopped it: " + stop.message());
+        for (var stop : readStops()) {
+            if (stop.code() == FailureCode.UNKNOWN) {
+                return Optional.of("a newer version of Evenkeel has stopped it: " + stop.message());
+            }
+        }
+        return Optional.empty();
     }
 
     private List<Failure> readStops() throws ClusterException {
         var stops = new ArrayList<Failure>();
         for (int shard = 0; shard < target.shards(); shard++) {
-            Optional.ofNullable(readFork(shard)).map(stored -> stored.value().stopped()).ifPresent(stops::add);
+            var stored = readFork(shard);
+            if (stored != null && stored.value().stopped() != null) {
+                stops.add(stored.value().stopped());
+            }
         }
         return stops;
     }
@@ -147,22 +153,23 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         if (back == null || source == null) {
             return Optional.empty();
         }
-        var added = target.aliases()
-                .stream()
-                .filter(alias -> back.mayLackAlias(alias) && !source.aliases().contains(alias));
-        var removed = source.aliases()
-                .stream()
-                .filter(alias -> back.mayHaveAlias(alias) && !target.aliases().contains(alias));
-        String changes = Stream
-                .of(added.map("added the alias "::concat), removed.map("removed the alias "::concat),
-                        findRedefined(source).map("another filter or routing for the alias "::concat))
-                .flatMap(part -> part)
-                .sorted()
-                .collect(Collectors.joining(", and "));
-        return Optional
-                .of(UnreplicatedWrite.ofIndex(service, target.name(), clusters.clock().instant(),
-                        "the old cluster had " + changes + ". The rewind has undone that"))
-                .filter(_ -> !changes.isEmpty());
+        var changes = new TreeSet<String>();
+        for (String alias : target.aliases()) {
+            if (back.mayLackAlias(alias) && !source.aliases().contains(alias)) {
+                changes.add("added the alias " + alias);
+            }
+        }
+        for (String alias : source.aliases()) {
+            if (back.mayHaveAlias(alias) && !target.aliases().contains(alias)) {
+                changes.add("removed the alias " + alias);
+            }
+        }
+        findRedefined(source).forEach(alias -> changes.add("another filter or routing for the alias " + alias));
+        if (changes.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(UnreplicatedWrite.ofIndex(service, target.name(), clusters.clock().instant(),
+                "the old cluster had " + String.join(", and ", changes) + ". The rewind has undone that"));
     }
 
     /**
@@ -228,7 +235,10 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
      */
     List<ConcurrencyLimits.Work> countUnreplicated(AtomicLong count, DeleteScanCache scans,
             ConcurrencyLimits.Work proceed) throws ClusterException {
-        return findUnchanged().isPresent() ? List.of() : forEachShard(shard -> {
+        if (findUnchanged().isPresent()) {
+            return List.of();
+        }
+        return forEachShard(shard -> {
             var _ = open(shard, scans).run(writes -> {
                 proceed.run();
                 count.addAndGet(writes.size());
@@ -251,12 +261,11 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
     private ShardRewind open(int shard, DeleteScanCache scans) throws ClusterException {
         var known = requireNonNull(readFork(shard)).value();
         var inSource = source == null ? null : PrimaryShard.read(clusters.source(), source, shard);
-        return new ShardRewind(clusters, service, inSource, PrimaryShard.read(clusters.target(), target, shard),
-                new IndexDefinition(clusters).readFormat(source, target),
-                back == null
-                        ? ShardRewind.Fork.resuming(known)
-                        : ShardRewind.Fork.turning(known, inSource == null ? 0 : inSource.term()),
-                scans);
+        var inTarget = PrimaryShard.read(clusters.target(), target, shard);
+        var format = new IndexDefinition(clusters).readFormat(source, target);
+        long term = inSource == null ? 0 : inSource.term();
+        var fork = back == null ? ShardRewind.Fork.resuming(known) : ShardRewind.Fork.turning(known, term);
+        return new ShardRewind(clusters, service, inSource, inTarget, format, fork, scans);
     }
 
     /**
@@ -278,7 +287,7 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
 
         rewindShards(null, saved, scans, proceed);
         reverseClosure();
-        replaceLink(clusters.store(), null, back.reversed(clusters.source().readCatalog(target.name())));
+        replaceLink(clusters.store(), null, back.reversed(clusters.source().state().readCatalog(target.name())));
         replaceLink(sourceStore(), back.turned(true), null);
     }
 
@@ -289,10 +298,15 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
     private void reverseClosure() throws ClusterException {
         var closure = target.isOpen() ? null : Closure.withSource(target, clusters.clock().instant());
         clusters.store().update(registry -> registry.withClosure(target.name(), closure));
-        sourceStore().update(registry -> Optional.ofNullable(registry.closures().get(target.name()))
-                .filter(old -> !old.isTemporary())
-                .map(old -> registry.withoutClosure(target.name(), old))
-                .orElse(registry));
+        sourceStore().update(this::withoutLastingClosure);
+    }
+
+    private Registry withoutLastingClosure(Registry registry) {
+        var old = registry.closures().get(target.name());
+        if (old == null || old.isTemporary()) {
+            return registry;
+        }
+        return registry.withoutClosure(target.name(), old);
     }
 
     private void replaceLink(StateStore store, @Nullable FollowedIndex expected, @Nullable FollowedIndex next)
@@ -335,24 +349,33 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
             // Check that the registry entry is unchanged. Otherwise a process that resumes after a stall would mistake
             // documents that were copied after a finished rewind for unreplicated writes.
             replaceLink(clusters.store(), expected, expected);
-            positions.set(shard, unchanged.isPresent() ? unchanged.get().get(shard) : open(shard, scans).run(writes -> {
-                proceed.run();
-                new UnreplicatedStore(clusters.target()).save(writes);
-                saved.addAndGet(writes.size());
-            }));
+            positions.set(shard,
+                    unchanged.isPresent() ? unchanged.get().get(shard) : saveShard(shard, saved, scans, proceed));
         }));
         proceed.run();
-        for (int shard = 0; source != null && shard < target.shards(); shard++) {
+
+        if (source == null) {
+            // The source has deleted the index, so this copy will be retired. Delete its positions, so that the retired
+            // copy never expires.
+            clusters.store().deletePositions(target);
+            return;
+        }
+        for (int shard = 0; shard < target.shards(); shard++) {
             if (clusters.store()
                     .writePosition(target.uuid(), shard, positions.get(shard), replaced.get(shard)) == null) {
                 throw taken();
             }
         }
-        if (source == null) {
-            // The source has deleted the index, so this copy will be retired. Delete its positions, so that the retired
-            // copy never expires.
-            clusters.store().deletePositions(target);
-        }
+    }
+
+    /** Saves the unreplicated writes of one shard, and returns the position from which replication undoes them. */
+    private Position saveShard(int shard, AtomicLong saved, DeleteScanCache scans, ConcurrencyLimits.Work proceed)
+            throws ClusterException, InterruptedException {
+        return open(shard, scans).run(writes -> {
+            proceed.run();
+            new UnreplicatedStore(clusters.target()).save(writes);
+            saved.addAndGet(writes.size());
+        });
     }
 
     private ClusterException taken() {

@@ -14,8 +14,8 @@ import io.evenkeel.elasticsearch.index.Digester;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.MultiGet;
 import io.evenkeel.elasticsearch.index.Storage;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.ConcurrencyLimits;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.cluster.Searchable;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.rules.Hit;
@@ -30,10 +30,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,13 +83,14 @@ public final class Recovery {
 
     private final ServiceId service;
     private final Selection selection;
-    private final Cluster active;
-    private final Cluster inactive;
+    private final ReplicatedCluster active;
+    private final ReplicatedCluster inactive;
     private final Progress progress;
     /** Caches how each index stores its documents, by index UUID. */
     private final Map<String, Storage> storages = new HashMap<>();
 
-    public Recovery(ServiceId service, Selection selection, Cluster active, Cluster inactive, Progress progress) {
+    public Recovery(ServiceId service, Selection selection, ReplicatedCluster active, ReplicatedCluster inactive,
+            Progress progress) {
         this.service = service;
         this.selection = selection;
         this.active = active;
@@ -133,7 +134,7 @@ public final class Recovery {
     private record Versions(@Nullable Hit inOther, @Nullable Hit inActive) {
 
         int bytes() {
-            return Stream.of(inOther, inActive).mapToInt(hit -> hit == null ? 0 : hit.bytes()).sum();
+            return (inOther == null ? 0 : inOther.bytes()) + (inActive == null ? 0 : inActive.bytes());
         }
     }
 
@@ -144,23 +145,26 @@ public final class Recovery {
     private final class Batch {
 
         /** The cluster other than the one that saved these writes. */
-        private final Cluster other;
+        private final ReplicatedCluster other;
         private final Mode mode;
         private final BatchSizer sizer = new BatchSizer(Math.min(BATCH_WRITES, active.client().batchSize()));
         private final Map<String, Saved> byId = new LinkedHashMap<>();
         private int bytes;
 
-        Batch(Cluster other, Mode mode) {
+        Batch(ReplicatedCluster other, Mode mode) {
             this.other = other;
             this.mode = mode;
         }
 
         boolean fits(Saved next) {
-            var first = byId.values().stream().findFirst().map(Saved::write).orElse(null);
-            return first == null || (first.index().equals(next.write().index())
+            if (byId.isEmpty()) {
+                return true;
+            }
+            var first = byId.values().iterator().next().write();
+            return first.index().equals(next.write().index())
                     && Objects.equals(first.otherIndex(), next.write().otherIndex())
                     && !byId.containsKey(next.write().id()) && byId.size() < BATCH_WRITES
-                    && bytes + next.stored().bytes() <= BATCH_BYTES);
+                    && bytes + next.stored().bytes() <= BATCH_BYTES;
         }
 
         void add(Saved next) {
@@ -188,14 +192,20 @@ public final class Recovery {
             if (!Selection.isIndexName(name)) {
                 return writes.stream().map(Recovery.this::ignore).toList();
             }
-            var catalog = active.readCatalog(Set.of(name));
-            var known = (other.equals(active) ? catalog : other.readCatalog(Set.of(name))).find(name,
+            var catalog = active.state().readCatalog(Set.of(name));
+            var known = (other.equals(active) ? catalog : other.state().readCatalog(Set.of(name))).find(name,
                     writes.getFirst().otherIndex());
             var index = catalog.indices().get(name);
             var judged = new ArrayList<Judged>();
             var open = new ArrayList<UnreplicatedWrite>();
-            writes.forEach(
-                    write -> findBlocker(write, known, index).ifPresentOrElse(judged::add, () -> open.add(write)));
+            for (var write : writes) {
+                var blocker = findBlocker(write, known, index);
+                if (blocker.isPresent()) {
+                    judged.add(blocker.get());
+                } else {
+                    open.add(write);
+                }
+            }
             while (!open.isEmpty()) {
                 var versions = readFitting(open, requireNonNull(known), requireNonNull(index));
                 var part = open.subList(0, versions.size());
@@ -259,7 +269,9 @@ public final class Recovery {
                     judged.add(new Judged(write, state, null));
                 }
             }
-            judged.addAll(due.isEmpty() ? due : apply(due, requests, index));
+            if (!due.isEmpty()) {
+                judged.addAll(apply(due, requests, index));
+            }
             return judged;
         }
     }
@@ -281,16 +293,16 @@ public final class Recovery {
         if (!known.isOpen() || !index.isOpen()) {
             return Optional.of(conflict(write, "its index is closed. Open it, and run this command again"));
         }
-        return write.aliases()
-                .stream()
-                .filter(alias -> !index.aliases().contains(alias))
-                .sorted()
-                .findFirst()
-                .map(moved -> conflict(write,
-                        "in the active cluster, the alias " + moved + " does not point to its index"))
-                .or(() -> Optional.of(ignore(write))
-                        .filter(_ -> selection.findPattern(index).isEmpty()
-                                || selection.findRefusal(index).isPresent()));
+        for (String alias : new TreeSet<>(write.aliases())) {
+            if (!index.aliases().contains(alias)) {
+                return Optional.of(
+                        conflict(write, "in the active cluster, the alias " + alias + " does not point to its index"));
+            }
+        }
+        if (selection.findPattern(index).isEmpty() || selection.findRefusal(index).isPresent()) {
+            return Optional.of(ignore(write));
+        }
+        return Optional.empty();
     }
 
     /**
@@ -333,7 +345,7 @@ public final class Recovery {
         return judged;
     }
 
-    private Storage readStorage(Cluster cluster, IndexMetadata index) throws ClusterException {
+    private Storage readStorage(ReplicatedCluster cluster, IndexMetadata index) throws ClusterException {
         var storage = storages.get(index.uuid());
         if (storage == null) {
             storage = Storage.read(cluster.index(index.name()));
@@ -343,7 +355,7 @@ public final class Recovery {
     }
 
     /** Reads documents in real time, including their vectors. Documents that do not exist are omitted. */
-    private Map<DocumentId, Hit> get(Cluster cluster, IndexMetadata index, List<DocumentId> ids)
+    private Map<DocumentId, Hit> get(ReplicatedCluster cluster, IndexMetadata index, List<DocumentId> ids)
             throws ClusterException {
         var hits = new HashMap<DocumentId, Hit>();
         MultiGet.withSource(cluster.index(index.name()), readStorage(cluster, index))

@@ -12,10 +12,10 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.CatalogReader;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ConcurrencyLimits;
 import io.evenkeel.replication.cluster.Parallel;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.CopyCreator;
@@ -42,7 +42,6 @@ import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,11 +111,13 @@ public final class Rewind {
      */
     public Map<String, Long> readWrites() throws ClusterException {
         var target = rules.forward().target().indices();
-        var indices = decide().keySet()
-                .stream()
-                .flatMap(name -> Stream.ofNullable(target.get(name)))
-                .filter(IndexMetadata::isOpen)
-                .toList();
+        var indices = new ArrayList<IndexMetadata>();
+        for (String name : decide().keySet()) {
+            var index = target.get(name);
+            if (index != null && index.isOpen()) {
+                indices.add(index);
+            }
+        }
         var stats = clusters.target().readStats(indices);
         if (indices.stream().anyMatch(index -> stats.getOrDefault(index.uuid(), Map.of()).size() < index.shards())) {
             throw FailureCode.TRANSIENT
@@ -163,10 +164,11 @@ public final class Rewind {
     }
 
     private Optional<IndexRewind> findTurn(String name, RewindStep step) {
-        return step instanceof RewindStep.Turn(var back, var source, var target)
-                ? Optional.of(new IndexRewind(clusters, service, source, target, back,
-                        rules.forward().registry().links().get(name)))
-                : Optional.empty();
+        if (!(step instanceof RewindStep.Turn(var back, var source, var target))) {
+            return Optional.empty();
+        }
+        var own = rules.forward().registry().links().get(name);
+        return Optional.of(new IndexRewind(clusters, service, source, target, back, own));
     }
 
     /**
@@ -185,11 +187,12 @@ public final class Rewind {
         for (var each : steps.entrySet()) {
             progress.report("comparing indices", done++, steps.size());
             String name = each.getKey();
-            plan(name,
-                    resync.contains(name)
-                            ? new RewindStep.Resync(rules.forward().target().indices().get(name), "--resync names it",
-                                    false)
-                            : each.getValue());
+            if (resync.contains(name)) {
+                plan(name, new RewindStep.Resync(rules.forward().target().indices().get(name), "--resync names it",
+                        false));
+            } else {
+                plan(name, each.getValue());
+            }
         }
         progress.report("comparing indices", done, steps.size());
         countUnreplicated(oneAtATime(proceed));
@@ -351,8 +354,9 @@ public final class Rewind {
     }
 
     /** Returns false for an index that replication refuses. A rewind leaves such an index unchanged. */
-    private static boolean isCopyable(Cluster cluster, @Nullable IndexMetadata index) throws ClusterException {
-        return index == null || cluster.readDefinition(index).findRefusal().isEmpty();
+    private static boolean isCopyable(ReplicatedCluster cluster, @Nullable IndexMetadata index)
+            throws ClusterException {
+        return index == null || cluster.state().readDefinition(index).findRefusal().isEmpty();
     }
 
     /**

@@ -37,13 +37,15 @@ public record RewindPlan(List<Entry> indices) {
 
     /** Returns why the rewind must not start automatically, or empty if it may. */
     public Optional<String> findDoubt() {
-        return indices.stream()
-                .filter(Entry::needsPerson)
-                .findFirst()
-                .map(entry -> entry.index() + ": " + entry.reason())
-                .or(() -> undone() > MAX_AUTOMATIC
-                        ? Optional.of("the rewind would undo " + Counts.exact(undone(), "write")
-                                + ", and the limit for an automatic one is " + Counts.exact(MAX_AUTOMATIC))
-                        : Optional.empty());
+        for (var entry : indices) {
+            if (entry.needsPerson()) {
+                return Optional.of(entry.index() + ": " + entry.reason());
+            }
+        }
+        if (undone() > MAX_AUTOMATIC) {
+            return Optional.of("the rewind would undo " + Counts.exact(undone(), "write")
+                    + ", and the limit for an automatic one is " + Counts.exact(MAX_AUTOMATIC));
+        }
+        return Optional.empty();
     }
 }

@@ -85,10 +85,11 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable PrimaryShard 
         long end = target.awaitDurable().stats().maxSeqNo();
         var ids = new LinkedHashSet<DocumentId>();
         Visitor keepingIds = writes -> {
-            writes.values()
-                    .stream()
-                    .takeWhile(_ -> !Position.isTooMany(ids.size()))
-                    .forEach(write -> ids.add(write.documentId()));
+            for (var write : writes.values()) {
+                if (!Position.isTooMany(ids.size())) {
+                    ids.add(write.documentId());
+                }
+            }
             visitor.visit(writes);
         };
         try (var inTarget = open(target); var inSource = source == null ? null : open(source)) {

@@ -67,14 +67,16 @@ public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps
     public Map<String, String> findPartlySelected() {
         var inTarget = target.aliases();
         var found = new TreeMap<String, String>();
-        source.aliases().forEach((alias, indices) -> {
+        for (var each : source.aliases().entrySet()) {
+            String alias = each.getKey();
+            var indices = each.getValue();
             var present = inTarget.getOrDefault(alias, Set.of());
             var lacking =
                     select(indices, index -> !steps.containsKey(index) && isOpen(index) && !present.contains(index));
             if (!lacking.isEmpty() && !ReservedNames.contains(alias) && indices.stream().anyMatch(steps::containsKey)) {
                 found.put(alias, lacking.getFirst());
             }
-        });
+        }
         return found;
     }
 
@@ -122,10 +124,12 @@ public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps
      */
     private boolean mayHaveAlias(String index, boolean hasIt) {
         var step = steps.get(index);
-        return step instanceof Step.Follow
-                ? hasIt || isReady.test(index)
-                : hasIt && (step instanceof Step.Close
-                        || (step instanceof Step.Wait(var failure) && failure.code() == FailureCode.INDEX_CLOSED));
+        if (step instanceof Step.Follow) {
+            return hasIt || isReady.test(index);
+        }
+        boolean isClosed = step instanceof Step.Close
+                || (step instanceof Step.Wait(var failure) && failure.code() == FailureCode.INDEX_CLOSED);
+        return hasIt && isClosed;
     }
 
     private static boolean mayLoseAliases(Step step) {

@@ -49,7 +49,12 @@ public record Claims(List<Batch> batches) {
     public Claims plus(List<Claim> claims, Instant now) {
         var known = stream().collect(Collectors.toSet());
         var added = new Batch(now, claims.stream().filter(claim -> !known.contains(claim)).toList());
-        return added.claims().isEmpty() ? this : new Claims(Stream.concat(batches.stream(), Stream.of(added)).toList());
+        if (added.claims().isEmpty()) {
+            return this;
+        }
+        var all = new ArrayList<>(batches);
+        all.add(added);
+        return new Claims(List.copyOf(all));
     }
 
     /**
@@ -57,14 +62,17 @@ public record Claims(List<Batch> batches) {
      * create a document is kept, because it can succeed again once that document is deleted.
      */
     public Claims without(Predicate<Claim> isOutdated) {
-        return new Claims(batches.stream()
-                .map(batch -> new Batch(batch.at(),
-                        batch.claims()
-                                .stream()
-                                .filter(claim -> claim.replaces() == null || !isOutdated.test(claim))
-                                .toList()))
-                .filter(batch -> !batch.claims().isEmpty())
-                .toList());
+        var kept = new ArrayList<Batch>();
+        for (var batch : batches) {
+            var open = batch.claims()
+                    .stream()
+                    .filter(claim -> claim.replaces() == null || !isOutdated.test(claim))
+                    .toList();
+            if (!open.isEmpty()) {
+                kept.add(new Batch(batch.at(), open));
+            }
+        }
+        return new Claims(List.copyOf(kept));
     }
 
     /**

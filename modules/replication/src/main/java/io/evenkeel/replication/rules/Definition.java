@@ -130,10 +130,10 @@ public record Definition(JsonNode tree, JsonNode mapping, Set<String> own) {
     /** Returns the maximum number of hits, and of terms, that one search of this index may have. */
     public int maxHits() {
         var settings = settings();
-        int hits = Optional.ofNullable(settings.get("max_result_window"))
-                .map(JsonNode::asInt)
-                .orElse(Storage.DEFAULT_MAX_HITS);
-        return Math.min(hits, Optional.ofNullable(settings.get("max_terms_count")).map(JsonNode::asInt).orElse(hits));
+        var window = settings.get("max_result_window");
+        var terms = settings.get("max_terms_count");
+        int hits = window == null ? Storage.DEFAULT_MAX_HITS : window.asInt();
+        return terms == null ? hits : Math.min(hits, terms.asInt());
     }
 
     /** Returns whether automatic refresh is on, so that writes become searchable without a request. */

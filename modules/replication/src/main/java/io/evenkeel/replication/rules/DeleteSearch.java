@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Finds the documents that the source has deleted but the target still has. No search returns deleted documents, so
@@ -176,9 +175,12 @@ public final class DeleteSearch {
         for (var part : group(sections.stream().filter(section -> section.surplus() > 0).toList())) {
             var divisible = part.stream().filter(Section::isWorthSplitting).toList();
             var smaller = divisible.isEmpty() ? divisible : split(divisible);
-            found += smaller.size() == divisible.size()
-                    ? scan(part)
-                    : scan(part.stream().filter(section -> !section.isWorthSplitting()).toList()) + descend(smaller);
+            if (smaller.size() == divisible.size()) {
+                found += scan(part);
+            } else {
+                found += scan(part.stream().filter(section -> !section.isWorthSplitting()).toList());
+                found += descend(smaller);
+            }
         }
         return found;
     }
@@ -188,9 +190,17 @@ public final class DeleteSearch {
      * own.
      */
     private static List<List<Section>> group(List<Section> sections) {
-        return Stream.concat(sections.stream().filter(Section::isLarge).map(List::of),
-                sections.stream().filter(section -> !section.isLarge()).gather(Gatherers.windowFixed(SECTIONS_AT_ONCE)))
-                .toList();
+        var groups = new ArrayList<List<Section>>();
+        var small = new ArrayList<Section>();
+        for (var section : sections) {
+            if (section.isLarge()) {
+                groups.add(List.of(section));
+            } else {
+                small.add(section);
+            }
+        }
+        groups.addAll(small.stream().gather(Gatherers.windowFixed(SECTIONS_AT_ONCE)).toList());
+        return groups;
     }
 
     private List<Section> split(List<Section> sections) throws ClusterException, InterruptedException {

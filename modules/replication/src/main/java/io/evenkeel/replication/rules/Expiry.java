@@ -2,10 +2,10 @@ package io.evenkeel.replication.rules;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Decides when the target may delete the retired copy of an index that the source has deleted.
@@ -90,15 +90,22 @@ public final class Expiry {
             return Set.of();
         }
         var aliases = target.aliases();
-        return Stream.concat(Stream.of(copy.name()), deleted.soleAliases().stream())
-                .map(name -> aliases.getOrDefault(name, Set.of(name)))
-                .filter(indices -> indices.size() == 1)
-                .flatMap(Set::stream)
-                .filter(name -> Optional.ofNullable(registry.links().get(name))
-                        .filter(link -> link.sourceCreatedAt().isAfter(deleted.sourceCreatedAt())
-                                && target.find(name, link.targetUuid()) != null)
-                        .isPresent())
-                .collect(Collectors.toSet());
+        var names = new ArrayList<>(deleted.soleAliases());
+        names.addFirst(copy.name());
+        var successors = new HashSet<String>();
+        for (String name : names) {
+            var indices = aliases.getOrDefault(name, Set.of(name));
+            if (indices.size() != 1) {
+                continue;
+            }
+            String index = indices.iterator().next();
+            var link = registry.links().get(index);
+            if (link != null && link.sourceCreatedAt().isAfter(deleted.sourceCreatedAt())
+                    && target.find(index, link.targetUuid()) != null) {
+                successors.add(index);
+            }
+        }
+        return successors;
     }
 
     /**

@@ -67,10 +67,11 @@ public final class ForeignWriteAudit {
      * @param end the highest sequence number of the shard
      */
     public Optional<Position.Target> conclude(long unchanged, Map<String, Long> seqNos, long end) {
-        return countLost(unchanged, seqNos) > 0
-                ? Optional.empty()
-                : Optional.of(new Position.Target(before.history(), end, unchanged + written.size(),
-                        before.claims().without(claim -> isOutdated(claim, seqNos))));
+        if (countLost(unchanged, seqNos) > 0) {
+            return Optional.empty();
+        }
+        return Optional.of(new Position.Target(before.history(), end, unchanged + written.size(),
+                before.claims().without(claim -> isOutdated(claim, seqNos))));
     }
 
     /**

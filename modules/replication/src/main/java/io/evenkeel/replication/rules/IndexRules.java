@@ -2,15 +2,14 @@ package io.evenkeel.replication.rules;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,11 +41,11 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
      */
     public SortedSet<String> names() {
         var names = selection.findNames(source);
-        registry.links().forEach((name, link) -> {
-            if (isSelected(name, link)) {
-                names.add(name);
+        for (var link : registry.links().entrySet()) {
+            if (isSelected(link.getKey(), link.getValue())) {
+                names.add(link.getKey());
             }
-        });
+        }
         return names;
     }
 
@@ -82,10 +81,14 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
 
     /** Returns the pattern that selects the index with this name in the source, or else in the target. */
     public Optional<String> findPattern(String name) {
-        return Stream.of(source, target)
-                .flatMap(catalog -> Stream.ofNullable(catalog.indices().get(name)))
-                .flatMap(index -> selection.findPattern(index).stream())
-                .findFirst();
+        for (var catalog : List.of(source, target)) {
+            var index = catalog.indices().get(name);
+            var pattern = index == null ? Optional.<String>empty() : selection.findPattern(index);
+            if (pattern.isPresent()) {
+                return pattern;
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns whether either cluster has a selected index with this name. */
@@ -99,15 +102,21 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
      * the decisions, so that a rewind can detect unreplicated alias changes even after a crash.
      */
     public Registry rememberAliases(Registry stored, List<AliasRules.Decision> decisions) {
-        var movable = decisions.stream()
-                .flatMap(each -> each instanceof AliasRules.Point point ? Stream.of(point.alias()) : Stream.empty())
-                .collect(Collectors.toSet());
+        var movable = new HashSet<String>();
+        for (var decision : decisions) {
+            if (decision instanceof AliasRules.Point point) {
+                movable.add(point.alias());
+            }
+        }
         var next = stored;
         for (String name : names()) {
             var link = next.links().get(name);
-            var original = link == null ? null : source.find(name, link.sourceUuid());
-            var copy = link == null ? null : target.find(name, link.targetUuid());
-            if (link != null && original != null && copy != null && !link.isTurned()) {
+            if (link == null || link.isTurned()) {
+                continue;
+            }
+            var original = source.find(name, link.sourceUuid());
+            var copy = target.find(name, link.targetUuid());
+            if (original != null && copy != null) {
                 var updated = recordAliases(link, original.aliases(), copy.aliases(), movable);
                 next = updated.equals(link) ? next : next.replaceLink(name, link, updated);
             }
@@ -121,9 +130,13 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
             return link.withAliases(inTarget, Set.of());
         }
         var moving = new TreeSet<>(link.movingAliases());
-        Stream.concat(inSource.stream(), inTarget.stream())
-                .filter(alias -> movable.contains(alias) && inSource.contains(alias) != inTarget.contains(alias))
-                .forEach(moving::add);
+        var aliases = new HashSet<>(inSource);
+        aliases.addAll(inTarget);
+        for (String alias : aliases) {
+            if (movable.contains(alias) && inSource.contains(alias) != inTarget.contains(alias)) {
+                moving.add(alias);
+            }
+        }
         return link.withAliases(link.aliases(), moving);
     }
 
@@ -132,15 +145,17 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
      * whose index no longer exists are omitted.
      */
     public List<String> findIgnored() {
-        return registry.links()
-                .entrySet()
-                .stream()
-                .filter(link -> selection.patterns().contains(link.getValue().selectedBy())
-                        && selection.claims(link.getKey(), link.getValue())
-                        && !isSelected(link.getKey(), link.getValue()))
-                .map(Map.Entry::getKey)
-                .filter(name -> target.indices().containsKey(name) || !Selection.isIndexName(name))
-                .toList();
+        var ignored = new ArrayList<String>();
+        for (var each : registry.links().entrySet()) {
+            String name = each.getKey();
+            var link = each.getValue();
+            boolean claimsSelection = selection.patterns().contains(link.selectedBy()) && selection.claims(name, link);
+            if (claimsSelection && !isSelected(name, link)
+                    && (target.indices().containsKey(name) || !Selection.isIndexName(name))) {
+                ignored.add(name);
+            }
+        }
+        return ignored;
     }
 
     /**
@@ -153,15 +168,15 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
         var original = source.indices().get(name);
         var copy = target.indices().get(name);
         var link = registry.links().get(name);
-        var refusal = Optional.ofNullable(original).flatMap(selection::findRefusal);
+        var refusal = original == null ? Optional.<String>empty() : selection.findRefusal(original);
         if (refusal.isPresent()) {
             return new Step.Refuse(FailureCode.UNSUPPORTED_INDEX.because(refusal.get()));
         }
-        if (Stream.of(original, copy).anyMatch(index -> index != null && index.hidesMetadata())) {
+        if ((original != null && original.hidesMetadata()) || (copy != null && copy.hidesMetadata())) {
             return new Step.Wait(
                     FailureCode.BLOCKED.because("it has the block index.blocks.metadata in one of the clusters"));
         }
-        var retiring = Optional.ofNullable(copy).flatMap(found -> registry.findRetired(found.uuid()));
+        var retiring = copy == null ? Optional.<RetiredCopy>empty() : registry.findRetired(copy.uuid());
         if (retiring.isPresent()) {
             return new Step.FinishRetiring(retiring.get());
         }
@@ -185,18 +200,20 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
     }
 
     private Step start(IndexMetadata original, @Nullable IndexMetadata occupant) {
-        boolean isRestored = registry.retired()
-                .stream()
-                .anyMatch(old -> old.name().equals(original.name()) && old.deleted() != null
-                        && isRestored(original, old.deleted()));
-        return isRestored ? RESTORED : create(original, occupant);
+        for (var old : registry.retired()) {
+            if (old.name().equals(original.name()) && old.deleted() != null && isRestored(original, old.deleted())) {
+                return RESTORED;
+            }
+        }
+        return create(original, occupant);
     }
 
     private static Step create(IndexMetadata original, @Nullable IndexMetadata occupant) {
-        return original.isOpen()
-                ? new Step.Create(original, occupant)
-                : new Step.Wait(FailureCode.INDEX_CLOSED.because(
-                        "it is closed in the source, and has never been copied, which blocks a failover. Open it until it is copied, or exclude it"));
+        if (original.isOpen()) {
+            return new Step.Create(original, occupant);
+        }
+        return new Step.Wait(FailureCode.INDEX_CLOSED.because(
+                "it is closed in the source, and has never been copied, which blocks a failover. Open it until it is copied, or exclude it"));
     }
 
     private Step follow(IndexMetadata original, @Nullable IndexMetadata copy) {
@@ -214,10 +231,11 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
         if (closure != null && !closure.isTemporary()) {
             return new Step.Open(copy, closure);
         }
-        return copy.isOpen()
-                ? new Step.Follow(original, copy)
-                : new Step.Wait(FailureCode.INDEX_CLOSED
-                        .because("it is closed in the target. Replication has not closed it, so open it yourself"));
+        if (copy.isOpen()) {
+            return new Step.Follow(original, copy);
+        }
+        return new Step.Wait(FailureCode.INDEX_CLOSED
+                .because("it is closed in the target. Replication has not closed it, so open it yourself"));
     }
 
     private Step afterDeletion(String name, FollowedIndex link, @Nullable IndexMetadata recreated,
@@ -225,21 +243,25 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
         if (recreated != null && isRestored(recreated, link)) {
             return RESTORED;
         }
-        if (recreated == null && copy != null) {
-            var aliases = source.aliases();
-            // Keep the copy while a successor is catching up, or until its aliases have moved to that successor. If the
-            // name of the copy has itself become an alias, that alias can be added only after the copy is retired.
-            boolean isNeeded = copy.names()
-                    .anyMatch(used -> aliases.getOrDefault(used, Set.of())
-                            .stream()
-                            .filter(successor -> selection.findPattern(requireNonNull(source.indices().get(successor)))
-                                    .isPresent())
-                            .anyMatch(successor -> !isReady.test(successor) || !used.equals(name)));
-            if (isNeeded) {
-                return new Step.AwaitSuccessor();
-            }
+        if (recreated == null && copy != null && isStillNeeded(copy, isReady)) {
+            return new Step.AwaitSuccessor();
         }
         return new Step.Retire(link, target.find(name, link.targetUuid()));
+    }
+
+    private boolean isStillNeeded(IndexMetadata copy, Predicate<String> isReady) {
+        var aliases = source.aliases();
+        // Keep the copy while a successor is catching up, or until its aliases have moved to that successor. If the
+        // name of the copy has itself become an alias, that alias can be added only after the copy is retired.
+        for (String used : copy.names().toList()) {
+            for (String successor : aliases.getOrDefault(used, Set.of())) {
+                boolean isSelected = selection.findPattern(requireNonNull(source.indices().get(successor))).isPresent();
+                if (isSelected && (!isReady.test(successor) || !used.equals(copy.name()))) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /**

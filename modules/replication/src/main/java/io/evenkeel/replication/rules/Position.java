@@ -142,9 +142,10 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
         if (!source.isKeptBy(inSource)) {
             return Optional.of(SOURCE_LOSS);
         }
-        return target.isKeptBy(inTarget)
-                ? Optional.empty()
-                : Optional.of(FailureCode.TARGET_LOST_WRITES.because("the target was restored or has lost writes"));
+        if (!target.isKeptBy(inTarget)) {
+            return Optional.of(FailureCode.TARGET_LOST_WRITES.because("the target was restored or has lost writes"));
+        }
+        return Optional.empty();
     }
 
     /** Returns whether the only changes since this position are new writes in the source. */
@@ -203,9 +204,10 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
         if (!rejected.isEmpty()) {
             return Optional.of("replication has rejected " + Counts.exact(rejected.size(), "document"));
         }
-        return explains(inSource, term, inTarget) && isComplete(inSource)
-                ? Optional.empty()
-                : Optional.of("writes or deletes are not copied yet");
+        if (!explains(inSource, term, inTarget) || !isComplete(inSource)) {
+            return Optional.of("writes or deletes are not copied yet");
+        }
+        return Optional.empty();
     }
 
     public boolean needsRead(ShardStats inSource) {

@@ -3,13 +3,13 @@ package io.evenkeel.replication.rules;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.definition.ReservedNames;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,9 +58,12 @@ public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retir
 
     /** Adds a retired copy, unless another process has changed its entry or has already retired it. */
     public Registry retire(RetiredCopy copy, @Nullable FollowedIndex expected) {
-        return findRetired(copy.uuid()).isPresent() || !Objects.equals(links.get(copy.name()), expected)
-                ? this
-                : new Registry(links, Stream.concat(retired.stream(), Stream.of(copy)).toList(), definitions, closures);
+        if (findRetired(copy.uuid()).isPresent() || !Objects.equals(links.get(copy.name()), expected)) {
+            return this;
+        }
+        var all = new ArrayList<>(retired);
+        all.add(copy);
+        return new Registry(links, List.copyOf(all), definitions, closures);
     }
 
     /**
@@ -100,7 +103,11 @@ public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retir
     }
 
     public Optional<Closure> findClosure(IndexMetadata copy) {
-        return Optional.ofNullable(closures.get(copy.name())).filter(closure -> closure.uuid().equals(copy.uuid()));
+        var closure = closures.get(copy.name());
+        if (closure == null || !closure.uuid().equals(copy.uuid())) {
+            return Optional.empty();
+        }
+        return Optional.of(closure);
     }
 
     /**

@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,11 +30,15 @@ public record RewindRules(IndexRules forward, Registry back) {
 
     /** Returns whether a reversal is needed or unfinished, in which case nothing may be copied before a rewind. */
     public boolean isTurning() {
-        return back.links().keySet().stream().anyMatch(name -> findBack(name) != null) || forward.registry()
-                .links()
-                .entrySet()
-                .stream()
-                .anyMatch(own -> own.getValue().isTurned() && isSelected(own.getKey(), own.getValue()));
+        if (back.links().keySet().stream().anyMatch(name -> findBack(name) != null)) {
+            return true;
+        }
+        for (var own : forward.registry().links().entrySet()) {
+            if (own.getValue().isTurned() && isSelected(own.getKey(), own.getValue())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the steps by index name. Indices that need no step are omitted. */
@@ -67,14 +70,14 @@ public record RewindRules(IndexRules forward, Registry back) {
         var target = forward.target().indices().get(name);
         var own = forward.registry().links().get(name);
         var old = findBack(name);
-        if (Stream.of(source, target)
-                .anyMatch(index -> index != null && forward.selection().findRefusal(index).isPresent())) {
-            return Optional.ofNullable(old).map(_ -> new RewindStep.Forget());
+        if (isRefused(source) || isRefused(target)) {
+            return old == null ? Optional.empty() : Optional.of(new RewindStep.Forget());
         }
         if (old != null) {
-            return Optional.of(old.isTurned() && own != null && !own.isTurned()
-                    ? new RewindStep.Forget()
-                    : turn(name, old, target));
+            if (old.isTurned() && own != null && !own.isTurned()) {
+                return Optional.of(new RewindStep.Forget());
+            }
+            return Optional.of(turn(name, old, target));
         }
         if (own != null) {
             return resume(name, own, target);
@@ -83,12 +86,17 @@ public record RewindRules(IndexRules forward, Registry back) {
             return Optional.empty();
         }
         if (source == null) {
-            return isTurning
-                    ? Optional.of(new RewindStep.Resync(target, "only the old cluster has it", true))
-                    : Optional.empty();
+            if (!isTurning) {
+                return Optional.empty();
+            }
+            return Optional.of(new RewindStep.Resync(target, "only the old cluster has it", true));
         }
         return Optional
                 .of(new RewindStep.Resync(target, "the two clusters have different data under this name", false));
+    }
+
+    private boolean isRefused(@Nullable IndexMetadata index) {
+        return index != null && forward.selection().findRefusal(index).isPresent();
     }
 
     private RewindStep turn(String name, FollowedIndex old, @Nullable IndexMetadata target) {
@@ -98,9 +106,10 @@ public record RewindRules(IndexRules forward, Registry back) {
         if (old.targetUuid() == null) {
             return new RewindStep.Resync(target, "it was never copied to the active cluster", false);
         }
-        return target.uuid().equals(old.sourceUuid())
-                ? new RewindStep.Turn(old, forward.source().find(name, old.targetUuid()), target)
-                : new RewindStep.Resync(target, "the old cluster has created it again, or was restored", false);
+        if (!target.uuid().equals(old.sourceUuid())) {
+            return new RewindStep.Resync(target, "the old cluster has created it again, or was restored", false);
+        }
+        return new RewindStep.Turn(old, forward.source().find(name, old.targetUuid()), target);
     }
 
     /**
@@ -117,8 +126,9 @@ public record RewindRules(IndexRules forward, Registry back) {
         if (next instanceof Step.Stop(var failure)) {
             return Optional.of(new RewindStep.Resync(target, failure.message(), target == null));
         }
-        return own.isTurned()
-                ? Optional.of(new RewindStep.Resync(target, Position.REVERSED.message(), false))
-                : Optional.empty();
+        if (own.isTurned()) {
+            return Optional.of(new RewindStep.Resync(target, Position.REVERSED.message(), false));
+        }
+        return Optional.empty();
     }
 }

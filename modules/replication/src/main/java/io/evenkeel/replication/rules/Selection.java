@@ -163,8 +163,9 @@ public record Selection(List<String> expressions, Set<String> queued) {
         if (ReservedNames.contains(index.name())) {
             return Optional.of("it belongs to the cluster itself, or to Evenkeel. Each cluster has its own");
         }
-        return index.names().anyMatch(queued::contains)
-                ? Optional.of("it is written through the queue. Sync its copy with evenkeel restore")
-                : Optional.empty();
+        if (index.names().anyMatch(queued::contains)) {
+            return Optional.of("it is written through the queue. Sync its copy with evenkeel restore");
+        }
+        return Optional.empty();
     }
 }

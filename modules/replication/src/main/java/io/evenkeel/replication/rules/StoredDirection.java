@@ -36,10 +36,13 @@ public record StoredDirection(IndexRules forward, Registry back, boolean hadWrit
         if (links.isEmpty() && hadWriter) {
             return Optional.of("neither cluster has a record of its source. One of them may have been replaced");
         }
-        return links.entrySet()
-                .stream()
-                .flatMap(link -> findConflict(link.getKey(), link.getValue(), source, target).stream())
-                .findFirst();
+        for (var link : links.entrySet()) {
+            var conflict = findConflict(link.getKey(), link.getValue(), source, target);
+            if (conflict.isPresent()) {
+                return conflict;
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<String> findConflict(String index, FollowedIndex link, ClusterId source, ClusterId target) {
@@ -52,9 +55,10 @@ public record StoredDirection(IndexRules forward, Registry back, boolean hadWrit
         if (forward.source().find(index, link.sourceUuid()) == null) {
             return Optional.of(source + " has deleted or replaced " + index + " since it was copied");
         }
-        return link.targetUuid() != null && forward.target().find(index, link.targetUuid()) == null
-                ? Optional.of(target + " has deleted or replaced its copy of " + index)
-                : Optional.empty();
+        if (link.targetUuid() != null && forward.target().find(index, link.targetUuid()) == null) {
+            return Optional.of(target + " has deleted or replaced its copy of " + index);
+        }
+        return Optional.empty();
     }
 
     private SortedMap<String, FollowedIndex> selected(Registry registry) {

@@ -76,13 +76,18 @@ public record UnreplicatedWrite(String service, String index, Set<String> aliase
      */
     public State judge(@Nullable Hit inOther, @Nullable Hit inActive, Digester digester) {
         if (inActive == null) {
-            return source == null ? State.APPLIED : wasAbsent && inOther == null ? State.MISSING : State.CONFLICT;
+            if (source == null) {
+                return State.APPLIED;
+            }
+            return wasAbsent && inOther == null ? State.MISSING : State.CONFLICT;
         }
         if (inActive.matches(routing, source, digester)) {
             return State.APPLIED;
         }
-        return inOther != null && new Write.Unchanged(inOther.seqNo(), inOther.primaryTerm()).equals(base)
-                && inActive.matches(inOther.routing(), inOther.source(), digester) ? State.PENDING : State.CONFLICT;
+        if (inOther == null || !new Write.Unchanged(inOther.seqNo(), inOther.primaryTerm()).equals(base)) {
+            return State.CONFLICT;
+        }
+        return inActive.matches(inOther.routing(), inOther.source(), digester) ? State.PENDING : State.CONFLICT;
     }
 
     public DocumentId documentId() {

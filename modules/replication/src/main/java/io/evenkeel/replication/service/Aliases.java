@@ -4,10 +4,10 @@ import io.evenkeel.elasticsearch.definition.ReservedNames;
 import io.evenkeel.replication.rules.Catalog;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +68,9 @@ final class Aliases {
         Set<String> selected = rules.names();
         var retired = findRetiredAliases();
         var stale = new ArrayList<Stale>();
-        source.aliases().forEach((alias, wanted) -> {
+        for (var each : source.aliases().entrySet()) {
+            String alias = each.getKey();
+            var wanted = each.getValue();
             var present = resolveInTarget(alias);
             var own = Stream.concat(wanted.stream(), present.stream()).filter(selected::contains).findFirst();
             String entry = null;
@@ -81,7 +83,7 @@ final class Aliases {
                     && !withDocuments(wanted).equals(withDocuments(present))) {
                 stale.add(new Stale(alias, entry, wanted, present));
             }
-        });
+        }
         return stale;
     }
 
@@ -89,10 +91,10 @@ final class Aliases {
     private Map<String, String> findRetiredAliases() {
         var entries = new HashMap<String, String>();
         for (var copy : view.rules().registry().retired()) {
-            view.rules()
-                    .selection()
-                    .findPattern(copy)
-                    .ifPresent(entry -> copy.aliases().forEach(alias -> entries.put(alias, entry)));
+            var entry = view.rules().selection().findPattern(copy);
+            if (entry.isPresent()) {
+                copy.aliases().forEach(alias -> entries.put(alias, entry.get()));
+            }
         }
         return entries;
     }
@@ -104,11 +106,16 @@ final class Aliases {
 
     /** Leaves out the indices in which a search of the source finds nothing: closed ones, and empty refused ones. */
     private Set<String> withDocuments(Set<String> indices) {
-        return indices.stream().filter(name -> {
+        var kept = new HashSet<String>();
+        for (String name : indices) {
             var original = source.indices().get(name);
             var polled = view.indices().get(name);
-            return (original == null || original.isOpen())
-                    && (polled == null || polled.content() != SourceView.Content.EMPTY);
-        }).collect(Collectors.toSet());
+            boolean isClosed = original != null && !original.isOpen();
+            boolean isEmpty = polled != null && polled.content() == SourceView.Content.EMPTY;
+            if (!isClosed && !isEmpty) {
+                kept.add(name);
+            }
+        }
+        return kept;
     }
 }

@@ -6,8 +6,8 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.definition.Canonical;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.replication.cluster.CatalogReader;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
@@ -59,20 +59,22 @@ record CatchUp(Clusters clusters, Selection selection) {
      * does not delay a switchover.
      */
     private Optional<String> findMissingDefinition(IndexMetadata source, IndexMetadata copy) throws ClusterException {
-        var actual = clusters.target().readDefinition(copy);
-        var wanted = clusters.forCopy(copy.name(), clusters.source().readDefinition(source), actual);
+        var actual = clusters.target().state().readDefinition(copy);
+        var wanted = clusters.forCopy(copy.name(), clusters.source().state().readDefinition(source), actual);
         if (!wanted.changesFor(actual).isEmpty()
                 || DefinitionComparison.compare(wanted.tree(), wanted.mapping(), actual.tree(), actual.mapping())
                         .stream()
                         .anyMatch(DefinitionDifference::breaksSearches)) {
             return Optional.of("its settings or the types of its fields differ");
         }
-        return readAliases(clusters.source(), source).equals(readAliases(clusters.target(), copy))
-                ? Optional.empty()
-                : Optional.of("its aliases differ");
+        if (!readAliases(clusters.source(), source).equals(readAliases(clusters.target(), copy))) {
+            return Optional.of("its aliases differ");
+        }
+        return Optional.empty();
     }
 
-    private static List<ObjectNode> readAliases(Cluster cluster, IndexMetadata index) throws ClusterException {
+    private static List<ObjectNode> readAliases(ReplicatedCluster cluster, IndexMetadata index)
+            throws ClusterException {
         return cluster.readAliases(List.of(index.name())).values().stream().map(Canonical::aliases).toList();
     }
 }

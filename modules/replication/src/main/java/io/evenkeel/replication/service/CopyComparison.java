@@ -82,10 +82,9 @@ public final class CopyComparison {
 
     /** Returns whether replication is working for at least one index. */
     public boolean hasWork() {
-        return running.get()
-                .map(Running::status)
-                .filter(status -> status.failure() == null && status.indices().stream().anyMatch(IndexStatus::follows))
-                .isPresent();
+        var now = running.get().orElse(null);
+        return now != null && now.status().failure() == null
+                && now.status().indices().stream().anyMatch(IndexStatus::follows);
     }
 
     /**
@@ -140,8 +139,8 @@ public final class CopyComparison {
         var pair = IndexPair.read(service.cluster(names.primary()).index(index),
                 service.cluster(names.standby()).index(index), IndexPair.UNKNOWN_ORIGIN);
         var comparison = new DirectComparison(pair, names, Duration.ZERO, Progress.NONE);
-        var pending = comparison
-                .sampleReplicated(Optional.ofNullable(results.get(index)).map(Result::differing).orElse(List.of()));
+        var last = results.get(index);
+        var pending = comparison.sampleReplicated(last == null ? List.of() : last.differing());
         samples.put(index, new Sample(comparison, pending, clock.instant(), uuids));
         sampledAt.put(index, clock.instant());
     }
@@ -177,10 +176,10 @@ public final class CopyComparison {
      * compared yet.
      */
     public Optional<ProblemReported> findDifferences() {
-        return running.get().filter(now -> now.source().equals(comparedFrom)).flatMap(this::findDifferences);
-    }
-
-    private Optional<ProblemReported> findDifferences(Running now) {
+        var now = running.get().orElse(null);
+        if (now == null || !now.source().equals(comparedFrom)) {
+            return Optional.empty();
+        }
         var problems = new ReplicationProblems(service.id());
         var differing = new TreeMap<String, IndexResult>();
         results.forEach((index, result) -> differing.put(index, result.found()));
@@ -191,7 +190,7 @@ public final class CopyComparison {
                     .stream()
                     .allMatch(index -> results.containsKey(index.index()) || index.failure() != null
                             || index.state() == IndexStatus.State.CLOSED);
-            return Optional.of(problems.noDifference()).filter(_ -> isCompared && !results.isEmpty());
+            return isCompared && !results.isEmpty() ? Optional.of(problems.noDifference()) : Optional.empty();
         }
         var findings = differing.entrySet()
                 .stream()

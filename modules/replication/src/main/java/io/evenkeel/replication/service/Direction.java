@@ -103,8 +103,11 @@ final class Direction implements AutoCloseable {
 
     /** Returns the running replication, or empty during a rewind. Any thread may call this. */
     Optional<CopyComparison.Running> findRunning() {
-        return Optional.ofNullable(replicator)
-                .map(running -> new CopyComparison.Running(active, running.status(), compared::put));
+        var running = replicator;
+        if (running == null) {
+            return Optional.empty();
+        }
+        return Optional.of(new CopyComparison.Running(active, running.status(), compared::put));
     }
 
     /**
@@ -112,8 +115,11 @@ final class Direction implements AutoCloseable {
      * thread may call this.
      */
     Optional<ProblemReported> findCapacityProblem() {
-        return Optional.ofNullable(replicator)
-                .flatMap(Replicator::capacity)
+        var running = replicator;
+        if (running == null) {
+            return Optional.empty();
+        }
+        return running.capacity()
                 .map(capacity -> new ReplicationProblems(service.id()).retiredCopies(capacity.warning()));
     }
 
@@ -141,12 +147,14 @@ final class Direction implements AutoCloseable {
     }
 
     private void logNew(List<String> current) {
-        current.stream()
-                .filter(warning -> !warnings.contains(warning))
-                .forEach(warning -> LOG.atWarn()
+        for (String warning : current) {
+            if (!warnings.contains(warning)) {
+                LOG.atWarn()
                         .addKeyValue("service", service.id())
                         .addKeyValue("warning", warning)
-                        .log("replication needs attention"));
+                        .log("replication needs attention");
+            }
+        }
         warnings = current;
     }
 
@@ -164,9 +172,10 @@ final class Direction implements AutoCloseable {
                 reportedAt = null;
                 forgetInventory();
             }
-            return report != null && reportedAt == null && move != null && report.at().isBefore(move.at())
-                    ? null
-                    : report;
+            if (report != null && reportedAt == null && move != null && report.at().isBefore(move.at())) {
+                return null;
+            }
+            return report;
         } catch (ClusterException failed) {
             close();
             throw failed;

@@ -88,11 +88,13 @@ public final class OwnerAssignor implements ConsumerPartitionAssignor, Configura
     @Override
     public GroupAssignment assign(org.apache.kafka.common.Cluster metadata, GroupSubscription group) {
         var candidates = new TreeMap<String, Map<String, Candidate>>();
-        group.groupSubscription()
-                .forEach((writer, subscription) -> decode(subscription.userData()).map(line -> line.split(" ", -1))
-                        .forEach(fields -> candidates.computeIfAbsent(fields[0], _ -> new TreeMap<>())
-                                .put(writer, new Candidate(Boolean.parseBoolean(fields[1]),
-                                        Boolean.parseBoolean(fields[2])))));
+        for (var writer : group.groupSubscription().entrySet()) {
+            for (String line : decode(writer.getValue().userData()).toList()) {
+                String[] fields = line.split(" ", -1);
+                var candidate = new Candidate(Boolean.parseBoolean(fields[1]), Boolean.parseBoolean(fields[2]));
+                candidates.computeIfAbsent(fields[0], _ -> new TreeMap<>()).put(writer.getKey(), candidate);
+            }
+        }
         var owners = spread(candidates);
         var assignments = new HashMap<String, Assignment>();
         for (String writer : group.groupSubscription().keySet()) {
@@ -114,10 +116,14 @@ public final class OwnerAssignor implements ConsumerPartitionAssignor, Configura
      */
     private static Map<String, String> spread(Map<String, Map<String, Candidate>> candidates) {
         var owners = new HashMap<String, String>();
-        candidates.forEach((service, writers) -> findEligible(writers).stream()
-                .filter(writer -> requireNonNull(writers.get(writer)).isOwner())
-                .findFirst()
-                .ifPresent(writer -> owners.put(service, writer)));
+        for (var service : candidates.entrySet()) {
+            var writers = service.getValue();
+            for (String writer : findEligible(writers)) {
+                if (requireNonNull(writers.get(writer)).isOwner()) {
+                    owners.putIfAbsent(service.getKey(), writer);
+                }
+            }
+        }
         ToIntFunction<String> load = writer -> Collections.frequency(owners.values(), writer);
         Function<String, String> leastLoaded = service -> Collections
                 .min(findEligible(requireNonNull(candidates.get(service))), Comparator.comparingInt(load));
@@ -148,15 +154,16 @@ public final class OwnerAssignor implements ConsumerPartitionAssignor, Configura
      * is no owner either.
      */
     private static List<String> findEligible(Map<String, Candidate> writers) {
-        return Stream.<Predicate<Candidate>>of(Candidate::reachesClusters, Candidate::isOwner)
-                .map(test -> writers.entrySet()
-                        .stream()
-                        .filter(each -> test.test(each.getValue()))
-                        .map(Map.Entry::getKey)
-                        .toList())
-                .filter(found -> !found.isEmpty())
-                .findFirst()
-                .orElseGet(() -> List.copyOf(writers.keySet()));
+        var reaching = select(writers, Candidate::reachesClusters);
+        if (!reaching.isEmpty()) {
+            return reaching;
+        }
+        var owners = select(writers, Candidate::isOwner);
+        return owners.isEmpty() ? List.copyOf(writers.keySet()) : owners;
+    }
+
+    private static List<String> select(Map<String, Candidate> writers, Predicate<Candidate> condition) {
+        return writers.keySet().stream().filter(writer -> condition.test(requireNonNull(writers.get(writer)))).toList();
     }
 
     private static ByteBuffer encode(Stream<String> lines) {

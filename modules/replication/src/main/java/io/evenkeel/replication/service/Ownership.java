@@ -153,14 +153,16 @@ public final class Ownership implements AutoCloseable {
         @Override
         public void runOnce() {
             var _ = consumer.poll(PAUSE);
-            announced.forEach((service, before) -> {
+            for (var each : announced.entrySet()) {
+                String service = each.getKey();
+                var before = each.getValue();
                 var now = toCandidate(service);
                 if (now.reachesClusters() != before.reachesClusters() && now.reachesClusters() != now.isOwner()) {
                     consumer.enforceRebalance((now.isOwner()
                             ? "the owner cannot reach a cluster of "
                             : "this writer now reaches the clusters of ") + service);
                 }
-            });
+            }
         }
 
         @Override

@@ -5,12 +5,14 @@ import static java.util.Objects.requireNonNull;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.Tolerance;
+import io.evenkeel.replication.rules.Catalog;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Report;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,10 +22,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,21 +114,25 @@ final class Replacements {
         var flaws = new HashMap<String, Flaw>();
         var current = new HashSet<String>();
         var takenNames = findTakenNames(source.rules());
-        source.indices().forEach((name, index) -> {
+        for (var each : source.indices().entrySet()) {
+            String name = each.getKey();
+            var index = each.getValue();
             var metadata = index.metadata();
             var taken = takenNames.get(name);
-            if (metadata != null && taken != null) {
-                current.add(metadata.uuid());
-                if (!settled.contains(metadata.uuid())
-                        && taken.stream().allMatch(alias -> isRolledOver(source.rules(), alias, metadata))) {
-                    settled.add(metadata.uuid());
-                }
-                if (!settled.contains(metadata.uuid())) {
-                    check(index, source.at(), copies.get(name), taken, maxLag.apply(index.entry()))
-                            .ifPresent(flaw -> flaws.put(name, flaw));
-                }
+            if (metadata == null || taken == null) {
+                continue;
             }
-        });
+            current.add(metadata.uuid());
+            if (settled.contains(metadata.uuid())) {
+                continue;
+            }
+            if (taken.stream().allMatch(alias -> isRolledOver(source.rules(), alias, metadata))) {
+                settled.add(metadata.uuid());
+            } else {
+                check(index, source.at(), copies.get(name), taken, maxLag.apply(index.entry()))
+                        .ifPresent(flaw -> flaws.put(name, flaw));
+            }
+        }
         settled.retainAll(current);
         sharedAliases.keySet().removeIf(uuid -> !current.contains(uuid) || settled.contains(uuid));
         filling.keySet().removeIf(uuid -> !current.contains(uuid) || settled.contains(uuid));
@@ -140,9 +144,8 @@ final class Replacements {
         var metadata = requireNonNull(index.metadata());
         var known = filling.computeIfAbsent(metadata.uuid(), _ -> start(metadata.name()));
         known.note(index, copy != null && copy.link().sourceUuid().equals(metadata.uuid()) ? copy : null);
-        long missing = index.content() == SourceView.Content.EMPTY
-                ? 0
-                : known.documents() - (copy == null ? 0 : copy.documents());
+        long copied = copy == null ? 0 : copy.documents();
+        long missing = index.content() == SourceView.Content.EMPTY ? 0 : known.documents() - copied;
         boolean isInUse = isInUse(metadata, copy, taken);
         boolean isComplete = Tolerance.accepts(missing, known.documents());
         // An empty index has not been filled yet, however long it has been copied.
@@ -152,9 +155,10 @@ final class Replacements {
         if (known.completeSince != null && !at.isBefore(known.completeSince.plus(maxLag))) {
             settled.add(metadata.uuid());
         }
-        return isInUse && !isComplete
-                ? Optional.of(new Flaw(Cause.REPLACEMENT, metadata.name(), missing, known.documents()))
-                : Optional.empty();
+        if (isInUse && !isComplete) {
+            return Optional.of(new Flaw(Cause.REPLACEMENT, metadata.name(), missing, known.documents()));
+        }
+        return Optional.empty();
     }
 
     /**
@@ -175,26 +179,35 @@ final class Replacements {
         var aliases = rules.source().aliases();
         noteSharedAliases(rules, aliases);
         var taken = new HashMap<String, Set<String>>();
-        rules.source()
-                .indices()
-                .forEach((name, index) -> Optional.ofNullable(sharedAliases.get(index.uuid()))
-                        .ifPresent(shared -> taken.put(name, new HashSet<>(shared))));
-        BiConsumer<String, FollowedIndex> check = (oldName, old) -> {
-            for (String name : Stream.concat(Stream.of(oldName), old.soleAliases().stream()).toList()) {
-                var owners = aliases.getOrDefault(name, Set.of(name));
-                var owner = owners.size() == 1 ? rules.source().indices().get(owners.iterator().next()) : null;
-                if (owner != null && !owner.uuid().equals(old.sourceUuid())) {
-                    taken.computeIfAbsent(owner.name(), _ -> new HashSet<>()).add(name);
-                }
+        for (var index : rules.source().indices().values()) {
+            var shared = sharedAliases.get(index.uuid());
+            if (shared != null) {
+                taken.put(index.name(), new HashSet<>(shared));
             }
-        };
-        rules.registry().links().forEach(check);
+        }
+        for (var link : rules.registry().links().entrySet()) {
+            addTakenNames(link.getKey(), link.getValue(), rules.source(), aliases, taken);
+        }
         for (var copy : rules.registry().retired()) {
             if (copy.deleted() != null) {
-                check.accept(copy.name(), copy.deleted());
+                addTakenNames(copy.name(), copy.deleted(), rules.source(), aliases, taken);
             }
         }
         return taken;
+    }
+
+    /** Adds the name and the aliases of an old index that now lead to one other index of the source. */
+    private static void addTakenNames(String oldName, FollowedIndex old, Catalog source,
+            Map<String, Set<String>> aliases, Map<String, Set<String>> taken) {
+        var names = new ArrayList<>(old.soleAliases());
+        names.addFirst(oldName);
+        for (String name : names) {
+            var owners = aliases.getOrDefault(name, Set.of(name));
+            var owner = owners.size() == 1 ? source.indices().get(owners.iterator().next()) : null;
+            if (owner != null && !owner.uuid().equals(old.sourceUuid())) {
+                taken.computeIfAbsent(owner.name(), _ -> new HashSet<>()).add(name);
+            }
+        }
     }
 
     /**
@@ -202,8 +215,13 @@ final class Replacements {
      * almost empty.
      */
     private static boolean isRolledOver(IndexRules rules, String alias, IndexMetadata next) {
-        var deleted = rules.registry().retired().stream().flatMap(copy -> Stream.ofNullable(copy.deleted()));
-        String previous = Stream.concat(rules.registry().links().values().stream(), deleted)
+        var links = new ArrayList<>(rules.registry().links().values());
+        for (var copy : rules.registry().retired()) {
+            if (copy.deleted() != null) {
+                links.add(copy.deleted());
+            }
+        }
+        String previous = links.stream()
                 .filter(link -> link.soleAliases().contains(alias) && !link.sourceUuid().equals(next.uuid()))
                 .max(Comparator.comparing(FollowedIndex::sourceCreatedAt))
                 .map(FollowedIndex::sourceUuid)
@@ -221,22 +239,28 @@ final class Replacements {
      */
     private void noteSharedAliases(IndexRules rules, Map<String, Set<String>> aliases) {
         for (var earlier : List.of(lastAliases, rules.target().aliases())) {
-            aliases.forEach((alias, now) -> {
+            for (var each : aliases.entrySet()) {
+                String alias = each.getKey();
+                var now = each.getValue();
                 var before = earlier.get(alias);
                 if (before != null && Math.max(before.size(), now.size()) > 1 && Collections.disjoint(before, now)) {
-                    now.forEach(name -> sharedAliases.computeIfAbsent(
-                            requireNonNull(rules.source().indices().get(name)).uuid(), _ -> Set.of(alias)));
+                    for (String name : now) {
+                        sharedAliases.putIfAbsent(requireNonNull(rules.source().indices().get(name)).uuid(),
+                                Set.of(alias));
+                    }
                 }
-            });
+            }
         }
         lastAliases = aliases;
     }
 
     private Filling start(String index) {
         var started = new Filling();
-        reported.stream()
-                .filter(flaw -> flaw.cause() == Cause.REPLACEMENT && index.equals(flaw.index()))
-                .forEach(flaw -> started.reported = flaw.documents());
+        for (var flaw : reported) {
+            if (flaw.cause() == Cause.REPLACEMENT && index.equals(flaw.index())) {
+                started.reported = flaw.documents();
+            }
+        }
         return started;
     }
 }

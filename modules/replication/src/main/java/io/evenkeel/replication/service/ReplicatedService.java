@@ -11,9 +11,9 @@ import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.CatalogReader;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Pace;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.Permit;
@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -36,7 +35,7 @@ import java.util.function.Consumer;
  * @param clusters by cluster id
  * @param retention see {@link RetiredCopies}
  */
-public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, Cluster> clusters,
+public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, ReplicatedCluster> clusters,
         Map<String, Duration> retention, Pace pace) implements AutoCloseable {
 
     public ServiceId id() {
@@ -47,7 +46,7 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, C
         return new Selection(service.replicated().stream().map(DirectIndex::name).toList(), Set.of());
     }
 
-    public Cluster cluster(ClusterId id) {
+    public ReplicatedCluster cluster(ClusterId id) {
         return requireNonNull(clusters.get(id));
     }
 
@@ -69,11 +68,11 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, C
         try {
             long unreplicated = new UnreplicatedStore(cluster(cluster)).count(id());
             var report = new StateStore(cluster(cluster).client()).readReport(id());
-            return Objects
-                    .requireNonNullElseGet(report,
-                            () -> Report.waiting(clock.instant(), ReplicationReading.State.COPYING,
-                                    "replication has not begun to copy, which is normal while Evenkeel starts"))
-                    .toReading(id(), selection(), cluster, unreplicated, clock.instant());
+            if (report == null) {
+                report = Report.waiting(clock.instant(), ReplicationReading.State.COPYING,
+                        "replication has not begun to copy, which is normal while Evenkeel starts");
+            }
+            return report.toReading(id(), selection(), cluster, unreplicated, clock.instant());
         } catch (ClusterException failed) {
             return ReplicationReading.failed(id(), cluster, failed.getMessage(), clock.instant());
         }
@@ -85,9 +84,11 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, C
      */
     public CallResult readCaughtUp(ClusterId from) {
         try {
-            return new CatchUp(from(from, InstantSource.system()), selection()).findMissing()
-                    .<CallResult>map(CallResult.Pending::new)
-                    .orElseGet(() -> new CallResult.Done(service.other(from) + " has all writes, deletes and aliases"));
+            var missing = new CatchUp(from(from, InstantSource.system()), selection()).findMissing();
+            if (missing.isPresent()) {
+                return new CallResult.Pending(missing.get());
+            }
+            return new CallResult.Done(service.other(from) + " has all writes, deletes and aliases");
         } catch (ClusterException failed) {
             return new CallResult.TryLater(failed.getMessage());
         }

@@ -10,6 +10,7 @@ import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ReplicationReading.Problem;
 import io.evenkeel.core.facts.Tolerance;
 import io.evenkeel.core.time.Gaps;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,14 +43,14 @@ final class ReportLimits {
     /** Merges the lags of each {@link Group} into one, which names the index that is furthest behind. */
     static List<Lag> merge(Stream<Lag> lags) {
         var groups = new LinkedHashMap<Group, Lag>();
-        lags.forEach(lag -> {
+        for (var lag : lags.toList()) {
             var activity = lag.activity();
             boolean fits = groups.size() < LAGS_WITH_PAUSES || groups.containsKey(groupOf(lag));
             var kept = fits
                     ? lag
                     : lag.with(lag.uncopied(), new Activity(activity.lastWriteAt(), List.of(), activity.failedReads()));
             groups.merge(groupOf(kept), kept, ReportLimits::merge);
-        });
+        }
         return List.copyOf(groups.values());
     }
 
@@ -61,14 +61,21 @@ final class ReportLimits {
     private static Lag merge(Lag one, Lag other) {
         var oldest = Collections.min(List.of(one, other),
                 Comparator.comparing(Lag::writesAsOf).thenComparing(lag -> lag.name() == null));
-        var lastWriteAt = Stream.of(one, other)
-                .flatMap(lag -> Stream.ofNullable(lag.activity().lastWriteAt()))
-                .max(Comparator.naturalOrder());
-        var failedReads = Optional.ofNullable(one.activity().failedReads())
-                .flatMap(period -> period.overlap(requireNonNull(other.activity().failedReads())));
+        var lastWriteAt = latest(one.activity().lastWriteAt(), other.activity().lastWriteAt());
+        var failedReads = one.activity().failedReads();
+        if (failedReads != null) {
+            failedReads = failedReads.overlap(requireNonNull(other.activity().failedReads())).orElse(null);
+        }
         return new Lag(one.entry(), oldest.name(), one.hasAlias(), oldest.writesAsOf(),
                 Collections.min(List.of(one.deletesAsOf(), other.deletesAsOf())), oldest.uncopied(),
-                new Activity(lastWriteAt.orElse(null), one.activity().pauses(), failedReads.orElse(null)));
+                new Activity(lastWriteAt, one.activity().pauses(), failedReads));
+    }
+
+    private static @Nullable Instant latest(@Nullable Instant one, @Nullable Instant other) {
+        if (one == null) {
+            return other;
+        }
+        return other != null && other.isAfter(one) ? other : one;
     }
 
     /** See {@link #findWorst(Stream, Function)}. */

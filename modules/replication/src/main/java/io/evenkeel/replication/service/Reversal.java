@@ -23,12 +23,12 @@ import io.evenkeel.replication.rules.Report;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,8 +124,11 @@ final class Reversal {
             return Optional.of(waiting(State.REWINDING,
                     "the rewind starts after " + Durations.text(quiet) + " without writes to the inactive cluster"));
         }
-        return Optional.ofNullable(now.mode() == RewindPermit.Mode.MANUAL ? needsOperator(now.reason()) : doubt)
-                .map(found -> waiting(found.state(), found.problem()));
+        var obstacle = now.mode() == RewindPermit.Mode.MANUAL ? needsOperator(now.reason()) : doubt;
+        if (obstacle != null) {
+            return Optional.of(waiting(obstacle.state(), obstacle.problem()));
+        }
+        return Optional.empty();
     }
 
     private Report rewind(Rewind rewind) throws ClusterException, InterruptedException {
@@ -155,7 +158,8 @@ final class Reversal {
         Progress listener =
                 (task, done, total) -> progress = meter.measure(task, done, total, clock.instant()).orElse(null);
         try {
-            return rewind.plan(List.of(), listener, proceed).findDoubt().map(Reversal::needsOperator).orElse(null);
+            var reason = rewind.plan(List.of(), listener, proceed).findDoubt();
+            return reason.isPresent() ? needsOperator(reason.get()) : null;
         } catch (ClusterException failed) {
             if (Failure.of(failed).effect() != Effect.REFUSE) {
                 throw failed;
@@ -224,17 +228,18 @@ final class Reversal {
             return data;
         }
         var current = target.readFingerprints(stored.memory().verified().keySet());
-        var found = stored.memory()
-                .verified()
-                .entrySet()
-                .stream()
-                .flatMap(index -> index.getValue().findLoss(index.getKey(), current.get(index.getKey())).stream());
+        var all = new ArrayList<Flaw>();
         // A shard may have returned since the last check, and a closed index may have been opened.
-        var lasting = data.flaws()
-                .stream()
-                .filter(flaw -> flaw.cause() != Cause.UNKNOWN)
-                .filter(flaw -> flaw.cause() != Cause.CLOSED
-                        || Optional.ofNullable(current.get(flaw.index())).filter(Fingerprint::isOpen).isEmpty());
-        return new ReplicatedData(now, data.lags(), ReportLimits.findWorst(Stream.concat(lasting, found)), null);
+        for (var flaw : data.flaws()) {
+            var index = current.get(flaw.index());
+            boolean isReopened = flaw.cause() == Cause.CLOSED && index != null && index.isOpen();
+            if (flaw.cause() != Cause.UNKNOWN && !isReopened) {
+                all.add(flaw);
+            }
+        }
+        for (var index : stored.memory().verified().entrySet()) {
+            index.getValue().findLoss(index.getKey(), current.get(index.getKey())).ifPresent(all::add);
+        }
+        return new ReplicatedData(now, data.lags(), ReportLimits.findWorst(all.stream()), null);
     }
 }

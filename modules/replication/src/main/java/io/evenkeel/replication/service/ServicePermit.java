@@ -60,16 +60,18 @@ final class ServicePermit implements Permit {
      * nothing is permitted, because the traffic may have moved again.
      */
     RewindPermit rewind() {
-        return current.get()
-                .filter(status -> status.active().equals(active))
-                .map(ServiceStatus::rewind)
-                .orElseGet(() -> new RewindPermit(RewindPermit.Mode.STOPPED, "the pipeline has not confirmed that "
-                        + active + " is active, and that its indices are replicated"));
+        var status = current.get().orElse(null);
+        if (status != null && status.active().equals(active) && status.rewind() != null) {
+            return status.rewind();
+        }
+        return new RewindPermit(RewindPermit.Mode.STOPPED,
+                "the pipeline has not confirmed that " + active + " is active, and that its indices are replicated");
     }
 
     @Override
     public Optional<Failure> findCloseBlocker() {
-        return Optional.ofNullable(rewind().closeBlocker()).map(FailureCode.BLOCKED::because);
+        String blocker = rewind().closeBlocker();
+        return blocker == null ? Optional.empty() : Optional.of(FailureCode.BLOCKED.because(blocker));
     }
 
     @Override
@@ -83,8 +85,11 @@ final class ServicePermit implements Permit {
      */
     Report announce(Report report) {
         var data = report.data();
-        var flaw = announced.stream().findFirst().map(index -> new Flaw(Cause.CLOSING, index));
-        return data == null || flaw.isEmpty() ? report : report.with(data.with(flaw.get()));
+        var index = announced.stream().findFirst();
+        if (data == null || index.isEmpty()) {
+            return report;
+        }
+        return report.with(data.with(new Flaw(Cause.CLOSING, index.get())));
     }
 
     @Override
@@ -110,9 +115,10 @@ final class ServicePermit implements Permit {
 
     private boolean isWithdrawn() throws ClusterException {
         var target = service.service().other(active);
-        return current.get()
-                .flatMap(status -> status.mark(target))
-                .filter(mark -> mark.wish() == Mark.Wish.REMOVE)
-                .isPresent() && service.cluster(target).readCatalog(Mark.alias(service.id())).indices().isEmpty();
+        var alias = current.get().flatMap(status -> status.mark(target));
+        if (alias.isEmpty() || alias.get().wish() != Mark.Wish.REMOVE) {
+            return false;
+        }
+        return service.cluster(target).state().readCatalog(Mark.alias(service.id())).indices().isEmpty();
     }
 }

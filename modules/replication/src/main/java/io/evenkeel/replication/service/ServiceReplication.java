@@ -100,18 +100,21 @@ public final class ServiceReplication implements AutoCloseable {
                         .addKeyValue("service", service.id())
                         .addKeyValue("event", event)
                         .log("replication has found a copy that was left closed"));
-        var worker =
-                RestartingWorker.repeating("reopening-" + service.id() + "-" + cluster, CopyReopener.INTERVAL, () -> {
-                    // Unless DECISION currently permits closing a copy in this cluster, a failover may be waiting for
-                    // it, so reopen without delay.
-                    boolean mayBeClosed = findCurrent().filter(status -> !status.active().equals(cluster))
-                            .map(ServiceStatus::rewind)
-                            .filter(permit -> permit.closeBlocker() == null)
-                            .isPresent();
-                    reopening.tryToFinishAbandoned(!mayBeClosed);
-                });
+        // Unless DECISION currently permits closing a copy in this cluster, a failover may be waiting for it, so reopen
+        // without delay.
+        var worker = RestartingWorker.repeating("reopening-" + service.id() + "-" + cluster, CopyReopener.INTERVAL,
+                () -> reopening.tryToFinishAbandoned(!mayCloseCopiesIn(cluster)));
         worker.start();
         return worker;
+    }
+
+    private boolean mayCloseCopiesIn(ClusterId cluster) {
+        var status = findCurrent().orElse(null);
+        if (status == null || status.active().equals(cluster)) {
+            return false;
+        }
+        var permit = status.rewind();
+        return permit != null && permit.closeBlocker() == null;
     }
 
     /**
@@ -119,17 +122,23 @@ public final class ServiceReplication implements AutoCloseable {
      * Returns empty unless this process has checked those copies.
      */
     public Optional<ProblemReported> findCapacityProblem() {
-        return Optional.ofNullable(direction).flatMap(Direction::findCapacityProblem);
+        var current = direction;
+        return current == null ? Optional.empty() : current.findCapacityProblem();
     }
 
     /** Returns empty unless this process is replicating the indices of the service. */
     public Optional<CopyComparison.Running> findRunning() {
-        return Optional.ofNullable(direction).flatMap(Direction::findRunning);
+        var current = direction;
+        return current == null ? Optional.empty() : current.findRunning();
     }
 
     /** Returns empty unless this process is replicating the indices of the service into this cluster. */
     public Optional<ReplicationStatus> findStatus(ClusterId target) {
-        return findRunning().filter(running -> !running.source().equals(target)).map(CopyComparison.Running::status);
+        var running = findRunning();
+        if (running.isEmpty() || running.get().source().equals(target)) {
+            return Optional.empty();
+        }
+        return Optional.of(running.get().status());
     }
 
     private void run() {
@@ -150,9 +159,11 @@ public final class ServiceReplication implements AutoCloseable {
 
     private void advance() throws InterruptedException {
         var seen = newest;
-        turnTo(ownership.owns(service.id()) && seen != null && service.service().uses(seen.status().active())
-                ? seen.status()
-                : null);
+        if (ownership.owns(service.id()) && seen != null && service.service().uses(seen.status().active())) {
+            turnTo(seen.status());
+        } else {
+            turnTo(null);
+        }
         try {
             if (direction != null) {
                 direction.advance();
@@ -202,9 +213,11 @@ public final class ServiceReplication implements AutoCloseable {
     }
 
     private Optional<ServiceStatus> findCurrent() {
-        return Optional.ofNullable(newest)
-                .filter(seen -> !seen.at().plus(ServiceStatus.MAX_AGE).isBefore(clock.instant()))
-                .map(Seen::status);
+        var seen = newest;
+        if (seen == null || seen.at().plus(ServiceStatus.MAX_AGE).isBefore(clock.instant())) {
+            return Optional.empty();
+        }
+        return Optional.of(seen.status());
     }
 
     /** Stops replication. Close the {@link Ownership} afterward, so that the next owner finds no batch in flight. */

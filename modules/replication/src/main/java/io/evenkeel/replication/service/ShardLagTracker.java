@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,14 +45,16 @@ final class ShardLagTracker {
 
     /** Returns the lags, with only the activity that matters for them. */
     List<Lag> lags() {
-        return lags.stream().map(lag -> {
-            var activity = lag.activity();
-            var oldest = Collections.min(List.of(lag.writesAsOf(), lag.deletesAsOf()));
-            var lastWrite = lastWriteAt == null ? activity.lastWriteAt() : lastWriteAt;
-            var failedReads = activity.failedReads();
-            return lag.with(0, new Activity(lastWrite != null && lastWrite.isAfter(oldest) ? lastWrite : null,
-                    activity.pauses(), failedReads != null && failedReads.to().isAfter(oldest) ? failedReads : null));
-        }).toList();
+        return lags.stream().map(this::withRelevantActivity).toList();
+    }
+
+    private Lag withRelevantActivity(Lag lag) {
+        var activity = lag.activity();
+        var oldest = Collections.min(List.of(lag.writesAsOf(), lag.deletesAsOf()));
+        var lastWrite = lastWriteAt == null ? activity.lastWriteAt() : lastWriteAt;
+        var failedReads = activity.failedReads();
+        return lag.with(0, new Activity(lastWrite != null && lastWrite.isAfter(oldest) ? lastWrite : null,
+                activity.pauses(), failedReads != null && failedReads.to().isAfter(oldest) ? failedReads : null));
     }
 
     /**
@@ -87,9 +88,10 @@ final class ShardLagTracker {
         }
         // If the deletes have not caught up yet, use the earlier lag, or else the time of the writes. A new copy can
         // miss only the deletes that happened during its initial sync.
-        var deletesAsOf = deletes.completeAsOf(deletedUpTo)
-                .or(() -> lags.stream().map(Lag::deletesAsOf).min(Comparator.naturalOrder()))
-                .orElse(writesAsOf);
+        var deletesAsOf = deletes.completeAsOf(deletedUpTo).orElse(null);
+        if (deletesAsOf == null) {
+            deletesAsOf = lags.stream().map(Lag::deletesAsOf).min(Comparator.naturalOrder()).orElse(writesAsOf);
+        }
         var oldest = Collections.min(List.of(writesAsOf, deletesAsOf));
         var before = lags.size() == 1 ? lags().getFirst().activity() : Activity.NONE;
         var pauses = before.pauses().stream().filter(pause -> pause.to().isAfter(oldest)).toList();
@@ -99,11 +101,14 @@ final class ShardLagTracker {
 
     /** Records that the source served this poll of the shard, but fails replication's reads of it. */
     void noteFailedReads(Instant at) {
-        var from = lags.stream()
-                .flatMap(lag -> Stream.ofNullable(lag.activity().failedReads()))
-                .map(Gaps.Gap::from)
-                .min(Comparator.naturalOrder())
-                .orElse(at);
+        var starts = new ArrayList<Instant>();
+        for (var lag : lags) {
+            var failedReads = lag.activity().failedReads();
+            if (failedReads != null) {
+                starts.add(failedReads.from());
+            }
+        }
+        var from = starts.isEmpty() ? at : Collections.min(starts);
         lags = lags.stream()
                 .map(lag -> lag.with(0,
                         new Activity(lag.activity().lastWriteAt(), lag.activity().pauses(), new Gaps.Gap(from, at))))

@@ -6,7 +6,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.Replicator;
-import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Selection;
@@ -68,7 +68,7 @@ record SourceView(Instant at, Map<String, Index> indices, IndexRules rules) {
      * Builds the view from the data of a poll. It sends requests only for the indices and shards that the poll did not
      * cover.
      */
-    static SourceView read(Cluster source, Replicator.Poll poll, Replacements replacements) {
+    static SourceView read(ReplicatedCluster source, Replicator.Poll poll, Replacements replacements) {
         var rules = poll.rules();
         var names = rules.names().stream().filter(name -> !isDeleted(rules, name)).toList();
         var present = names.stream().flatMap(name -> findComparable(rules, name).stream()).toList();
@@ -77,10 +77,11 @@ record SourceView(Instant at, Map<String, Index> indices, IndexRules rules) {
                 () -> source.readStatsWithClosed(
                         present.stream().filter(index -> !poll.inSource().containsKey(index.uuid())).toList()),
                 Map.of()));
-        var unassigned = attempt(() -> source.readUnassigned(present.stream()
+        var incomplete = present.stream()
                 .filter(index -> index.isOpen() && stats.getOrDefault(index.uuid(), Map.of()).size() < index.shards())
                 .map(IndexMetadata::name)
-                .toList()), Map.<String, Set<Integer>>of());
+                .toList();
+        var unassigned = attempt(() -> source.state().readUnassigned(incomplete), Map.<String, Set<Integer>>of());
         var refused = poll.indices()
                 .stream()
                 .filter(index -> index.state() == IndexStatus.State.REFUSED
@@ -99,13 +100,11 @@ record SourceView(Instant at, Map<String, Index> indices, IndexRules rules) {
                 var paused = index.isOpen()
                         ? unassigned.getOrDefault(name, Set.of())
                         : IntStream.range(0, index.shards()).boxed().collect(Collectors.toSet());
-                var documents = needsCount.test(index, countWrites(shards))
-                        ? attempt(() -> Optional.of(source.count(name)), Optional.<Long>empty())
-                        : Optional.<Long>empty();
+                var documents = needsCount.test(index, countWrites(shards)) ? tryToCount(source, name) : null;
                 indices.put(name,
                         new Index(findEntry(rules, name), index, shards, paused,
                                 refused.contains(Selection.label(name)) ? readContent(source, index, shards) : null,
-                                poll.failedBySource().getOrDefault(name, Set.of()), documents.orElse(null)));
+                                poll.failedBySource().getOrDefault(name, Set.of()), documents));
             }
         }
         return new SourceView(poll.at(), indices, rules);
@@ -131,7 +130,8 @@ record SourceView(Instant at, Map<String, Index> indices, IndexRules rules) {
      * the copy lacks.
      */
     private static Optional<IndexMetadata> findComparable(IndexRules rules, String name) {
-        return Optional.ofNullable(rules.source().indices().get(name)).filter(_ -> !isLost(rules, name));
+        var index = rules.source().indices().get(name);
+        return index == null || isLost(rules, name) ? Optional.empty() : Optional.of(index);
     }
 
     private static String findEntry(IndexRules rules, String name) {
@@ -143,16 +143,30 @@ record SourceView(Instant at, Map<String, Index> indices, IndexRules rules) {
      * Determines whether an index has documents. The statistics count only refreshed documents, so they cannot prove
      * that an index that has received writes is empty.
      */
-    private static Content readContent(Cluster source, IndexMetadata index, Map<Integer, ShardStats> shards) {
+    private static Content readContent(ReplicatedCluster source, IndexMetadata index, Map<Integer, ShardStats> shards) {
         if (shards.values().stream().anyMatch(shard -> shard.documents() > 0)) {
             return Content.DOCUMENTS;
         }
         if (shards.size() < index.shards()) {
             return Content.UNKNOWN;
         }
-        return !index.isOpen() || shards.values().stream().allMatch(shard -> shard.maxSeqNo() < 0)
-                ? Content.EMPTY
-                : attempt(() -> source.count(index.name()) == 0 ? Content.EMPTY : Content.DOCUMENTS, Content.UNKNOWN);
+        if (!index.isOpen() || shards.values().stream().allMatch(shard -> shard.maxSeqNo() < 0)) {
+            return Content.EMPTY;
+        }
+        var documents = tryToCount(source, index.name());
+        if (documents == null) {
+            return Content.UNKNOWN;
+        }
+        return documents == 0 ? Content.EMPTY : Content.DOCUMENTS;
+    }
+
+    /** Returns the number of documents of an index, or null if the source fails to count them. */
+    private static @Nullable Long tryToCount(ReplicatedCluster source, String index) {
+        try {
+            return source.count(index);
+        } catch (ClusterException _) {
+            return null;
+        }
     }
 
     /**

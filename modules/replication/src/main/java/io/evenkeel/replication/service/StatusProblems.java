@@ -7,14 +7,12 @@ import io.evenkeel.core.facts.ReplicationReading.State;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.ReplicationStatus;
-import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Lists why the indices of a running replication are stopped or waiting. */
 final class StatusProblems {
@@ -28,14 +26,18 @@ final class StatusProblems {
      */
     static List<Problem> list(ReplicationStatus status, Set<String> closedAndComplete) {
         var problems = new ArrayList<Problem>();
-        status.indices()
-                .stream()
-                .filter(index -> !closedAndComplete.contains(index.index()))
-                .sorted(Comparator.comparing(index -> index.failure() == null))
-                .forEach(index -> describe(index)
-                        .ifPresent(reason -> problems.add(new Problem(state(index), index.index(), reason))));
-        Stream.concat(Stream.ofNullable(status.failure()).map(Failure::message), status.problems().stream())
-                .forEach(reason -> problems.add(new Problem(State.COPYING, null, reason)));
+        var indices = new ArrayList<>(status.indices());
+        indices.removeIf(index -> closedAndComplete.contains(index.index()));
+        indices.sort(Comparator.comparing(index -> index.failure() == null));
+        for (var index : indices) {
+            describe(index).ifPresent(reason -> problems.add(new Problem(state(index), index.index(), reason)));
+        }
+        if (status.failure() != null) {
+            problems.add(new Problem(State.COPYING, null, status.failure().message()));
+        }
+        for (String reason : status.problems()) {
+            problems.add(new Problem(State.COPYING, null, reason));
+        }
         return problems;
     }
 
@@ -59,11 +61,13 @@ final class StatusProblems {
         if (index.failure() != null) {
             return Optional.of(index.failure().message());
         }
-        var rejected = Stream.of(index.progress().rejected())
-                .filter(count -> count > 0)
-                .map(count -> "the target has rejected " + Counts.exact(count, "document"));
-        return Stream.of(index.progress().examples().stream(), rejected, index.differences().stream())
-                .flatMap(each -> each)
-                .findFirst();
+        var progress = index.progress();
+        if (!progress.examples().isEmpty()) {
+            return Optional.of(progress.examples().getFirst());
+        }
+        if (progress.rejected() > 0) {
+            return Optional.of("the target has rejected " + Counts.exact(progress.rejected(), "document"));
+        }
+        return index.differences().stream().findFirst();
     }
 }

@@ -6,9 +6,9 @@ import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.index.ShardStats;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.PrimaryShard;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.StateStore.Stored;
 import io.evenkeel.replication.rules.Fingerprint;
@@ -16,9 +16,9 @@ import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Registry;
-import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.shard.CopyDamage;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -81,8 +81,10 @@ final class TargetCheck {
     private final Map<String, Count> counts = new HashMap<>();
 
     TargetCheck(Clusters clusters, Selection selection) {
-        // Use a separate Cluster, because each one caches a single catalog and the replicator requests other names.
-        this.clusters = new Clusters(clusters.source(), new Cluster(clusters.target().client()), 1, clusters.clock());
+        // Use a separate ReplicatedCluster, because each one caches a single catalog and the replicator requests other
+        // names.
+        this.clusters =
+                new Clusters(clusters.source(), new ReplicatedCluster(clusters.target().client()), 1, clusters.clock());
         this.selection = selection;
     }
 
@@ -92,33 +94,39 @@ final class TargetCheck {
         if (links.isEmpty()) {
             return Map.of();
         }
-        var catalog = clusters.target().readCatalog(selection.covering(links.keySet().stream()));
+        var catalog = clusters.target().state().readCatalog(selection.covering(links.keySet().stream()));
         // Read the registry again. A copy that replication has retired in the meantime is not lost, and neither is a
         // new copy that the catalog does not show yet.
         var current = findLinks(clusters.store().readRegistry());
         links.entrySet().removeIf(link -> !current.containsKey(link.getKey()));
-        links.replaceAll(
-                (name, link) -> Objects.equals(link.targetUuid(), requireNonNull(current.get(name)).targetUuid())
-                        ? link
-                        : requireNonNull(current.get(name)).withoutCopy());
-        var indices = links.entrySet()
-                .stream()
-                .flatMap(link -> Stream.ofNullable(catalog.find(link.getKey(), link.getValue().targetUuid())))
-                .toList();
+        var indices = new ArrayList<IndexMetadata>();
+        for (var link : links.entrySet()) {
+            var now = requireNonNull(current.get(link.getKey()));
+            if (!Objects.equals(link.getValue().targetUuid(), now.targetUuid())) {
+                link.setValue(now.withoutCopy());
+            }
+            var index = catalog.find(link.getKey(), link.getValue().targetUuid());
+            if (index != null) {
+                indices.add(index);
+            }
+        }
         var earlier = positions;
         positions =
                 clusters.store().readPositions(indices.stream().flatMap(TargetCheck::positionIds).toList(), earlier);
         counts.keySet().retainAll(positions.keySet());
         var stats = clusters.target().readStatsWithClosed(indices);
         var copies = new TreeMap<String, Copy>();
-        for (var link : links.entrySet()) {
-            var index = catalog.find(link.getKey(), link.getValue().targetUuid());
-            var deleted =
-                    Optional.ofNullable(link.getValue().targetUuid()).map(_ -> new Flaw(Cause.DELETED, link.getKey()));
-            copies.put(link.getKey(),
-                    index == null
-                            ? new Copy(link.getValue(), null, Map.of(), deleted)
-                            : inspect(link.getValue(), index, stats.getOrDefault(index.uuid(), Map.of()), earlier));
+        for (var each : links.entrySet()) {
+            String name = each.getKey();
+            var link = each.getValue();
+            var index = catalog.find(name, link.targetUuid());
+            if (index != null) {
+                copies.put(name, inspect(link, index, stats.getOrDefault(index.uuid(), Map.of()), earlier));
+            } else if (link.targetUuid() != null) {
+                copies.put(name, new Copy(link, null, Map.of(), Optional.of(new Flaw(Cause.DELETED, name))));
+            } else {
+                copies.put(name, new Copy(link, null, Map.of(), Optional.empty()));
+            }
         }
         return copies;
     }
@@ -129,7 +137,8 @@ final class TargetCheck {
      * @param also the names of further indices, which an earlier selection has included
      */
     Map<String, Fingerprint> readFingerprints(Set<String> also) throws ClusterException {
-        var catalog = clusters.target().readCatalog(selection.covering(also.stream().filter(Selection::isIndexName)));
+        var catalog =
+                clusters.target().state().readCatalog(selection.covering(also.stream().filter(Selection::isIndexName)));
         var indices = catalog.indices()
                 .values()
                 .stream()
@@ -145,13 +154,19 @@ final class TargetCheck {
     /** Returns the registry entries of the selection, without the indices that the source has deleted. */
     private Map<String, FollowedIndex> findLinks(Registry registry) {
         var links = new HashMap<String, FollowedIndex>();
-        registry.links().forEach((name, link) -> {
-            var retired = Optional.ofNullable(link.targetUuid()).flatMap(registry::findRetired);
-            if (Selection.isIndexName(name) && selection.claims(name, link)
-                    && retired.map(RetiredCopy::deleted).isEmpty()) {
-                links.put(name, retired.isPresent() ? link.withoutCopy() : link);
+        for (var each : registry.links().entrySet()) {
+            String name = each.getKey();
+            var link = each.getValue();
+            if (!Selection.isIndexName(name) || !selection.claims(name, link)) {
+                continue;
             }
-        });
+            var retired = link.targetUuid() == null ? null : registry.findRetired(link.targetUuid()).orElse(null);
+            if (retired == null) {
+                links.put(name, link);
+            } else if (retired.deleted() == null) {
+                links.put(name, link.withoutCopy());
+            }
+        }
         return links;
     }
 

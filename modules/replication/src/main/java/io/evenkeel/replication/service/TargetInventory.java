@@ -1,7 +1,5 @@
 package io.evenkeel.replication.service;
 
-import static java.util.Objects.requireNonNull;
-
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.facts.CopiedIndices;
 import io.evenkeel.core.facts.ReplicatedData;
@@ -26,8 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,14 +105,12 @@ final class TargetInventory {
         differing.keySet()
                 .retainAll(copies.values().stream().map(copy -> copy.link().targetUuid()).collect(Collectors.toSet()));
         problems.clear();
-        copies.forEach((name, copy) -> {
-            if (copy.positions()
-                    .values()
-                    .stream()
-                    .anyMatch(position -> position.isStoppedBy(FailureCode.SOURCE_LOST_WRITES))) {
-                noteSourceLoss(name);
+        for (var copy : copies.entrySet()) {
+            var positions = copy.getValue().positions().values();
+            if (positions.stream().anyMatch(position -> position.isStoppedBy(FailureCode.SOURCE_LOST_WRITES))) {
+                noteSourceLoss(copy.getKey());
             }
-        });
+        }
         if (source == null) {
             var known = earlier.data();
             return known == null || copies.isEmpty() ? known : withoutSource(known, copies, now);
@@ -134,23 +128,27 @@ final class TargetInventory {
         boolean isKnown = lastPoll == null && source.seqNos().equals(earlier.memory().sourceSeqNos());
         var flaws = new ArrayList<Flaw>();
         var listed = new ArrayList<CopiedIndices.Index>();
-        source.indices().forEach((name, index) -> {
+        for (var each : source.indices().entrySet()) {
+            String name = each.getKey();
+            var index = each.getValue();
             var copy = findCopy(index, copies.get(name));
             boolean hasAlias = aliases.leadTo(name, copy);
             var tracked = indices.computeIfAbsent(name, _ -> new TrackedIndex(name, findKnown(index, copy)));
             tracked.update(index, source.at(), copy, now, isKnown);
             lags.addAll(tracked.lags(index.entry(), hasAlias));
-            var own = Stream
-                    .of(tracked.findFlaw(index, copy), findDiffering(copy), Optional.ofNullable(replacing.get(name)))
-                    .flatMap(Optional::stream)
-                    .toList();
+            var own = new ArrayList<Flaw>();
+            tracked.findFlaw(index, copy).ifPresent(own::add);
+            findDiffering(copy).ifPresent(own::add);
+            if (replacing.containsKey(name)) {
+                own.add(replacing.get(name));
+            }
             own.forEach(flaw -> flaws.add(flaw.withAlias(hasAlias)));
             listed.add(tracked.summarize(index.entry(), copy, own.isEmpty() ? null : own.getFirst().cause()));
             if (tracked.hasSourceLostWrites()) {
                 noteSourceLoss(name);
             }
             noteClosed(name, index, copy);
-        });
+        }
         lastPoll = source;
         noteProgress(copies.values(), now);
         return new ReplicatedData(now, ReportLimits.merge(lags.stream()),
@@ -166,7 +164,7 @@ final class TargetInventory {
     }
 
     private Optional<Flaw> findDiffering(TargetCheck.@Nullable Copy copy) {
-        return Optional.ofNullable(copy == null ? null : differing.get(copy.link().targetUuid()));
+        return copy == null ? Optional.empty() : Optional.ofNullable(differing.get(copy.link().targetUuid()));
     }
 
     private Duration maxLag(String entry) {
@@ -199,14 +197,16 @@ final class TargetInventory {
         for (var alias : stale) {
             var lags = staleAliases.get(alias.alias());
             if (lags == null) {
-                var ofIndices = alias.inTarget()
-                        .stream()
-                        .filter(indices::containsKey)
-                        .flatMap(name -> requireNonNull(indices.get(name)).lags(alias.entry(), true).stream());
-                var known = Stream.of(findKnown(alias.entry(), true).stream(), ofIndices,
-                        Stream.of(Lag.completeAsOf(alias.entry(), polledAt)));
-                lags = ReportLimits.merge(known.flatMap(each -> each)
-                        .map(lag -> lag.of(alias.entry(), alias.alias(), true).with(0, lag.activity())));
+                var known = new ArrayList<>(findKnown(alias.entry(), true));
+                for (String name : alias.inTarget()) {
+                    var tracked = indices.get(name);
+                    if (tracked != null) {
+                        known.addAll(tracked.lags(alias.entry(), true));
+                    }
+                }
+                known.add(Lag.completeAsOf(alias.entry(), polledAt));
+                lags = ReportLimits.merge(
+                        known.stream().map(lag -> lag.of(alias.entry(), alias.alias(), true).with(0, lag.activity())));
             }
             next.put(alias.alias(), lags);
             problems.add(new Problem(State.COPYING, alias.alias(), alias.describe()));
@@ -220,17 +220,23 @@ final class TargetInventory {
         if (metadata == null || metadata.isOpen() || copy == null) {
             return;
         }
-        boolean isComplete = copy.flaw().isEmpty() && IntStream.range(0, metadata.shards()).allMatch(number -> {
-            var position = copy.positions().get(number);
-            var shard = index.stats().get(number);
-            return position != null && shard != null && position.stopped() == null && position.isComplete(shard);
-        });
-        if (isComplete) {
+        if (copy.flaw().isEmpty() && hasAllWrites(copy, index, metadata.shards())) {
             closedAndComplete.add(name);
         }
         if (copy.isClosed()) {
             closedInBoth.add(name);
         }
+    }
+
+    private static boolean hasAllWrites(TargetCheck.Copy copy, SourceView.Index index, int shards) {
+        for (int number = 0; number < shards; number++) {
+            var position = copy.positions().get(number);
+            var shard = index.stats().get(number);
+            if (position == null || shard == null || position.stopped() != null || !position.isComplete(shard)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**
@@ -242,14 +248,17 @@ final class TargetInventory {
                 .stream()
                 .filter(flaw -> flaw.cause().precedesLag() || flaw.cause() == Cause.REPLACEMENT)
                 .toList());
-        copies.forEach((name, copy) -> {
+        for (var each : copies.entrySet()) {
+            String name = each.getKey();
+            var copy = each.getValue();
             boolean hasAlias = copy.index() == null || copy.hasAlias();
-            var found = copy.isClosed() && !closedInBoth.contains(name)
-                    ? Optional.of(new Flaw(Cause.CLOSED, name))
-                    : copy.flaw();
-            Stream.concat(found.stream(), findDiffering(copy).stream())
-                    .forEach(flaw -> flaws.add(flaw.withAlias(hasAlias)));
-        });
+            if (copy.isClosed() && !closedInBoth.contains(name)) {
+                flaws.add(new Flaw(Cause.CLOSED, name).withAlias(hasAlias));
+            } else {
+                copy.flaw().ifPresent(flaw -> flaws.add(flaw.withAlias(hasAlias)));
+            }
+            findDiffering(copy).ifPresent(flaw -> flaws.add(flaw.withAlias(hasAlias)));
+        }
         var worst = ReportLimits.findWorst(flaws.stream(), this::findEntry);
         // The earlier list does not show a flaw that has appeared since.
         return new ReplicatedData(now, known.lags(), worst, known.progressAt())
@@ -269,10 +278,12 @@ final class TargetInventory {
         }
         boolean isReported = lastPoll == null && copy != null
                 && new Selection(earlier.selection(), Set.of()).findPattern(metadata).isPresent();
-        return isReported
-                ? known
-                : ReportLimits.merge(Stream.concat(known.stream(),
-                        Stream.of(Lag.completeAsOf(index.entry(), metadata.createdAt()))));
+        if (isReported) {
+            return known;
+        }
+        var lags = new ArrayList<>(known);
+        lags.add(Lag.completeAsOf(index.entry(), metadata.createdAt()));
+        return ReportLimits.merge(lags.stream());
     }
 
     /**

@@ -56,12 +56,15 @@ final class TrackedIndex {
 
     /** Returns the entry of this index in the list that the dashboard shows. */
     CopiedIndices.Index summarize(String entry, TargetCheck.@Nullable Copy copy, @Nullable Cause flaw) {
-        var completeAsOf = lags(entry, true).stream()
-                .flatMap(lag -> Stream.of(lag.writesAsOf(), lag.deletesAsOf()))
-                .min(Comparator.naturalOrder())
-                .filter(_ -> flaw == null || !flaw.voidsLag());
+        Instant completeAsOf = null;
+        if (flaw == null || !flaw.voidsLag()) {
+            completeAsOf = lags(entry, true).stream()
+                    .flatMap(lag -> Stream.of(lag.writesAsOf(), lag.deletesAsOf()))
+                    .min(Comparator.naturalOrder())
+                    .orElse(null);
+        }
         return new CopiedIndices.Index(Selection.label(name), copy == null ? 0 : copy.documents(), uncopiedWrites,
-                completeAsOf.orElse(null), flaw);
+                completeAsOf, flaw);
     }
 
     /** Returns whether the source has lost writes while the index was stopped, so that replication could not notice. */
@@ -145,10 +148,17 @@ final class TrackedIndex {
                 && positions.values().stream().noneMatch(Position::needsRewind);
         stoppedAt = isStopped ? Objects.requireNonNullElse(stoppedAt, checkedAt) : null;
         hasSourceLostWrites = stoppedAt != null && polledAt.isAfter(stoppedAt.plus(BATCH_ENDS_WITHIN))
-                && positions.entrySet().stream().anyMatch(each -> {
-                    var stats = index.stats().get(each.getKey());
-                    return stats != null && !each.getValue().source().isKeptBy(stats);
-                });
+                && lacksCopiedWrites(index, positions);
+    }
+
+    private static boolean lacksCopiedWrites(SourceView.Index index, Map<Integer, Position> positions) {
+        for (var position : positions.entrySet()) {
+            var stats = index.stats().get(position.getKey());
+            if (stats != null && !position.getValue().source().isKeptBy(stats)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the defect of the copy that its lag does not explain. */

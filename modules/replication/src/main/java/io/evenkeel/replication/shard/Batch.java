@@ -9,13 +9,13 @@ import io.evenkeel.replication.rules.Claim;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.Position;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One batch of documents and deletes for a shard, which this class converts into conditional writes for the target. No
@@ -30,12 +30,18 @@ record Batch(Position position, List<Hit> documents, List<DocumentId> deletes) {
      * are sent as creates. If one exists after all, its write fails, and its claim causes a lookup at the next attempt.
      */
     List<DocumentId> toLookUp(boolean expectsRepeats) {
-        var claimed = Stream.concat(position.target().claims().stream().map(Claim::id),
-                position.findDiffering().stream().map(DocumentId::id)).collect(Collectors.toSet());
-        return Stream.concat(documents.stream()
-                .filter(hit -> expectsRepeats || hit.version() != 1 || claimed.contains(hit.id())
-                        || hit.seqNo() <= position.source().highestCopied())
-                .map(Hit::documentId), deletes.stream()).toList();
+        var claimed = new HashSet<String>();
+        position.target().claims().stream().forEach(claim -> claimed.add(claim.id()));
+        position.findDiffering().forEach(id -> claimed.add(id.id()));
+        var ids = new ArrayList<DocumentId>();
+        for (var hit : documents) {
+            if (expectsRepeats || hit.version() != 1 || claimed.contains(hit.id())
+                    || hit.seqNo() <= position.source().highestCopied()) {
+                ids.add(hit.documentId());
+            }
+        }
+        ids.addAll(deletes);
+        return ids;
     }
 
     /**
@@ -48,18 +54,22 @@ record Batch(Position position, List<Hit> documents, List<DocumentId> deletes) {
         if (existing.values().stream().anyMatch(hit -> hit.seqNo() > position.target().ownUpTo())) {
             throw FailureCode.TRANSIENT.exception("the target has new writes, which must be checked first");
         }
-        Function<String, Write.Condition> condition = id -> Optional
-                .ofNullable(existing.get(id)).<Write
-                        .Condition>map(hit -> new Write.Unchanged(hit.seqNo(), hit.primaryTerm()))
-                .orElseGet(Write.Absent::new);
-        return Stream.concat(
-                documents.stream()
-                        .filter(hit -> hit.source() != null)
-                        .map(hit -> new Write(hit.id(), hit.routing(), hit.source(), condition.apply(hit.id()))),
-                deletes.stream()
-                        .filter(id -> existing.containsKey(id.id()))
-                        .map(id -> new Write(id.id(), id.routing(), null, condition.apply(id.id()))))
-                .toList();
+        var writes = new ArrayList<Write>();
+        for (var hit : documents) {
+            if (hit.source() != null) {
+                writes.add(new Write(hit.id(), hit.routing(), hit.source(), conditionFor(existing.get(hit.id()))));
+            }
+        }
+        for (var id : deletes) {
+            if (existing.containsKey(id.id())) {
+                writes.add(new Write(id.id(), id.routing(), null, conditionFor(existing.get(id.id()))));
+            }
+        }
+        return writes;
+    }
+
+    private static Write.Condition conditionFor(@Nullable Hit existing) {
+        return existing == null ? new Write.Absent() : new Write.Unchanged(existing.seqNo(), existing.primaryTerm());
     }
 
     static Claim claim(Write write, Digester digester) {
@@ -74,10 +84,12 @@ record Batch(Position position, List<Hit> documents, List<DocumentId> deletes) {
 
     Map<String, Position.Rejected> rejected(List<Write> writes, List<WriteOutcome> outcomes) {
         var rejected = new LinkedHashMap<String, Position.Rejected>();
-        documents.stream()
-                .filter(hit -> hit.source() == null)
-                .forEach(hit -> rejected.put(hit.id(), new Position.Rejected(hit.routing(),
-                        "replication cannot read it from the source, because it is larger than 32 MiB or is not JSON in UTF-8")));
+        for (var hit : documents) {
+            if (hit.source() == null) {
+                rejected.put(hit.id(), new Position.Rejected(hit.routing(),
+                        "replication cannot read it from the source, because it is larger than 32 MiB or is not JSON in UTF-8"));
+            }
+        }
         for (int i = 0; i < writes.size(); i++) {
             if (outcomes.get(i) instanceof WriteOutcome.Refused(String reason)) {
                 rejected.put(writes.get(i).id(),

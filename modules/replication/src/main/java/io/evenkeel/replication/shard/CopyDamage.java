@@ -60,10 +60,13 @@ public final class CopyDamage {
             documents += position.target().documents() + position.rejected().size();
             missing += lost + position.rejected().size();
         }
-        return isWritten || missing > 0
-                ? Optional.of(
-                        new Flaw(isWritten ? Cause.FOREIGN_WRITES : Cause.REJECTED, copy.name(), missing, documents))
-                : Optional.empty();
+        if (isWritten) {
+            return Optional.of(new Flaw(Cause.FOREIGN_WRITES, copy.name(), missing, documents));
+        }
+        if (missing > 0) {
+            return Optional.of(new Flaw(Cause.REJECTED, copy.name(), missing, documents));
+        }
+        return Optional.empty();
     }
 
     /**

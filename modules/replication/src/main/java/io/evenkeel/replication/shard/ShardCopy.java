@@ -294,7 +294,7 @@ public final class ShardCopy {
             }
             // The target may have added fields through dynamic mapping. That must be detected before the shard counts
             // as caught up.
-            var _ = definition.follow(source.index(), clusters.target().reread(target.index()));
+            var _ = definition.follow(source.index(), clusters.target().state().reread(target.index()));
             return copied.reachedEnd();
         }
     }
@@ -364,9 +364,11 @@ public final class ShardCopy {
      * and its result has been recorded in the position.
      */
     public boolean needsSearchForDeletes() {
-        return search == null
-                && position().filter(position -> position.mayLackDeletes() && position.outdated().isEmpty())
-                        .isPresent();
+        if (search != null) {
+            return false;
+        }
+        var position = position();
+        return position.isPresent() && position.get().mayLackDeletes() && position.get().outdated().isEmpty();
     }
 
     /**

@@ -1,7 +1,5 @@
 package io.evenkeel.replication.shard;
 
-import static java.util.Objects.requireNonNull;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.elasticsearch.ClusterException;
@@ -22,12 +20,10 @@ import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.SeqNoRange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,7 +83,8 @@ final class ShardWriter {
 
     /** Returns the last known position, or empty before the first {@link #load}. */
     Optional<Position> find() {
-        return Optional.ofNullable(stored).map(StateStore.Stored::value);
+        var known = stored;
+        return known == null ? Optional.empty() : Optional.of(known.value());
     }
 
     /**
@@ -171,10 +168,7 @@ final class ShardWriter {
         var existing = target.get(batch.toLookUp(expectsRepeats), format.maxHits());
         var writes = batch.writes(existing);
         var sent = writes.isEmpty() ? new Sent(position(), List.of()) : send(target, format, writes);
-        var deferred = sent.outcomes()
-                .stream()
-                .flatMap(outcome -> outcome instanceof WriteOutcome.Deferred each ? Stream.of(each) : Stream.empty())
-                .findFirst();
+        var deferred = sent.findDeferred();
         expectsRepeats = deferred.isPresent()
                 || (expectsRepeats && documents.stream().allMatch(hit -> existing.containsKey(hit.id())));
         if (deferred.isPresent()) {
@@ -197,7 +191,17 @@ final class ShardWriter {
      *
      * @param position the position that accounts for the applied writes. It is not stored yet
      */
-    private record Sent(Position position, List<WriteOutcome> outcomes) {}
+    private record Sent(Position position, List<WriteOutcome> outcomes) {
+
+        Optional<WriteOutcome.Deferred> findDeferred() {
+            for (var outcome : outcomes) {
+                if (outcome instanceof WriteOutcome.Deferred deferred) {
+                    return Optional.of(deferred);
+                }
+            }
+            return Optional.empty();
+        }
+    }
 
     private Sent send(PrimaryShard target, ReadFormat format, List<Write> writes)
             throws ClusterException, InterruptedException {
@@ -209,11 +213,15 @@ final class ShardWriter {
         store(position().claiming(claims, now));
         var response = clusters.target().bulk(target.index(), body);
         var outcomes = request.evaluate(response);
-        var byResult = IntStream.range(0, writes.size())
-                .boxed()
-                .collect(Collectors.partitioningBy(i -> outcomes.get(i).isTaken(),
-                        Collectors.mapping(claims::get, Collectors.toList())));
-        var applied = requireNonNull(byResult.get(true));
+        var applied = new ArrayList<Claim>();
+        var failed = new ArrayList<Claim>();
+        for (int i = 0; i < writes.size(); i++) {
+            if (outcomes.get(i).isTaken()) {
+                applied.add(claims.get(i));
+            } else {
+                failed.add(claims.get(i));
+            }
+        }
         clusters.target().counters().countBulk(applied.size(), body.length);
         long last = response.body()
                 .findValues("_seq_no")
@@ -221,9 +229,10 @@ final class ShardWriter {
                 .mapToLong(JsonNode::asLong)
                 .max()
                 .orElse(before.ownUpTo());
-        return new Sent(last == before.ownUpTo() + applied.size()
-                ? position().applied(applied, before.claims(), requireNonNull(byResult.get(false)), now)
-                : audit(target.index(), format, applied), outcomes);
+        if (last != before.ownUpTo() + applied.size()) {
+            return new Sent(audit(target.index(), format, applied), outcomes);
+        }
+        return new Sent(position().applied(applied, before.claims(), failed, now), outcomes);
     }
 
     /**

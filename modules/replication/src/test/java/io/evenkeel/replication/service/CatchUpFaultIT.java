@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.ReplicationStatus.Outcome;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.testing.ShopFixture;
 import java.time.InstantSource;
@@ -25,8 +25,8 @@ final class CatchUpFaultIT extends ShopFixture {
     private Optional<String> findMissing() throws ClusterException {
         try (var source = replication.connectAsSuperuser(PRIMARY);
                 var target = replication.connectAsSuperuser(STANDBY)) {
-            return new CatchUp(new Clusters(new Cluster(source), new Cluster(target), 1, InstantSource.system()),
-                    new Selection(List.of(shop.name + "*"), Set.of())).findMissing();
+            return new CatchUp(new Clusters(new ReplicatedCluster(source), new ReplicatedCluster(target), 1,
+                    InstantSource.system()), new Selection(List.of(shop.name + "*"), Set.of())).findMissing();
         }
     }
 

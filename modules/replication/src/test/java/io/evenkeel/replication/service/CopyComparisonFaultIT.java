@@ -11,8 +11,8 @@ import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.replication.ReplicationStatus;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Pace;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.ShopFixture;
 import java.time.Duration;
@@ -37,8 +37,8 @@ final class CopyComparisonFaultIT extends ShopFixture {
     @AutoClose
     private final ReplicatedService service =
             new ReplicatedService(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY),
-                    Map.of(PRIMARY, new Cluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
-                            new Cluster(replication.connectAsSuperuser(STANDBY))),
+                    Map.of(PRIMARY, new ReplicatedCluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
+                            new ReplicatedCluster(replication.connectAsSuperuser(STANDBY))),
                     Map.of(), Pace.DEFAULT);
     private final AtomicReference<ReplicationStatus> status = new AtomicReference<>();
     private final AtomicLong lacking = new AtomicLong();

@@ -21,8 +21,8 @@ import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Pace;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopFixture;
 import io.evenkeel.replication.testing.Synonyms;
@@ -60,8 +60,8 @@ final class ShopMonthFaultIT extends ShopFixture {
     private final ReplicatedService service = new ReplicatedService(
             new DecisionPolicy.Service(id, PRIMARY, STANDBY,
                     DirectIndices.of(DirectIndex.replicated(shop.name + "*", DecisionPolicy.MAX_LAG))),
-            Map.of(PRIMARY, new Cluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
-                    new Cluster(replication.connectAsSuperuser(STANDBY))),
+            Map.of(PRIMARY, new ReplicatedCluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
+                    new ReplicatedCluster(replication.connectAsSuperuser(STANDBY))),
             Map.of(shop.name + "*", RETENTION), new Pace(4, Duration.ofMillis(300)));
 
     private volatile Duration ahead = Duration.ZERO;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.testing.ShopFixture;
 import java.time.InstantSource;
@@ -26,7 +26,7 @@ final class TargetCheckFaultIT extends ShopFixture {
     /** The second check counts, because only it can see that no replication is at work. */
     private Optional<Flaw> check() throws ClusterException, InterruptedException {
         try (var client = replication.connectAsSuperuser(STANDBY)) {
-            var target = new Cluster(client);
+            var target = new ReplicatedCluster(client);
             var check = new TargetCheck(new Clusters(target, target, 1, InstantSource.system()),
                     new Selection(List.of(shop.name + "*"), Set.of()));
             check.read();

@@ -10,7 +10,7 @@ import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.Replicator;
-import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.testkit.elasticsearch.NodeCredentials;
 import io.evenkeel.testkit.process.LabException;
 import java.io.IOException;
@@ -94,8 +94,9 @@ public final class LagTrial {
                 var target = new FaultyProxy(shop.target);
                 var sourceClient = ReplicatorMain.connect(source.url(), NodeCredentials.HEADER, "the source");
                 var targetClient = ReplicatorMain.connect(target.url(), NodeCredentials.HEADER, "the target");
-                var replicator = new Replicator(new Cluster(sourceClient), new Cluster(targetClient),
-                        ReplicatorMain.settings(List.of(shop.name), List.of()), InstantSource.system(), _ -> {})) {
+                var replicator = new Replicator(new ReplicatedCluster(sourceClient),
+                        new ReplicatedCluster(targetClient), ReplicatorMain.settings(List.of(shop.name), List.of()),
+                        InstantSource.system(), _ -> {})) {
             var disturbance = new Disturbance(replicator);
             source.fault = disturbance;
             target.fault = disturbance;

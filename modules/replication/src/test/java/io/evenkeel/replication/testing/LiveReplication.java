@@ -7,7 +7,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.Replicator;
-import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.testkit.elasticsearch.NodeCredentials;
@@ -35,7 +35,7 @@ public final class LiveReplication implements AutoCloseable {
     public LiveReplication(Shop shop, String pattern, boolean allowsClose) {
         source = ReplicatorMain.connect(shop.source, NodeCredentials.HEADER, "the source");
         target = ReplicatorMain.connect(shop.target, NodeCredentials.HEADER, "the target");
-        replicator = new Replicator(new Cluster(source), new Cluster(target),
+        replicator = new Replicator(new ReplicatedCluster(source), new ReplicatedCluster(target),
                 new Replicator.Settings(new Selection(List.of(shop.expand(pattern)), Set.of()), List.of(),
                         ReplicatorMain.PACE, Map.of(), new Permit.ByHand(allowsClose)),
                 InstantSource.system(), System.out::println);

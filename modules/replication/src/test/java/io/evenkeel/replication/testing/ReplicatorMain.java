@@ -3,13 +3,13 @@ package io.evenkeel.replication.testing;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.elasticsearch.client.ClusterClient;
-import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.Replicator;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Pace;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.testkit.elasticsearch.NodeCredentials;
@@ -46,8 +46,8 @@ final class ReplicatorMain {
         var target = connect(URI.create(arguments[1]), System.getenv(TARGET_AUTHORIZATION), "the target");
         var settings = new Replicator.Settings(new Selection(Stream.of(arguments).skip(2).toList(), Set.of()),
                 List.of(), PACE, Map.of(), new Permit.ByHand(Boolean.parseBoolean(System.getenv(ALLOW_CLOSE))));
-        var replicator = new Replicator(new Cluster(source), new Cluster(target), settings, InstantSource.system(),
-                System.out::println);
+        var replicator = new Replicator(new ReplicatedCluster(source), new ReplicatedCluster(target), settings,
+                InstantSource.system(), System.out::println);
         replicator.start();
         ReplicationStatus printed = null;
         while (true) {

@@ -21,8 +21,8 @@ import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.ReplicationStatus.Outcome;
 import io.evenkeel.replication.Replicator;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.rewind.Recovery;
 import io.evenkeel.replication.rewind.Rewind;
@@ -146,8 +146,8 @@ public final class ShopReplication {
     private ReplicationStatus settle(List<String> resync, Duration ahead) {
         try (var source = connectToSource();
                 var target = connectToTarget();
-                var replicator = new Replicator(new Cluster(source, ownSettings(shop.sourceId())),
-                        new Cluster(target, ownSettings(shop.targetId())),
+                var replicator = new Replicator(new ReplicatedCluster(source, ownSettings(shop.sourceId())),
+                        new ReplicatedCluster(target, ownSettings(shop.targetId())),
                         new Replicator.Settings(selection(), resync, ReplicatorMain.PACE, retention,
                                 new Permit.ByHand(allowsClose)),
                         InstantSource.offset(InstantSource.system(), ahead), System.out::println)) {
@@ -239,7 +239,8 @@ public final class ShopReplication {
     public void rewind(boolean needsOperator) throws ClusterException, InterruptedException {
         try (var active = ReplicatorMain.connect(shop.target, NodeCredentials.HEADER, "standby");
                 var old = ReplicatorMain.connect(shop.source, NodeCredentials.HEADER, "primary")) {
-            var clusters = new Clusters(new Cluster(active), new Cluster(old), 4, InstantSource.system());
+            var clusters =
+                    new Clusters(new ReplicatedCluster(active), new ReplicatedCluster(old), 4, InstantSource.system());
             var rewind = new Rewind(clusters, new ServiceId(shop.name), selection(), _ -> {});
             assertThat(rewind.plan(List.of(), Progress.NONE, () -> {}).findDoubt().isPresent())
                     .isEqualTo(needsOperator);
@@ -259,8 +260,8 @@ public final class ShopReplication {
     public List<Recovery.Judged> judge(Recovery.Mode mode) throws ClusterException, InterruptedException {
         var writes = new ArrayList<Recovery.Judged>();
         try (var standby = connectAsSuperuser(STANDBY); var primary = connectAsSuperuser(PRIMARY)) {
-            new Recovery(new ServiceId(shop.name), selection(), new Cluster(standby), new Cluster(primary),
-                    Progress.NONE).run(mode, writes::add);
+            new Recovery(new ServiceId(shop.name), selection(), new ReplicatedCluster(standby),
+                    new ReplicatedCluster(primary), Progress.NONE).run(mode, writes::add);
         }
         return writes;
     }

@@ -5,7 +5,7 @@ import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -67,8 +67,8 @@ record ChangeChecks(EvenkeelConfig config, KafkaAccess kafka) {
         var passive = service.other(active);
         try (var clusters = ClusterPair.of(active, passive, id -> WriterSetup.readAccess(config, id))) {
             var selection = new Selection(List.of(entry), Set.of());
-            var unsynced =
-                    selection.findNames(new Cluster(clusters.primary()).readCatalog(Set.copyOf(selection.patterns())));
+            var unsynced = selection.findNames(
+                    new ReplicatedCluster(clusters.primary()).state().readCatalog(Set.copyOf(selection.patterns())));
             unsynced.removeAll(new StateStore(clusters.standby()).readRegistry().links().keySet());
             if (unsynced.isEmpty()) {
                 return Finding.ok(passive + " already has copies of " + entry);

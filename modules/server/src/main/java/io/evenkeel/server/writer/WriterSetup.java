@@ -11,7 +11,7 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.TlsTrust;
-import io.evenkeel.replication.cluster.Cluster;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.service.ReplicatedService;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.Writes;
@@ -80,19 +80,20 @@ public final class WriterSetup {
      */
     public static ReplicatedService forReplication(EvenkeelConfig config, DecisionPolicy.Service service) {
         return connect(config, service,
-                id -> new Cluster(new ClusterClient(manageAccess(config, id), id.value()),
-                        Cluster.Bulks.of(target(config, id).auth(), target(config, id).compresses()),
+                id -> new ReplicatedCluster(new ClusterClient(manageAccess(config, id), id.value()),
+                        ReplicatedCluster.Bulks.of(target(config, id).auth(), target(config, id).compresses()),
                         config.cluster(id).indexSettings()));
     }
 
     /** Connects with the agents' credentials. The caller closes the result. */
     public static ReplicatedService forReading(EvenkeelConfig config, DecisionPolicy.Service service) {
-        return connect(config, service, id -> new Cluster(new ClusterClient(readAccess(config, id), id.value()),
-                config.cluster(id).indexSettings()));
+        return connect(config, service,
+                id -> new ReplicatedCluster(new ClusterClient(readAccess(config, id), id.value()),
+                        config.cluster(id).indexSettings()));
     }
 
     private static ReplicatedService connect(EvenkeelConfig config, DecisionPolicy.Service service,
-            Function<ClusterId, Cluster> cluster) {
+            Function<ClusterId, ReplicatedCluster> cluster) {
         return new ReplicatedService(service,
                 Map.of(service.primary(), cluster.apply(service.primary()), service.standby(),
                         cluster.apply(service.standby())),

@@ -2,12 +2,12 @@ package io.evenkeel.lab.bench.kafka;
 
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.elasticsearch.client.ClusterClient;
-import io.evenkeel.elasticsearch.auth.RequestCredentials;
-import io.evenkeel.replication.cluster.Cluster;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Pace;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rules.Selection;
 import java.net.URI;
@@ -29,8 +29,8 @@ final class RewindMain {
     /** @param arguments the URL of the active cluster, that of the old one, and the index */
     public static void main(String[] arguments) throws Exception {
         try (var active = connect(arguments[0]); var old = connect(arguments[1])) {
-            var clusters = new Clusters(new Cluster(active), new Cluster(old), Pace.DEFAULT.parallel(),
-                    InstantSource.system());
+            var clusters = new Clusters(new ReplicatedCluster(active), new ReplicatedCluster(old),
+                    Pace.DEFAULT.parallel(), InstantSource.system());
             var rewind = new Rewind(clusters, new ServiceId("bench"), new Selection(List.of(arguments[2]), Set.of()),
                     _ -> {});
             var _ = rewind.plan(List.of(), Progress.NONE, () -> {});

@@ -1,0 +1,301 @@
+package io.evenkeel.replication.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.facts.WriteAttempts;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.auth.RequestCredentials;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.client.ClusterResponse;
+import io.evenkeel.elasticsearch.client.Sources;
+import io.evenkeel.elasticsearch.definition.PerClusterSettings;
+import io.evenkeel.elasticsearch.index.IndexClient;
+import io.evenkeel.elasticsearch.index.IndexStats;
+import io.evenkeel.elasticsearch.index.ShardStats;
+import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.IndexMetadata;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The source or the target of replication. It reads shard statistics and usage, refreshes indices, and sends bulk
+ * requests. Its {@link #state} reads the cluster state. Thread-safe.
+ */
+public final class ReplicatedCluster {
+
+    private static final long DEFAULT_SHARDS_PER_NODE = 1_000;
+
+    /**
+     * After a cluster has rejected a read from a specific node, how long to wait before trying such a read again. The
+     * same URL may later point to Elasticsearch, which does not support the substitute, {@code preference=_primary}.
+     */
+    private static final Duration RETRY_NODE_PREFERENCE_AFTER = Duration.ofMinutes(1);
+
+    /**
+     * The maximum length of a URL path that lists index names. It leaves room for the query, because the HTTP request
+     * line is limited to 4 KiB.
+     */
+    private static final int LONGEST_PATH = 3_000;
+
+    private static final String BULK = "/_bulk?pipeline=_none&timeout=10s&" + WriteAttempts.OWN_FILTER
+            + ",error,items.*._index,items.*._id,items.*.status,items.*.result,items.*.error,items.*._seq_no";
+
+    private final ClusterClient client;
+    private final ClusterStateReader state;
+    private final Bulks bulks;
+    private final PerClusterSettings ownSettings;
+    private final Counters counters = new Counters();
+    private volatile Deadline refusesNodePreferenceUntil = Deadline.after(Duration.ZERO);
+
+    /**
+     * How bulk requests are sent to a cluster.
+     *
+     * @param auth the credentials for bulk requests, which do not need the privilege to create an index
+     */
+    public record Bulks(RequestCredentials auth, boolean compresses) {
+
+        /**
+         * Creates the settings for bulk requests: their credentials, and whether they are compressed.
+         *
+         * @param compresses null for the default, which is on except with SigV4, because older Amazon domains reject
+         *     gzip
+         */
+        public static Bulks of(RequestCredentials auth, @Nullable Boolean compresses) {
+            return new Bulks(auth, Objects.requireNonNullElse(compresses, !auth.signs()));
+        }
+    }
+
+    public ReplicatedCluster(ClusterClient client) {
+        this(client, PerClusterSettings.NONE);
+    }
+
+    public ReplicatedCluster(ClusterClient client, PerClusterSettings ownSettings) {
+        this(client, Bulks.of(client.auth(), null), ownSettings);
+    }
+
+    public ReplicatedCluster(ClusterClient client, Bulks bulks, PerClusterSettings ownSettings) {
+        this.client = client;
+        this.bulks = bulks;
+        this.ownSettings = ownSettings;
+        state = new ClusterStateReader(client);
+    }
+
+    /**
+     * Sends a bulk request once, bypassing ingest pipelines. It first checks that the index still exists, because the
+     * request would otherwise create it.
+     */
+    public ClusterResponse bulk(IndexMetadata index, byte[] body) throws ClusterException {
+        String path = path(state.reread(index).name()) + BULK;
+        return bulks.compresses()
+                ? client.postOnceCompressed(path, body, bulks.auth())
+                : client.postOnce(path, body, bulks.auth());
+    }
+
+    public ClusterClient client() {
+        return client;
+    }
+
+    public ClusterStateReader state() {
+        return state;
+    }
+
+    public PerClusterSettings ownSettings() {
+        return ownSettings;
+    }
+
+    /**
+     * Returns whether the cluster has recently rejected a read from a specific node, as OpenSearch does with weighted
+     * zone routing.
+     */
+    boolean refusesNodePreference() {
+        return !refusesNodePreferenceUntil.hasPassed();
+    }
+
+    void noteRefusedNodePreference() {
+        refusesNodePreferenceUntil = Deadline.after(RETRY_NODE_PREFERENCE_AFTER);
+    }
+
+    /** Returns the counters for replication into this cluster. */
+    public Counters counters() {
+        return counters;
+    }
+
+    /** Returns the statistics of the active primary shards, by index UUID and shard number. */
+    public Map<String, Map<Integer, ShardStats>> readStats(Collection<IndexMetadata> indices) throws ClusterException {
+        var found = new HashMap<String, Map<Integer, ShardStats>>();
+        for (String path : paths(indices.stream().map(IndexMetadata::name).toList())) {
+            IndexStats.read(client, path, true).values().forEach(index -> found.put(index.uuid(), index.primaries()));
+        }
+        return found;
+    }
+
+    /** Like {@link #readStats(Collection)}, but includes closed indices. */
+    public Map<String, Map<Integer, ShardStats>> readStatsWithClosed(Collection<IndexMetadata> indices)
+            throws ClusterException {
+        var found = new HashMap<String, Map<Integer, ShardStats>>();
+        for (String path : paths(indices.stream().map(IndexMetadata::name).toList())) {
+            IndexStats.readWithClosed(client, path)
+                    .values()
+                    .forEach(index -> found.put(index.uuid(), index.primaries()));
+        }
+        return found;
+    }
+
+    /** Returns the statistics of the active primary shards of one index, by shard number. */
+    public Map<Integer, ShardStats> readActive(IndexMetadata index) throws ClusterException {
+        return readStats(List.of(index)).getOrDefault(index.uuid(), Map.of());
+    }
+
+    /**
+     * Reads the current statistics of one primary shard.
+     *
+     * @throws ClusterException unless this shard has an active primary
+     */
+    public ShardStats readStats(IndexMetadata index, int shard) throws ClusterException {
+        return require(readActive(index), shard);
+    }
+
+    /**
+     * Returns the statistics of all primary shards of an index, which may be closed.
+     *
+     * @throws ClusterException unless every shard has an active primary
+     */
+    public List<ShardStats> readStats(IndexMetadata index) throws ClusterException {
+        var active = index.isOpen()
+                ? readActive(index)
+                : readStatsWithClosed(List.of(index)).getOrDefault(index.uuid(), Map.of());
+        var all = new ArrayList<ShardStats>();
+        for (int shard = 0; shard < index.shards(); shard++) {
+            all.add(require(active, shard));
+        }
+        return all;
+    }
+
+    private ShardStats require(Map<Integer, ShardStats> active, int shard) throws ClusterException {
+        var stats = active.get(shard);
+        if (stats == null) {
+            throw describeUnavailable(shard).exception();
+        }
+        return stats;
+    }
+
+    public Failure describeUnavailable(int shard) {
+        return FailureCode.SHARD_UNAVAILABLE.because("shard " + shard + " has no active primary in " + client.name()
+                + ", or the user lacks the privilege monitor");
+    }
+
+    /**
+     * Refreshes all shards of an index with one request, and returns true. If a shard has no active primary, it does
+     * nothing and returns false, because the request would wait a minute for that shard.
+     *
+     * @param active the result of {@link #readActive}
+     */
+    public boolean refreshIfWhole(IndexMetadata index, Map<Integer, ShardStats> active) throws ClusterException {
+        boolean isWhole = active.size() == index.shards();
+        if (isWhole) {
+            index(index.name()).refresh();
+        }
+        return isWhole;
+    }
+
+    /**
+     * Refreshes an index.
+     *
+     * @throws ClusterException immediately if a shard has no active primary
+     */
+    public void refresh(String name) throws ClusterException {
+        var index = state.readCatalog(name).indices().get(name);
+        if (index == null) {
+            throw FailureCode.TRANSIENT.exception(name + " has just been deleted in " + client.name());
+        }
+        var _ = readStats(index);
+        index(name).refresh();
+    }
+
+    /** Returns the shards to which a routing value can map. Shards that are lost are omitted. */
+    public Set<Integer> findShards(String index, int routing) throws ClusterException {
+        return client.get(path(index) + "/_search_shards?filter_path=error,shards.shard&routing=" + routing)
+                .orThrow()
+                .findValues("shard")
+                .stream()
+                .map(JsonNode::asInt)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the alias definitions, by index name and alias. */
+    public Map<String, JsonNode> readAliases(Collection<String> indices) throws ClusterException {
+        var found = new HashMap<String, JsonNode>();
+        for (String path : paths(indices)) {
+            client.get(path + "/_alias?ignore_unavailable=true")
+                    .orThrow()
+                    .forEachEntry((index, described) -> found.put(index, Sources.asTree(described.path("aliases"))));
+        }
+        return found;
+    }
+
+    /** Returns the usage of the fullest disk, from 0 to 1. */
+    public double readDiskUsed() throws ClusterException {
+        return client.get("/_cat/allocation?format=json&h=disk.percent")
+                .orThrow()
+                .valueStream()
+                .mapToDouble(node -> node.path("disk.percent").asDouble() / 100)
+                .max()
+                .orElse(0);
+    }
+
+    /**
+     * Returns the fraction of the shard limit ({@code cluster.max_shards_per_node}) that the open indices and their
+     * replicas use.
+     */
+    public double readShardsUsed() throws ClusterException {
+        var settings =
+                client.get("/_cluster/settings?include_defaults=true&filter_path=error,*.cluster.max_shards_per_node")
+                        .orThrow();
+        long perNode = findShardsPerNode(settings);
+        long nodes = client.get("/_cluster/health").orThrow().path("number_of_data_nodes").asLong();
+        return (double) state.countOpenShards() / Math.max(1, perNode * nodes);
+    }
+
+    private static long findShardsPerNode(JsonNode settings) {
+        for (String level : List.of("transient", "persistent", "defaults")) {
+            long limit = settings.path(level).at("/cluster/max_shards_per_node").asLong();
+            if (limit > 0) {
+                return limit;
+            }
+        }
+        return DEFAULT_SHARDS_PER_NODE;
+    }
+
+    public IndexClient index(String name) {
+        return new IndexClient(client, name, false);
+    }
+
+    /** Refreshes an index, and counts the documents that the user is allowed to see. */
+    public long count(String index) throws ClusterException {
+        refresh(index);
+        return index(index).search(Map.of("size", 0, "track_total_hits", true)).at("/hits/total/value").asLong();
+    }
+
+    public static String path(String name) {
+        return "/" + IndexClient.encode(name);
+    }
+
+    /** Joins the names into as few URL paths as possible, each short enough for one request. */
+    static List<String> paths(Collection<String> names) {
+        var paths = new ArrayList<String>();
+        for (String name : names) {
+            boolean fits = !paths.isEmpty() && paths.getLast().length() + path(name).length() < LONGEST_PATH;
+            paths.add(fits ? paths.removeLast() + "," + IndexClient.encode(name) : path(name));
+        }
+        return paths;
+    }
+}
