@@ -83,8 +83,12 @@ tests:
       - {series: 'evenkeel_replication_indices{service="broken", state="WAITING", instance="a"}', values: '0x6 1x8'}
       - {series: 'evenkeel_replication_indices{service="healthy", state="FOLLOWING", instance="a"}', values: '2x15'}
       - {series: 'evenkeel_replication_indices{service="healthy", state="STOPPED", instance="a"}', values: '0x15'}
+      - {series: 'evenkeel_replication_write_lag_seconds{service="broken", instance="a"}', values: '900x15'}
+      - {series: 'evenkeel_replication_write_lag_seconds{service="healthy", instance="a"}', values: '1x15'}
+      - {series: 'evenkeel_replication_write_lag_seconds{service="slow", instance="a"}', values: '900x15'}
     promql_expr_test:
       - expr: count by (alertname, service) (ALERTS{alertstate="firing", service!=""})
         eval_time: 12m
         exp_samples:
           - {labels: '{alertname="EvenkeelIndexNotFollowing", service="broken"}', value: 1}
+          - {labels: '{alertname="EvenkeelReplicationBehind", service="slow"}', value: 1}

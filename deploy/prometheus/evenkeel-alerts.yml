@@ -64,6 +64,15 @@ groups:
         annotations:
           summary: 'Indices of {{ $labels.service }} that have not caught up in {{ $labels.cluster }}: {{ $value }}.'
           action: Run evenkeel status, or read the output of evenkeel replicate. A long initial sync also causes this alert.
+      - alert: EvenkeelReplicationBehind
+        expr: >
+          max by (service, cluster) (evenkeel_replication_write_lag_seconds > 120)
+          unless on (service, cluster) evenkeel_replication_indices{state=~"FILLING|INCOMPLETE|WAITING|REFUSED|STOPPED"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The replication of {{ $labels.service }} into {{ $labels.cluster }} is {{ $value }} s behind.'
+          action: Run evenkeel status, or read the output of evenkeel replicate. With +Inf, no index matches, or a cluster has never responded.
       - alert: EvenkeelPageOpen
         expr: max by (name, cluster, service) (evenkeel_alerts_firing{severity="page"}) > 0
         for: 1h

@@ -45,6 +45,11 @@ public final class OwnSettingsOptions {
      * @throws ParameterException if a setting is malformed, or the settings of the two clusters are inconsistent
      */
     public PerClusterSettings primary() {
+        try {
+            ignored.forEach(PerClusterSettings::checkIgnored);
+        } catch (IllegalArgumentException wrong) {
+            throw new ParameterException(spec.commandLine(), "--ignore-definition " + wrong.getMessage(), wrong);
+        }
         var settings =
                 new PerClusterSettings(ofPrimary.stream().map(text -> parse("--setting", text)).toList(), ignored);
         settings.findMismatch(standby()).ifPresent(mismatch -> {

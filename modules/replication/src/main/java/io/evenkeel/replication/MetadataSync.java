@@ -61,6 +61,7 @@ final class MetadataSync {
     private List<String> otherProblems = List.of();
     private List<String> blockedAliases = List.of();
     private List<String> warnings = List.of();
+    private List<String> notCompared = List.of();
     private Set<String> currentPipelines = Set.of();
     private volatile RetiredCopies.@Nullable Capacity capacity;
 
@@ -157,7 +158,7 @@ final class MetadataSync {
                 noteFailure("failed to copy templates: ", failed);
             }
             try {
-                var retired = new RetiredCopies(clusters, rules, settings.retention(), events);
+                var retired = new RetiredCopies(clusters, rules, settings.retention(), this::noteExpiry);
                 if (mayExpire) {
                     retired.expire(caughtUp::contains,
                             (copy, failed) -> noteFailure("failed to expire " + copy + ": ", failed));
@@ -170,6 +171,12 @@ final class MetadataSync {
             due = Deadline.after(LONGEST_INTERVAL);
         }
         return state.equals(restDoneFor);
+    }
+
+    /** Also asks for another poll, because the status of this one still lists the deleted copy. */
+    private void noteExpiry(String event) {
+        events.accept(event);
+        restDoneFor = List.of();
     }
 
     /**
@@ -213,9 +220,12 @@ final class MetadataSync {
         var target = clusters.target();
         String silence = settings.isByHand() ? "add --ignore-definition" : "list it in ignoreDefinitions of a cluster";
         var lines = new ArrayList<String>();
-        for (var found : UncopiedDefinitions
-                .read(source.client(), source.ownSettings(), target.client(), target.ownSettings())
-                .found()) {
+        var uncopied = UncopiedDefinitions.read(source.client(), source.ownSettings(), target.client(), target.ownSettings());
+        if (!uncopied.notCompared().equals(notCompared)) {
+            notCompared = uncopied.notCompared();
+            notCompared.forEach(what -> events.accept("Not compared: " + what));
+        }
+        for (var found : uncopied.found()) {
             lines.add(found.describe(target.client().name()) + ". If no application needs it, " + silence
                     + ". To copy it: " + found.command());
         }

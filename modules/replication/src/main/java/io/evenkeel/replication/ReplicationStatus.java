@@ -3,7 +3,6 @@ package io.evenkeel.replication;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.evenkeel.replication.IndexStatus.State;
 import io.evenkeel.replication.rules.Failure;
-import io.evenkeel.replication.rules.FailureCode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,14 +49,11 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
         return isSettled ? Outcome.CAUGHT_UP : Outcome.SYNCING;
     }
 
-    /**
-     * Returns the indices for which a lag is reported: those that follow their source, and those that are waiting but
-     * not closed.
-     */
+    /** Returns the indices for which a lag is reported: those that follow their source, and those that wait. */
     public List<IndexStatus> findFollowing() {
         return indices.stream()
                 .filter(index -> index.follows() || index.state() == State.WAITING)
-                .filter(index -> index.failure() == null || index.failure().code() != FailureCode.INDEX_CLOSED)
+                
                 .toList();
     }
 
@@ -80,14 +76,13 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
     }
 
     /**
-     * Returns the time up to which the copies of all selected indices are complete. Only closed and deleted indices are
-     * left out, because they receive no writes.
+     * Returns the time up to which the copies of all selected indices are complete. Only deleted indices, and closed ones whose copy was complete when it was closed, are left out.
      *
      * @param asOf selects the time of the writes or of the deletes
-     * @return empty if an index has no such time, for example during its initial sync, or while it is stopped
+     * @return empty if no index is selected, or if an index has no such time, for example during its initial sync, or while it is stopped
      */
     public Optional<Instant> findOldestOfAll(Function<IndexStatus.Progress, @Nullable Instant> asOf) {
-        if (polledAt == null || count(State.FILLING) + count(State.REFUSED) + count(State.STOPPED) > 0) {
+        if (polledAt == null || indices.isEmpty() || count(State.FILLING) + count(State.REFUSED) + count(State.STOPPED) > 0) {
             return Optional.empty();
         }
         return findFollowing().isEmpty() ? Optional.of(polledAt) : findOldest(asOf);
@@ -104,11 +99,17 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
     /**
      * Returns this status for a process that keeps running. It is settled only if the copies are complete as of the
      * given time, however long ago they first caught up.
+     *
+     * @param hasSettled whether an earlier status was settled. Current copies are then enough, because any change in a
+     *     busy cluster makes another template sync due
      */
-    public ReplicationStatus settledIfCompleteAsOf(Instant time) {
-        var oldest = findOldest(IndexStatus.Progress::completeAsOf);
-        boolean isBehind = oldest.isPresent() && oldest.get().isBefore(time);
-        return new ReplicationStatus(polledAt, indices, retired, problems, warnings, failure, isSettled && !isBehind);
+    public ReplicationStatus settledIfCompleteAsOf(Instant time, boolean hasSettled) {
+        var oldest = findOldestOfAll(IndexStatus.Progress::completeAsOf);
+        boolean isSettledNow = isSettled;
+        if (oldest.isPresent()) {
+            isSettledNow = (isSettled || hasSettled) && !oldest.get().isBefore(time);
+        }
+        return new ReplicationStatus(polledAt, indices, retired, problems, warnings, failure, isSettledNow);
     }
 
     ReplicationStatus failing(Failure reason, boolean hasGivenUp) {

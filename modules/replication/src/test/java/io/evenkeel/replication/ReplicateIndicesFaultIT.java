@@ -6,6 +6,7 @@ import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static io.evenkeel.replication.ReplicationStatus.Outcome.INCOMPLETE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.evenkeel.core.facts.DefinitionDifference;
@@ -17,6 +18,7 @@ import io.evenkeel.replication.testing.ShopFixture;
 import io.evenkeel.testkit.elasticsearch.NodeCredentials;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,14 +67,65 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
     @Tag("long")
     @Tag("replication")
     void aPipelineThatNoIndexNamesIsReportedWithTheCommandThatCopiesIt() throws Exception {
-        shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@", "{'processors': []}");
-        if (!clusters.engine(PRIMARY).isOpenSearch()) {
+        if (clusters.engine(PRIMARY).isOpenSearch()) {
+            shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@", "{'processors': []}");
+        } else {
+            // Kibana creates such a pipeline for one index.
+            shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@",
+                    "{'processors': [], '_meta': {'managed': true, 'managed_by': 'Enterprise Search'}}");
             shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@-built-in", "{'processors': [], '_meta': {'managed': true}}");
         }
         replication.createAndCatchUp(1);
         assertThat(shop.get(STANDBY, "/_ingest/pipeline/@")).isEmpty();
 
         copyAsReported("pipelines." + shop.name + " is missing");
+    }
+
+    /** Before version 1.7, jq would round the long and drop the decimal point. A GET expands the star. */
+    @Test
+    @Tag("long")
+    @Tag("replication")
+    void theCommandCopiesExactlyThatPipelineWithExactlyItsNumbers() throws Exception {
+        assumeFalse(clusters.engine(PRIMARY).isOpenSearch(), "its pipelines have no _meta");
+        String numbers = "{'price':1.0,'id':1234567890123456789}";
+        for (var cluster : List.of(PRIMARY, STANDBY)) {
+            shop.call(cluster, "PUT", "/_ingest/pipeline/@-a", "{'processors': []}");
+        }
+        shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@*", "{'processors': [], '_meta': " + numbers + "}");
+        replication.createAndCatchUp(1);
+
+        copyAsReported("pipelines." + shop.name + "* is missing");
+
+        var copied = shop.get(STANDBY, "/_ingest/pipeline").path(shop.name + "*").path("_meta");
+        assertThat(copied.path("price").isFloatingPointNumber()).isTrue();
+        assertThat(copied.path("id").asLong()).isEqualTo(1234567890123456789L);
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("replication")
+    void synonymSetsThatCannotBeReadAreNamedAndHoldUpNothing() throws Exception {
+        replication.createAndCatchUp(1);
+        try (var source = new FaultyProxy(shop.source)) {
+            shop.source = source.url();
+            source.fault = (path, _) -> path.startsWith("/_synonyms") ? 503 : 0;
+
+            assertThat(replication.catchUp().problems()).isEmpty();
+            assertThat(replication.events).anyMatch(event -> event.startsWith("Not compared: synonym sets"));
+        }
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("replication")
+    void aCopyThatCannotBeSearchedHasNotCaughtUp() {
+        replication.createAndCatchUp(1);
+        shop.call(STANDBY, "PUT", "/@/_settings", "{'index.blocks.read': true}");
+
+        replication.assertFails(FailureCode.BLOCKED);
+
+        shop.call(STANDBY, "PUT", "/@/_settings", "{'index.blocks.read': null}");
+        replication.catchUp();
     }
 
     private void copyAsReported(String finding) throws Exception {

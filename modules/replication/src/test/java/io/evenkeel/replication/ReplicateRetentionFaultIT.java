@@ -170,6 +170,19 @@ final class ReplicateRetentionFaultIT extends ShopFixture {
         assertThat(status.warnings()).filteredOn(warning -> warning.contains(shop.name)).hasSize(2);
     }
 
+    /** The stored state does not say which of several replications into a target has written a component. */
+    @Test
+    void aComponentTemplateIsDeletedOnlyTogetherWithATemplateOfTheSelection() {
+        putTemplate(PRIMARY, "@-eu", "");
+        replication.catchUp();
+        deleteTemplate("@-eu");
+        shop.call(STANDBY, "DELETE", "/_index_template/@-eu", "");
+
+        replication.of("@-stays").catchUp();
+
+        assertThat(listTemplates("component_template")).containsExactly("@-eu");
+    }
+
     @Test
     void aClosedSuccessorCannotBeCountedSoItsPredecessorStays() throws IOException {
         replication.allowClose();

@@ -24,9 +24,10 @@ final class ReplicationStatusTest {
                 .findOldest(IndexStatus.Progress::writesAsOf);
     }
 
+    /** A copy can be closed while its source receives writes, and a source can be closed with a backlog. */
     @Test
-    void aClosedIndexHasNoLagButAnUnavailableOneMakesItUnknown() {
-        assertThat(oldestBeside(FailureCode.INDEX_CLOSED)).contains(NOW);
+    void anIndexThatWaitsIsNeverLeftOutOfTheLag() {
+        assertThat(oldestBeside(FailureCode.INDEX_CLOSED)).isEmpty();
         assertThat(oldestBeside(FailureCode.SHARD_UNAVAILABLE)).isEmpty();
     }
 
@@ -51,6 +52,21 @@ final class ReplicationStatusTest {
     }
 
     @Test
+    void aSelectionWithoutIndicesHasNoLag() {
+        assertThat(status().findOldestOfAll(IndexStatus.Progress::writesAsOf)).isEmpty();
+    }
+
+    /** Any change of a cluster's state makes a template sync due, which may wait for five seconds. */
+    @Test
+    void aPendingTemplateSyncDelaysOnlyTheFirstCatchUp() {
+        var status = new ReplicationStatus(NOW, List.of(index(IndexStatus.State.FOLLOWING)), List.of(), List.of(),
+                List.of(), null, false);
+
+        assertThat(status.settledIfCompleteAsOf(NOW, false).outcome()).isEqualTo(ReplicationStatus.Outcome.SYNCING);
+        assertThat(status.settledIfCompleteAsOf(NOW, true).outcome()).isEqualTo(ReplicationStatus.Outcome.CAUGHT_UP);
+    }
+
+    @Test
     void noIndexFollowsWhileThePollsFail() {
         var status = status(index(IndexStatus.State.FOLLOWING)).failing(FailureCode.TRANSIENT.because("test"), false);
 
@@ -62,8 +78,8 @@ final class ReplicationStatusTest {
     void aTargetThatHasFallenBehindIsNoLongerCaughtUp() {
         var status = status(index(IndexStatus.State.FOLLOWING));
 
-        assertThat(status.settledIfCompleteAsOf(NOW).outcome()).isEqualTo(ReplicationStatus.Outcome.CAUGHT_UP);
-        assertThat(status.settledIfCompleteAsOf(NOW.plusSeconds(1)).outcome())
+        assertThat(status.settledIfCompleteAsOf(NOW, true).outcome()).isEqualTo(ReplicationStatus.Outcome.CAUGHT_UP);
+        assertThat(status.settledIfCompleteAsOf(NOW.plusSeconds(1), true).outcome())
                 .isEqualTo(ReplicationStatus.Outcome.SYNCING);
     }
 }

@@ -234,12 +234,14 @@ public final class ReplicateCommand implements Callable<Integer> {
 
     private int follow(Replicator replicator, ReplicationDisplay display, ShutdownSignal signal)
             throws ClusterException, InterruptedException, JsonProcessingException {
+        boolean hasSettled = false;
         while (!signal.await(SHOWN_EVERY)) {
             var status = replicator.status();
+            hasSettled |= status.isSettled() && status.failure() == null;
             var now = Instant.now();
             // A delete needs up to three polls.
             var recently = now.minus(CAUGHT_UP_WITHIN).minus(pollInterval.multipliedBy(3));
-            display.update(status.settledIfCompleteAsOf(recently), replicator.counters().documents(), now);
+            display.update(status.settledIfCompleteAsOf(recently, hasSettled), replicator.counters().documents(), now);
             if (once && status.isSettled()) {
                 if (status.failure() == null) {
                     replicator.refreshCopies();

@@ -33,6 +33,18 @@ public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefini
         this(entries, List.of());
     }
 
+    /**
+     * Checks an entry of {@link #ignoredDefinitions}, and returns it.
+     *
+     * @throws IllegalArgumentException with a message for the user, if it could never match a definition
+     */
+    public static String checkIgnored(String pattern) {
+        if (!pattern.matches("(?s)\\*.*|(pipelines|search_pipelines|scripts|synonyms)\\..+")) {
+            throw new IllegalArgumentException("must begin with pipelines., search_pipelines., scripts. or synonyms., as in pipelines.old-*; was '" + pattern + "'");
+        }
+        return pattern;
+    }
+
     private record Format(String pattern, String description) {}
 
     /**

@@ -1,12 +1,11 @@
 package io.evenkeel.elasticsearch.definition;
 
-import static java.util.Objects.requireNonNull;
-
+import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.UnreadableResponseException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.index.IndexClient;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +16,7 @@ import java.util.TreeMap;
  * differently. An application can name any of them in a request, as in {@code ?pipeline=attachment}, so the settings of
  * its indices do not show which ones it needs. Built-in pipelines are left out.
  *
- * @param notCompared what a user may not read
+ * @param notCompared what could not be read, and why
  */
 public record UncopiedDefinitions(List<Definition> found, List<String> notCompared) {
 
@@ -28,7 +27,7 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
      * One definition that the target lacks or has differently.
      *
      * @param path its kind and name, such as {@code pipelines.attachment}
-     * @param command copies it with curl and jq. It contains no credentials
+     * @param command copies it with curl and Python. It contains no credentials
      */
     public record Definition(String path, boolean isMissing, String command) {
 
@@ -37,28 +36,28 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
         }
     }
 
-    private static final String PIPELINE = ".[] | del(.created_date_millis, .modified_date_millis)";
-    /** For each kind of definition, the jq filter that turns the response of a GET into the body of a PUT. */
-    private static final Map<String, String> FILTERS = Map.of("pipelines", PIPELINE, "search_pipelines", PIPELINE,
-            "scripts", "{script}", "synonyms", "{synonyms_set}");
+    /** Python leaves numbers as they are, whereas jq 1.6 turns 1.0 into 1 and rounds long integers. */
+    private static final String COPY = "curl -fsS '%s' | python3 -c 'import json, sys; d = json.load(sys.stdin)%s;"
+            + " print(json.dumps({k: d[k] for k in d if %s}))'"
+            + " | curl --fail-with-body -sS -X PUT '%s' -H 'Content-Type: application/json' --data-binary @-";
 
     /** Reads the definitions of a cluster by path, in a form that is equal if they have the same effect. */
     private interface Reader {
         Map<String, Object> read(ClusterClient cluster) throws ClusterException;
     }
 
-    /** The definitions that need one privilege. */
-    private record Part(Reader reader, String description) {}
+    /** The definitions that one API returns. */
+    private record Part(Reader reader, String name, String privilege) {}
 
     private static final List<Part> PARTS = List.of(
             new Part(UncopiedDefinitions::readClusterState,
-                    "pipelines that no index names, which need the cluster privilege monitor"),
+                    "pipelines that no index names", "monitor"),
             new Part(UncopiedDefinitions::readSynonyms,
-                    "synonym sets, which need the cluster privilege manage_search_synonyms"));
+                    "synonym sets", "manage_search_synonyms"));
 
     /** Reads both clusters. A definition that the settings of either cluster ignore is left out. */
     public static UncopiedDefinitions read(ClusterClient source, PerClusterSettings ownOfSource, ClusterClient target,
-            PerClusterSettings ownOfTarget) throws ClusterException {
+            PerClusterSettings ownOfTarget) {
         var found = new ArrayList<Definition>();
         var notCompared = new ArrayList<String>();
         for (var part : PARTS) {
@@ -72,11 +71,8 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
                     }
                 });
             } catch (ClusterException failed) {
-                if (failed.kind() != ClusterException.Kind.REFUSED
-                        && !(failed instanceof UnreadableResponseException)) {
-                    throw failed;
-                }
-                notCompared.add(part.description());
+                notCompared.add(part.name() + (failed.kind() == ClusterException.Kind.REFUSED
+                        ? ", which need the cluster privilege " + part.privilege() : ": " + failed.getMessage()));
             }
         }
         return new UncopiedDefinitions(found, notCompared);
@@ -84,13 +80,19 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
 
     private static Map<String, Object> readClusterState(ClusterClient cluster) throws ClusterException {
         var metadata = ClusterMetadata.read(cluster);
-        var definitions = new TreeMap<String, Object>();
-        metadata.listPipelines()
-                .filter(path -> !Canonical.isBuiltIn(metadata.find(path))
+        // Scripts come first, because a cluster rejects a pipeline whose stored script it lacks.
+        var definitions = new LinkedHashMap<String, Object>();
+        metadata.scripts().forEachEntry((id, script) -> definitions.put("scripts." + id, script));
+        metadata.listPipelines().sorted()
+                .filter(path -> !isOfTheEngine(metadata.find(path))
                         && !ReservedNames.contains(ClusterMetadata.nameOf(path)))
                 .forEach(path -> definitions.put(path, Canonical.pipeline(metadata.find(path))));
-        metadata.scripts().forEachEntry((id, script) -> definitions.put("scripts." + id, script));
         return definitions;
+    }
+
+    /** Kibana also labels the pipelines that it creates for a user's index as managed, but adds its own name. */
+    private static boolean isOfTheEngine(JsonNode pipeline) {
+        return Canonical.isBuiltIn(pipeline) && pipeline.at("/_meta/managed_by").isMissingNode();
     }
 
     /** Returns the rules of each set, without their generated ids. Only Elasticsearch 8.10 and later has such sets. */
@@ -111,10 +113,23 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
     }
 
     private static String copyCommand(String path, ClusterClient source, ClusterClient target) {
-        String kind = ClusterMetadata.kindOf(path);
-        String resource = ClusterMetadata.urlOf(path);
-        String query = kind.equals("synonyms") ? ALL : "";
-        return "curl -fsS '%s' | jq '%s' | curl -sS -X PUT '%s' -H 'Content-Type: application/json' --data-binary @-"
-                .formatted(source.url() + resource + query, requireNonNull(FILTERS.get(kind)), target.url() + resource);
+        String from = source.url() + ClusterMetadata.urlOf(path);
+        String to = target.url() + ClusterMetadata.urlOf(path);
+        return switch (ClusterMetadata.kindOf(path)) {
+            case "scripts" -> COPY.formatted(from, "", "k == \"script\"", to);
+            case "synonyms" -> COPY.formatted(from + ALL, "", "k == \"synonyms_set\"", to);
+            // Select the pipeline by its name, because a GET treats a name with a star as a pattern.
+            default -> COPY.formatted(from, "[" + quote(ClusterMetadata.nameOf(path)) + "]", "\"_date\" not in k", to);
+        };
+    }
+
+    /** Returns a Python string that has no character with a meaning for the shell. */
+    private static String quote(String name) {
+        var quoted = new StringBuilder("\"");
+        for (int each : name.codePoints().toArray()) {
+            String character = Character.toString(each);
+            quoted.append(character.matches("[\\w.-]") ? character : "\\U%08x".formatted(each));
+        }
+        return quoted.append('"').toString();
     }
 }

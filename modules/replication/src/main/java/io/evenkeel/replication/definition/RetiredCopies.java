@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Duration> retention,
         Consumer<String> events) {
 
-    private static final int SAMPLED_PER_END = 50;
+    /** Three samples of ids: the oldest documents, the newest ones, and documents from anywhere in between. */
+    private static final List<Map<String, Object>> SAMPLES = List.of(Map.of("size", 50, "_source", false, "sort", Map.of("_seq_no", "asc")),
+            Map.of("size", 50, "_source", false, "sort", Map.of("_seq_no", "desc")),
+            Map.of("size", 900, "_source", false, "query", Map.of("function_score", Map.of("random_score", Map.of("seed", 1, "field", "_seq_no")))));
 
     /**
      * The result of checking whether retired copies are filling up the target.
@@ -109,15 +112,15 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
     }
 
     /**
-     * Returns whether the successor has the oldest and the newest documents of the copy. That tells a rebuild from the
-     * next index of a series. A random sample would pass sooner or later, because this check is repeated every minute.
+     * Returns whether the successor has all sampled documents of the copy. That tells a rebuild from the
+     * next index of a series. The seed is fixed, because this check is repeated every minute, and a new sample would pass sooner or later.
      */
     private boolean hasSameIds(String successor, RetiredCopy copy) throws ClusterException {
         var target = clusters.target();
         var ids = new TreeSet<String>();
-        for (String order : List.of("asc", "desc")) {
+        for (var sample : SAMPLES) {
             target.index(copy.keptAs())
-                    .search(Map.of("size", SAMPLED_PER_END, "_source", false, "sort", Map.of("_seq_no", order)))
+                    .search(sample)
                     .at("/hits/hits")
                     .forEach(hit -> ids.add(hit.path("_id").asText()));
         }

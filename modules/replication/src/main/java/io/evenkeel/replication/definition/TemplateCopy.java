@@ -87,7 +87,10 @@ public final class TemplateCopy {
             return result;
         }
         // Delete first, because the target rejects a new template with the same patterns and priority as an old one.
-        deleteOrphans(hasSourceLostData ? Stream.empty() : target.listTemplates(), isDryRun);
+        if (!hasSourceLostData) {
+            var ofOtherSources = findTemplatesOfOtherSources(indices);
+            deleteOrphans(target.listTemplates().filter(path -> !ofOtherSources.contains(path)), isDryRun);
+        }
         // Also copy the templates that match a selected pattern, or whose own patterns are all inside the selection,
         // because they apply to future indices.
         var applied = Stream.concat(indices.stream(), selection.patterns().stream()).flatMap(source::findTemplates);
@@ -114,11 +117,36 @@ public final class TemplateCopy {
             }
         }
         templates.stream().filter(path -> !paths.contains(path)).forEach(path -> reportOutside(path, paths));
-        var remaining = target.listTemplates().filter(path -> !result.deleted().contains(path));
-        var used = target.withDependencies(remaining);
-        var unused = target.listComponents().filter(path -> !used.contains(path));
-        deleteOrphans(hasSourceLostData ? Stream.empty() : unused, isDryRun);
+        deleteComponents(isDryRun);
         return result;
+    }
+
+    /** Returns the templates of the target that apply to a copy from another source than that of these indices. */
+    private Set<String> findTemplatesOfOtherSources(Collection<String> indices) throws ClusterException {
+        var links = clusters.store().readRegistry().links();
+        var ownSources = new HashSet<String>();
+        links.forEach((name, link) -> {
+            if (indices.contains(name)) {
+                ownSources.add(link.sourceCluster());
+            }
+        });
+        var templates = new HashSet<String>();
+        links.forEach((name, link) -> {
+            if (!ownSources.contains(link.sourceCluster())) {
+                target.findTemplates(name).forEach(templates::add);
+            }
+        });
+        return templates;
+    }
+
+    /**
+     * Deletes the component templates that only the templates used which this run has deleted. Any other component
+     * stays, because it has no patterns that would show whether it belongs to this selection.
+     */
+    private void deleteComponents(boolean isDryRun) throws ClusterException {
+        var released = target.withDependencies(List.copyOf(result.deleted()).stream());
+        var used = target.withDependencies(target.listTemplates().filter(path -> !result.deleted().contains(path)));
+        deleteOrphans(target.listComponents().filter(path -> released.contains(path) && !used.contains(path)), isDryRun);
     }
 
     private void deleteOrphans(Stream<String> paths, boolean isDryRun) throws ClusterException {

@@ -231,6 +231,9 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
         if (closure != null && !closure.isTemporary()) {
             return new Step.Open(copy, closure);
         }
+        if (copy.blocksReads()) {
+            return new Step.Wait(FailureCode.BLOCKED.because("its copy has the block index.blocks.read. Remove it"));
+        }
         if (copy.isOpen()) {
             return new Step.Follow(original, copy);
         }

@@ -39,6 +39,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -58,6 +59,8 @@ public final class ShopReplication {
 
     /** How long one run in this JVM may take. */
     public Duration limit = Shop.LIMIT;
+    /** What the replications in this JVM have reported. */
+    public final List<String> events = new CopyOnWriteArrayList<>();
 
     /** Selects all indices of the shop. */
     public ShopReplication(Shop shop) {
@@ -150,7 +153,7 @@ public final class ShopReplication {
                         new ReplicatedCluster(target, ownSettings(shop.targetId())),
                         new Replicator.Settings(selection(), resync, ReplicatorMain.PACE, retention,
                                 new Permit.ByHand(allowsClose)),
-                        InstantSource.offset(InstantSource.system(), ahead), System.out::println)) {
+                        InstantSource.offset(InstantSource.system(), ahead), this::note)) {
             replicator.start();
             var status = await().atMost(limit)
                     .pollInterval(Duration.ofMillis(20))
@@ -285,5 +288,10 @@ public final class ShopReplication {
 
     private String authorization(ClusterId cluster) {
         return shop.apiKey(cluster).map("ApiKey "::concat).orElse(NodeCredentials.HEADER);
+    }
+
+    private void note(String event) {
+        System.out.println(event);
+        events.add(event);
     }
 }

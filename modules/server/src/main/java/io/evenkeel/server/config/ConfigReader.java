@@ -250,7 +250,8 @@ final class ConfigReader {
                 }
             }
         }
-        return new PerClusterSettings(entries, cluster.texts("ignoreDefinitions"));
+        var ignored = cluster.texts("ignoreDefinitions").stream().map(text -> checked(cluster, "ignoreDefinitions", text, PerClusterSettings::checkIgnored, text)).toList();
+        return new PerClusterSettings(entries, ignored);
     }
 
     private static Cluster cluster(Section section, DefaultUsers users) {

@@ -30,8 +30,8 @@ public record ClusterPair(DirectComparison.Names names, ClusterClient primary, C
     }
 
     /** Returns the pipelines, stored scripts and synonym sets that the standby lacks or has differently. */
-    public UncopiedDefinitions findUncopied(Function<ClusterId, PerClusterSettings> own) throws ClusterException {
-        return UncopiedDefinitions.read(primary, own.apply(names.primary()), standby, own.apply(names.standby()));
+    public UncopiedDefinitions findUncopied(Function<ClusterId, PerClusterSettings> own) {
+ return UncopiedDefinitions.read(primary, own.apply(names.primary()), standby, own.apply(names.standby()));
     }
 
     @Override

@@ -78,7 +78,7 @@ public record ReplicationMeters(String service, String cluster, Counters counter
     private void gauge(MeterRegistry registry, String name, String description,
             Function<ReplicationStatus, Double> value, String... tags) {
         Gauge.builder("evenkeel.replication." + name,
-                () -> status.get().filter(found -> found.polledAt() != null).map(value).orElse(Double.NaN))
+                () -> status.get().map(value).orElse(Double.NaN))
                 .description(description)
                 .tags(tags)
                 .tags("service", service, "cluster", cluster)
