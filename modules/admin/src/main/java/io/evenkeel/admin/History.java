@@ -7,6 +7,7 @@ import io.evenkeel.admin.past.LastMonth;
 import io.evenkeel.admin.past.RecentLag;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.notification.Notification;
@@ -168,7 +169,7 @@ public final class History {
         var newest = new HashMap<String, Delivery>();
         var later = BinaryOperator.maxBy(Comparator.comparing(Delivery::at));
         log.readPeriod(topics.alertDeliveries(), 0, from, null,
-                (record, _) -> record.event().ifPresent(delivery -> newest.merge(delivery.channel(), delivery, later)));
+                record -> record.event().ifPresent(delivery -> newest.merge(delivery.channel(), delivery, later)));
         return newest;
     }
 
@@ -201,17 +202,13 @@ public final class History {
     private <V> void readPartitions(TopicSpec<V> topic, Instant from, @Nullable Instant to,
             Consumer<LogRecord<V>> listener) {
         for (int partition = 0; partition < topic.partitions(); partition++) {
-            log.readPeriod(topic, partition, from, to, (record, _) -> listener.accept(record));
+            log.readPeriod(topic, partition, from, to, listener);
         }
     }
 
-    /**
-     * Returns the past inputs of the HEALTH application.
-     *
-     * @param clusters the ids of the clusters to include; empty for all
-     */
-    public ProbeHistory probes(Set<String> clusters) {
-        return new ProbeHistory(topics, log, clusters);
+    /** Returns the past inputs of the HEALTH application for one cluster. */
+    public ProbeHistory probes(ClusterId cluster) {
+        return new ProbeHistory(topics, log, cluster);
     }
 
     private boolean has(TopicSpec<?> topic, String incident) {
@@ -229,7 +226,7 @@ public final class History {
         var found = new ArrayList<LogRecord<V>>();
         IncidentId.parse(incident).ifPresent(id -> {
             var from = Collections.min(List.of(id.openedAt(), clock.instant())).minus(CLOCK_SKEW);
-            log.readPeriod(topic, 0, from, null, (record, _) -> {
+            log.readPeriod(topic, 0, from, null, record -> {
                 if (keys.test(record.key())) {
                     found.add(record);
                 }

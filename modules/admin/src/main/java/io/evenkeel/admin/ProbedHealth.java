@@ -67,7 +67,7 @@ public final class ProbedHealth {
 
     private void follow(int partition, Set<String> clusters, Instant from) {
         try {
-            log.readPeriod(topics.probeResults().carrying(Object.class), partition, from, null, (record, _) -> {
+            log.readPeriod(topics.probeResults().carrying(Object.class), partition, from, null, record -> {
                 if (clusters.contains(record.key())
                         && record.event().orElse(null) instanceof ProbeResult.ClusterProbed probed) {
                     toHealth(probed.view(), record.appendedAt()).ifPresent(health -> newest.put(record.key(), health));

@@ -5,7 +5,6 @@ import io.evenkeel.cli.agent.NodeHealthCommand;
 import io.evenkeel.cli.agent.ResetConnectionsCommand;
 import io.evenkeel.cli.alerts.AlertsCommand;
 import io.evenkeel.cli.drill.DrillCommand;
-import io.evenkeel.cli.explain.ReplayCommand;
 import io.evenkeel.cli.explain.WhyCommand;
 import io.evenkeel.cli.orders.ApproveCommand;
 import io.evenkeel.cli.orders.ArmCommand;
@@ -48,7 +47,7 @@ enum CommandGroup {
     STOP("Stop", "hold", "release"),
     RUN("Run", "standalone", "run", "agent", "node-health", "reset-connections", "writer", "replicate", "serve",
             "config", "prepare", "doctor", "kafka"),
-    TRY("Try out", "watch", "drill", "replay");
+    TRY("Try out", "watch", "drill");
 
     private final String title;
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
@@ -110,7 +109,6 @@ enum CommandGroup {
             case "kafka" -> KafkaCommand.class;
             case "watch" -> WatchCommand.class;
             case "drill" -> DrillCommand.class;
-            case "replay" -> ReplayCommand.class;
             default -> throw new IllegalArgumentException("unknown command " + command);
         };
     }

@@ -65,7 +65,7 @@ final class RefusedCommandsFaultIT {
         return Stream
                 .of(CommandGroup.LOOK.commands(), CommandGroup.DECIDE.commands(), CommandGroup.STOP.commands(),
                         List.of("alerts acknowledge", "alerts silence", "target retire", "config publish", "doctor",
-                                "kafka topics", "replay"))
+                                "kafka topics"))
                 .flatMap(List::stream)
                 // They need their clusters first.
                 .filter(name -> !List.of("restore", "compare").contains(name))

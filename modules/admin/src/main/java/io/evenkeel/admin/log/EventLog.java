@@ -4,7 +4,6 @@ import io.evenkeel.events.TopicSpec;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,11 +28,10 @@ public interface EventLog {
      *
      * @param from inclusive; null for the beginning
      * @param to inclusive; null for the end
-     * @param listener receives each record, and the number of offsets that remain
      * @return the number of records read
      */
     <V> long readPeriod(TopicSpec<V> topic, int partition, @Nullable Instant from, @Nullable Instant to,
-            ObjLongConsumer<LogRecord<V>> listener);
+            Consumer<LogRecord<V>> listener);
 
     /**
      * Returns the append time of the latest record that a consumer group has processed. The topic must have one

@@ -16,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ObjLongConsumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -68,7 +67,7 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
         read(partitions, ends -> {
             ends.forEach((partition, end) -> consumer().seek(partition,
                     Math.max(positions.getOrDefault(partition.partition(), 0L), end - limit)));
-            long count = pollUntil(topic.type(), ends, (record, _) -> listener.accept(record));
+            long count = pollUntil(topic.type(), ends, listener);
             ends.forEach((partition, end) -> positions.put(partition.partition(), end));
             return count;
         });
@@ -76,7 +75,7 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
 
     @Override
     public <V> long readPeriod(TopicSpec<V> topic, int partition, @Nullable Instant from, @Nullable Instant to,
-            ObjLongConsumer<LogRecord<V>> listener) {
+            Consumer<LogRecord<V>> listener) {
         var only = new TopicPartition(topic.name(), partition);
         return read(List.of(only), ends -> {
             long end = ends.getOrDefault(only, 0L);
@@ -104,7 +103,7 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
         read(List.of(only), ends -> {
             consumer().seek(only, Math.max(0, position - TopicTable.TAIL));
             return pollUntil(topic.type(), Map.of(only, Math.min(position, ends.getOrDefault(only, 0L))),
-                    (record, _) -> times.add(record.appendedAt()));
+                    record -> times.add(record.appendedAt()));
         });
         if (times.isEmpty()) {
             throw new ReadFailedException("the last record that " + group + " read is no longer in " + topic
@@ -162,7 +161,7 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
         }
     }
 
-    private <V> long pollUntil(Class<V> type, Map<TopicPartition, Long> ends, ObjLongConsumer<LogRecord<V>> listener) {
+    private <V> long pollUntil(Class<V> type, Map<TopicPartition, Long> ends, Consumer<LogRecord<V>> listener) {
         long count = 0;
         int idlePolls = 0;
         long lag = lag(ends);
@@ -172,7 +171,7 @@ public final class KafkaEventLog implements EventLog, AutoCloseable {
                 for (var record : records.records(end.getKey())) {
                     if (record.offset() < end.getValue()) {
                         count++;
-                        listener.accept(wrap(type, record), end.getValue() - record.offset());
+                        listener.accept(wrap(type, record));
                     }
                 }
             }

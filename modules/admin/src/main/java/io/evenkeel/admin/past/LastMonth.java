@@ -102,7 +102,7 @@ public final class LastMonth {
     /** Returns the test searches of a cluster per minute for the last 24 hours, oldest first. */
     public List<SearchMinute> searches(String cluster, Instant now) {
         var states = new TreeMap<Instant, ClusterStatus>();
-        log.readPeriod(topics.clusterHistory(), 0, now.minus(DAY).minus(Uptime.VALID_FOR), null, (record, _) -> {
+        log.readPeriod(topics.clusterHistory(), 0, now.minus(DAY).minus(Uptime.VALID_FOR), null, record -> {
             if (record.key().equals(cluster)) {
                 record.event().ifPresent(status -> {
                     var from = Uptime.startOf(status, record.appendedAt(),
@@ -176,7 +176,7 @@ public final class LastMonth {
         var step = DAY.multipliedBy(3);
         for (var start = readUpTo.getOrDefault(topic, from); !start.isAfter(now); start = start.plus(step)) {
             readUpTo.put(topic, Collections.min(List.of(start, now.minus(Uptime.VALID_FOR))));
-            log.readPeriod(topic, 0, start, start.plus(step), (record, _) -> {
+            log.readPeriod(topic, 0, start, start.plus(step), record -> {
                 listener.accept(record);
                 readUpTo.put(topic, Collections.min(List.of(record.appendedAt(), now)));
             });
@@ -185,7 +185,7 @@ public final class LastMonth {
 
     private <V> List<V> readAll(TopicSpec<V> topic) {
         var events = new ArrayList<V>();
-        log.readPeriod(topic, 0, null, null, (record, _) -> record.event().ifPresent(events::add));
+        log.readPeriod(topic, 0, null, null, record -> record.event().ifPresent(events::add));
         return events;
     }
 }

@@ -75,13 +75,13 @@ public final class RecentLag {
     private void follow(Map<String, Service> services, DecisionSnapshot decision, Instant from) {
         var moves = new ArrayList<FailoverTransition>();
         log.readPeriod(topics.failoverTransitions(), 0, null, null,
-                (record, _) -> record.event().ifPresent(moves::add));
+                record -> record.event().ifPresent(moves::add));
         var uptimes = new HashMap<String, ServiceUptime>();
         services.forEach((name, service) -> uptimes.put(name,
                 new ServiceUptime(service, decision.state().activeOrPrimary(service), moves, _ -> new Uptime())));
         for (var start = from; start.isBefore(decision.asOf()); start = start.plus(STEP)) {
             var end = Collections.min(List.of(start.plus(STEP), decision.asOf()));
-            log.readPeriod(topics.decisionInputs(), 0, start, end, (record, _) -> {
+            log.readPeriod(topics.decisionInputs(), 0, start, end, record -> {
                 var uptime = uptimes.get(record.key());
                 if (uptime != null && record.event().orElse(null) instanceof ReplicationReading reading
                         && uptime.isReportOnPassive(reading, record.appendedAt())) {

@@ -35,7 +35,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -149,13 +148,13 @@ public final class InMemoryLog implements EventLog, OperatorLog {
 
     @Override
     public synchronized <V> long readPeriod(TopicSpec<V> topic, int partition, @Nullable Instant from,
-            @Nullable Instant to, ObjLongConsumer<LogRecord<V>> listener) {
+            @Nullable Instant to, Consumer<LogRecord<V>> listener) {
         var found = read(topic).stream()
                 .filter(record -> from == null || !record.appendedAt().isBefore(from))
                 .filter(record -> isIn(record, topic, partition))
                 .filter(record -> to == null || !record.appendedAt().isAfter(to))
                 .toList();
-        found.forEach(record -> listener.accept(record, 0));
+        found.forEach(listener);
         recordsRead += found.size();
         return found.size();
     }

@@ -28,7 +28,6 @@ import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.drills.report.IncidentReports;
 import io.evenkeel.drills.report.ReportPage;
-import io.evenkeel.events.Partitioning;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.topology.replay.ClusterReplay;
@@ -40,7 +39,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -118,10 +116,7 @@ public final class WhyCommand implements Callable<Integer> {
         var cluster = cluster(subject);
         var from = session.fleet().now().minus(window(read, cluster));
         var replay = new ClusterReplay(cluster, session.fleet().policies());
-        long records = session.history()
-                .probes(Set.of(cluster.value()))
-                .replay(Partitioning.SPREAD.forCluster(cluster), from, null,
-                        (appended, event, _) -> replay.apply(appended, event));
+        long records = session.history().probes(cluster).replay(from, replay::apply);
         if (replay.cluster().nodes().isEmpty() && replay.cluster().clusterLevel().vantages().isEmpty()) {
             throw new ParameterException(spec.commandLine(), read.clusterIds().contains(cluster)
                     ? "cluster '" + cluster + "' has no probe result yet. To find out why: "

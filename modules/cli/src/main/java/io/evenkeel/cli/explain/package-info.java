@@ -1,4 +1,4 @@
-/** The commands {@code why} and {@code replay}, which read the history of the pipeline. */
+/** The command {@code why}, which reads the history of the pipeline. */
 @NullMarked
 package io.evenkeel.cli.explain;
 

@@ -8,13 +8,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code why} and {@code replay} about a node and its cluster. */
+/** {@code why} about a node and its cluster. */
 final class ExplainTest {
 
     @TempDir
@@ -64,23 +63,5 @@ final class ExplainTest {
     void whyOfAnUnknownNameListsTheKnownOnes() throws Exception {
         assertThat(pipeline.call(2, "why shop/n2")).contains("no node 'n2'", "There are: n1");
         assertThat(pipeline.call(2, "why shoe")).contains("Clusters in", "shop");
-    }
-
-    @Test
-    void replayShowsTheTransitionsThatAnotherPolicyWouldNotHaveMade() throws Exception {
-        String differences = pipeline.call(0,
-                "replay --since 10m --policy " + pipeline.fileWith("failureThreshold: 1", "failureThreshold: 2"));
-        assertThat(differences.lines().filter(line -> line.startsWith("- ")).map(ExplainTest::move))
-                .as("the single failure, and the first of two")
-                .contains("UP -> DOWN", "DOWN -> UP");
-        assertThat(differences.lines().filter(line -> line.startsWith("+ ")).map(ExplainTest::move))
-                .contains("UP -> SUSPECT", "SUSPECT -> UP", "SUSPECT -> DOWN");
-        assertThat(pipeline.call(0, "replay --since 10m --policy " + pipeline.file()))
-                .contains("no transition differs");
-    }
-
-    private static String move(String line) {
-        var words = Pattern.compile(" +").splitAsStream(line).toList();
-        return words.get(3) + " -> " + words.get(5);
     }
 }

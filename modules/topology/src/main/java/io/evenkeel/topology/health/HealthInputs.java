@@ -31,21 +31,4 @@ public final class HealthInputs {
             default -> throw new IllegalStateException("not an input of HEALTH: " + event.getClass().getName());
         };
     }
-
-    /**
-     * Returns the cluster that an event is about.
-     *
-     * @throws IllegalStateException for a tick, or for an event of another topic
-     */
-    public static ClusterId cluster(Object event) {
-        return switch (event) {
-            case ProbeResult result -> result.cluster();
-            case NodeTarget target -> target.node().cluster();
-            case HealthInput.ClusterExpected expected -> expected.cluster();
-            case Tombstone gone -> Subject.parse(gone.key()) instanceof Subject.Node node
-                    ? node.id().cluster()
-                    : new ClusterId(gone.key());
-            default -> throw new IllegalStateException("no cluster in " + event.getClass().getName());
-        };
-    }
 }

@@ -3,21 +3,16 @@ package io.evenkeel.topology.replay;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.health.ClusterHealth;
 import io.evenkeel.core.health.EvaluationTime;
-import io.evenkeel.core.health.HealthOutput;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.Tick.PolicyPointer;
 import io.evenkeel.topology.health.HealthInputs;
 import io.evenkeel.topology.policy.PolicySource;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Replays the past records of one cluster through the health rules, with the policies that were active or with another
- * one.
- */
+/** Replays the past records of one cluster through the health rules, with the policies that were active. */
 public final class ClusterReplay {
 
     private final ClusterHealth cluster;
@@ -26,11 +21,7 @@ public final class ClusterReplay {
     private PolicySet policies;
     private @Nullable EvaluationTime moment;
 
-    /**
-     * Creates a replay that starts with an empty health state.
-     *
-     * @param source the policies; use {@link PolicySource#fixed} to apply one policy to all records
-     */
+    /** Creates a replay that starts with an empty health state. */
     public ClusterReplay(ClusterId cluster, PolicySource source) {
         this.cluster = new ClusterHealth(cluster);
         this.source = source;
@@ -38,7 +29,7 @@ public final class ClusterReplay {
     }
 
     /** Applies the next record: an event of this cluster, or a tick. */
-    public List<HealthOutput> apply(Instant appended, Object event) {
+    public void apply(Instant appended, Object event) {
         moment = EvaluationTime.next(moment, appended);
         if (event instanceof Tick tick) {
             tick.policyAfter(pointer).ifPresent(newest -> {
@@ -46,7 +37,7 @@ public final class ClusterReplay {
                 source.find(newest).ifPresent(policy -> policies = policy);
             });
         }
-        return cluster.apply(policies.of(cluster.id()), HealthInputs.of(event), moment).outputs();
+        cluster.apply(policies.of(cluster.id()), HealthInputs.of(event), moment);
     }
 
     public ClusterHealth cluster() {

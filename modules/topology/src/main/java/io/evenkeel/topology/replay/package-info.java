@@ -1,4 +1,4 @@
-/** Replays past records, to explain a state or to compare policies. */
+/** Replays past records, to explain a state. */
 @NullMarked
 package io.evenkeel.topology.replay;
 
