@@ -4,6 +4,7 @@ import io.evenkeel.cli.agent.AgentCommand;
 import io.evenkeel.cli.agent.NodeHealthCommand;
 import io.evenkeel.cli.agent.ResetConnectionsCommand;
 import io.evenkeel.cli.alerts.AlertsCommand;
+import io.evenkeel.cli.compare.CompareCommand;
 import io.evenkeel.cli.drill.DrillCommand;
 import io.evenkeel.cli.explain.WhyCommand;
 import io.evenkeel.cli.orders.ApproveCommand;
@@ -20,19 +21,17 @@ import io.evenkeel.cli.platform.ConfigCommand;
 import io.evenkeel.cli.platform.DoctorCommand;
 import io.evenkeel.cli.platform.KafkaCommand;
 import io.evenkeel.cli.platform.PrepareCommand;
+import io.evenkeel.cli.queue.QueueCommand;
 import io.evenkeel.cli.replication.ReplicateCommand;
 import io.evenkeel.cli.replication.RewindCommand;
 import io.evenkeel.cli.run.RunCommand;
 import io.evenkeel.cli.run.StandaloneCommand;
+import io.evenkeel.cli.run.WriterCommand;
 import io.evenkeel.cli.serve.ServeCommand;
 import io.evenkeel.cli.status.StatusCommand;
 import io.evenkeel.cli.watch.WatchCommand;
 import io.evenkeel.cli.whatif.CanFailOverCommand;
 import io.evenkeel.cli.whatif.WhatIfCommand;
-import io.evenkeel.cli.writer.CompareCommand;
-import io.evenkeel.cli.writer.RestoreCommand;
-import io.evenkeel.cli.writer.WriterCommand;
-import io.evenkeel.cli.writer.WritesCommand;
 import java.util.Arrays;
 import java.util.List;
 
@@ -42,8 +41,7 @@ import java.util.List;
  */
 enum CommandGroup {
     LOOK("Look", "status", "alerts", "why", "can-failover", "what-if", "compare", "overrides"),
-    DECIDE("Decide", "switch", "replace", "approve", "resume", "arm", "disarm", "target", "restore", "rewind",
-            "writes"),
+    DECIDE("Decide", "switch", "replace", "approve", "resume", "arm", "disarm", "target", "rewind", "queue"),
     STOP("Stop", "hold", "release"),
     RUN("Run", "standalone", "run", "agent", "node-health", "reset-connections", "writer", "replicate", "serve",
             "config", "prepare", "doctor", "kafka"),
@@ -100,8 +98,7 @@ enum CommandGroup {
             case "writer" -> WriterCommand.class;
             case "replicate" -> ReplicateCommand.class;
             case "rewind" -> RewindCommand.class;
-            case "restore" -> RestoreCommand.class;
-            case "writes" -> WritesCommand.class;
+            case "queue" -> QueueCommand.class;
             case "serve" -> ServeCommand.class;
             case "config" -> ConfigCommand.class;
             case "prepare" -> PrepareCommand.class;

@@ -67,8 +67,8 @@ final class RefusedCommandsFaultIT {
                         List.of("alerts acknowledge", "alerts silence", "target retire", "config publish", "doctor",
                                 "kafka topics"))
                 .flatMap(List::stream)
-                // They need their clusters first.
-                .filter(name -> !List.of("restore", "compare").contains(name))
+                // It needs its clusters first.
+                .filter(name -> !name.equals("compare"))
                 .map(RefusedCommandsFaultIT::command)
                 .map(command -> HelpLayout.examples(command.getCommandSpec()).getFirst())
                 .map(example -> PrintedCommands.words(PrintedCommands.in(example).findFirst().orElseThrow()))

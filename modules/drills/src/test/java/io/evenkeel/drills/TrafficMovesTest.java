@@ -62,7 +62,7 @@ class TrafficMovesTest {
                 ServiceSnapshot.read(search.log.view(), search.service));
 
         assertThat(String.join("\n", rest)).containsSubsequence("Restart the applications", "evenkeel rewind search",
-                "evenkeel writes unreplicated search", "evenkeel switch search --to primary");
+                "evenkeel rewind recover search", "evenkeel switch search --to primary");
     }
 
     private void switchAfterRefusalsBy(GateName... refusals) throws InterruptedException {

@@ -365,7 +365,7 @@ public final class Lab implements AutoCloseable {
     public void restore() {
         switchBack();
         if (view.isFiring(AlertName.UNREPLICATED_WRITES)) {
-            awaitCommand("writes", "unreplicated", LabPlan.SERVICE.value(), "--discard", "--yes");
+            awaitCommand("rewind", "recover", LabPlan.SERVICE.value(), "--discard", "--yes");
         }
         // No alert fires while the standby is rewound.
         awaitCommand("switch", LabPlan.SERVICE.value(), "--to=" + LabPlan.STANDBY, "--dry-run", "--reason=lab");

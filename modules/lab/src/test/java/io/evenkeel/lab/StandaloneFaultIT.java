@@ -246,7 +246,7 @@ final class StandaloneFaultIT {
             site.succeed("switch search --unblock --reason moved");
             assertThat(site.routed()).isEqualTo(site.primary);
         }
-        site.succeed("writes unreplicated search --apply --create");
+        site.succeed("rewind recover search --apply --create");
 
         site.awaitProtected("primary");
         assertThat(ledger).hasSizeGreaterThan(100);

@@ -29,17 +29,19 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 @Command(name = "rewind", header = "Make the passive cluster a copy of the active one again", description = """
         Shows the plan, and changes nothing without --yes. The rewind first saves each write that only the passive \
         cluster has. The writer ('evenkeel writer' or 'evenkeel standalone') must be running: it then undoes these \
         writes, and copies what has changed. After most failovers, the writer does all of this automatically. After \
-        Ctrl-C or a crash, run the same command again.""", exitCodeListHeading = "%nExit codes:%n",
+        Ctrl-C or a crash, run the same command again.""", subcommands = RecoverCommand.class, exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:done, or the plan can be carried out",
                 " 1:a hold or a write block stops it, or a request failed", " 2:wrong command line or configuration"},
         footer = """
                 evenkeel rewind search
-                evenkeel rewind search --yes""")
+                evenkeel rewind search --yes
+                evenkeel rewind recover search --apply""")
 public final class RewindCommand implements Callable<Integer> {
 
     /** @param stopped the reason why the rewind must not run now, or null if it may run */
@@ -48,6 +50,10 @@ public final class RewindCommand implements Callable<Integer> {
 
     @Mixin
     private ServiceOptions options = new ServiceOptions();
+    /** Optional for the parser, which would otherwise also require it before the subcommand. */
+    @Parameters(paramLabel = "SERVICE", arity = "0..1", hideParamSyntax = true,
+            description = "a service with replicated indices")
+    private @Nullable String serviceName;
     @Option(names = "--resync", paramLabel = "NAME", split = ",",
             description = "resync this index. The passive cluster keeps the old copy as a hidden index")
     private List<String> resync = new ArrayList<>();
@@ -56,7 +62,10 @@ public final class RewindCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        return options.run(this::rewind);
+        if (serviceName == null) {
+            throw options.wrongUse("Missing required parameter: 'SERVICE'");
+        }
+        return options.run(serviceName, this::rewind);
     }
 
     private int rewind(ReplicatedService service, Supplier<ServiceStatus> status)

@@ -10,7 +10,6 @@ import io.evenkeel.server.writer.WriterSetup;
 import java.io.IOException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Parameters;
 
 /** The options and setup shared by the commands that work on a service with replicated indices. */
 final class ServiceOptions extends ReportOptions {
@@ -22,11 +21,8 @@ final class ServiceOptions extends ReportOptions {
                 throws ClusterException, InterruptedException, IOException;
     }
 
-    @Parameters(paramLabel = "SERVICE", description = "a service with replicated indices")
-    private String name = "";
-
-    /** Connects to the service's clusters, runs the work, and returns the exit code. */
-    int run(Work work) throws InterruptedException, IOException {
+    /** Connects to the clusters of the named service, runs the work, and returns the exit code. */
+    int run(String name, Work work) throws InterruptedException, IOException {
         var read = config.read();
         var services = WriterSetup.replicated(read);
         var policy = services.stream()

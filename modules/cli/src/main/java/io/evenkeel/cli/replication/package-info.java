@@ -1,4 +1,4 @@
-/** The commands for replicated indices: {@code replicate}, {@code rewind} and {@code writes unreplicated}. */
+/** The commands for replicated indices: {@code replicate}, {@code rewind} and {@code rewind recover}. */
 @NullMarked
 package io.evenkeel.cli.replication;
 

@@ -1,6 +1,6 @@
 /**
- * The commands that start the pipeline and publish its policy: {@code run}, {@code standalone} and
- * {@code config publish}.
+ * The commands that start the pipeline and the writer, and publish the policy: {@code run}, {@code standalone},
+ * {@code writer} and {@code config publish}.
  */
 @NullMarked
 package io.evenkeel.cli.run;

@@ -433,7 +433,7 @@ class DataAlertsTest {
 
         var alert = named(AlertName.SERVICE_UNPROTECTED).getLast();
         assertThat(alert.title()).endsWith("primary has caught up");
-        assertThat(alert.lines()).anyMatch(line -> line.contains("evenkeel writes unreplicated search"));
+        assertThat(alert.lines()).anyMatch(line -> line.contains("evenkeel rewind recover search"));
     }
 
     @Test

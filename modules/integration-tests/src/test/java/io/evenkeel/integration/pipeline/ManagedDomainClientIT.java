@@ -378,7 +378,7 @@ final class ManagedDomainClientIT {
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(shop.changes(PRIMARY, 100)).isEqualTo("0=2 3=3"));
 
-        call(0, "writes", "unreplicated", "search", "--apply", "--create", "--config", config);
+        call(0, "rewind", "recover", "search", "--apply", "--create", "--config", config);
 
         await().atMost(LIMIT)
                 .untilAsserted(() -> BOTH

@@ -103,8 +103,8 @@ final class ReplicateServiceFaultIT extends ShopServiceFixture {
         assertThat(service.read(STANDBY).unreplicated()).isZero();
 
         var file = clusters.processes().directory().resolve(shop.name + ".ndjson");
-        service.command(2, "writes unreplicated @ --discard");
-        service.command(0, "writes unreplicated @ --discard --export " + file);
+        service.command(2, "rewind recover @ --discard");
+        service.command(0, "rewind recover @ --discard --export " + file);
         assertThat(Files.readAllLines(file)).hasSize(2)
                 .allMatch(line -> Json.tree(line).at("/source/price").asInt() == 2);
         assertThat(service.read(PRIMARY).unreplicated()).isZero();

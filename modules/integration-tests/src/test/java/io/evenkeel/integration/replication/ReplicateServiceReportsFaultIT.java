@@ -96,9 +96,9 @@ final class ReplicateServiceReportsFaultIT extends ShopServiceFixture {
                         "moved:PENDING", "nested:PENDING", "embedded:PENDING", "stripped:PENDING", "first:MISSING",
                         "0:PENDING", "large:MISSING", "strict:MISSING");
         // CCR#409: only the old side has the new field of a strict mapping.
-        softly.assertThat(service.command(1, "writes unreplicated @ --apply --create")).contains("strict_dynamic");
+        softly.assertThat(service.command(1, "rewind recover @ --apply --create")).contains("strict_dynamic");
         shop.call(STANDBY, "PUT", "/@-strict/_mapping", "{'properties': {'place': {'type': 'keyword'}}}");
-        service.command(0, "writes unreplicated @ --apply --create");
+        service.command(0, "rewind recover @ --apply --create");
         assertBothHave(acknowledged, "after --apply");
         softly.assertThat(shop.log()).doesNotContain("ERROR");
     }
@@ -251,9 +251,9 @@ final class ReplicateServiceReportsFaultIT extends ShopServiceFixture {
 
             var file = Files.createTempFile(clusters.processes().directory(), "export", ".ndjson");
             for (String line : List.of("rewind other --yes", "rewind @ --yes --resync @.live",
-                    "rewind @ --yes --resync @*", "writes unreplicated @ --create",
-                    "writes unreplicated @ --apply --discard --yes", "writes unreplicated @ --discard --export " + file,
-                    "writes unreplicated @ --discard --export " + file + ".missing/saved.ndjson")) {
+                    "rewind @ --yes --resync @*", "rewind recover @ --create",
+                    "rewind recover @ --apply --discard --yes", "rewind recover @ --discard --export " + file,
+                    "rewind recover @ --discard --export " + file + ".missing/saved.ndjson")) {
                 softly.assertThatCode(() -> service.command(2, line)).as(line).doesNotThrowAnyException();
             }
             softly.assertThat(service.unreplicated(1, ""))

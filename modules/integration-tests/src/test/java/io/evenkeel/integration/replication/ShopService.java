@@ -288,7 +288,7 @@ final class ShopService implements AutoCloseable {
 
     /** The listed writes, such as {@code 1:PENDING a:MISSING}. */
     String unreplicated(int exitCode, String options) {
-        return Json.tree(command(exitCode, "writes unreplicated @ --output json" + options))
+        return Json.tree(command(exitCode, "rewind recover @ --output json" + options))
                 .path("writes")
                 .valueStream()
                 .map(write -> write.path("id").asText() + ":" + write.path("state").asText())

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code evenkeel restore}, and the step of a switch that waits for queued writes. All tests share one broker and two
+ * {@code evenkeel queue restore}, and the step of a switch that waits for queued writes. All tests share one broker and two
  * clusters.
  */
 @Tag("long")
@@ -89,9 +89,9 @@ final class RestoreAndSwitchFaultIT {
         index.awaitWrong(STANDBY, 1);
         index.awaitWrong(PRIMARY, 0);
         eventually(() -> assertThat(awaitingStep().read()).isInstanceOf(CallResult.Blocked.class));
-        assertThat(command(1, "writes dead-letters --apply")).contains("standby refuses new", "[colour]");
+        assertThat(command(1, "queue dead-letters --apply")).contains("standby refuses new", "[colour]");
         index.call(STANDBY, "PUT", "/_mapping", "{\"dynamic\": false}");
-        command(0, "writes dead-letters --apply");
+        command(0, "queue dead-letters --apply");
         index.assertApplied(STANDBY);
         index.awaitWrong(STANDBY, 0);
     }
@@ -160,7 +160,7 @@ final class RestoreAndSwitchFaultIT {
         index.assertApplied(PRIMARY);
         index.takeSnapshot(PRIMARY);
         index.change(100);
-        String restore = "restore standby --repository " + index.name;
+        String restore = "queue restore standby --repository " + index.name;
 
         assertThat(command(0, restore)).contains("min old). It has no topic", "add --yes");
         assertThat(index.exists(STANDBY)).isFalse();
@@ -176,7 +176,7 @@ final class RestoreAndSwitchFaultIT {
     void aRestoreResumesItsOwnIndexAndOverwritesNoOther() throws Exception {
         index.startAndFill();
         index.takeSnapshot(STANDBY);
-        String command = "restore primary --yes --repository " + index.name;
+        String command = "queue restore primary --yes --repository " + index.name;
         index.call(PRIMARY, "POST", "/_close", "");
         assertThat(command(1, command)).contains("curl -X DELETE " + clusters.url(PRIMARY) + "/" + index.name);
         index.call(PRIMARY, "DELETE", "", "");
@@ -202,7 +202,7 @@ final class RestoreAndSwitchFaultIT {
         index.assertApplied(PRIMARY, STANDBY);
         index.deleteAllRecords();
         index.call(PRIMARY, "DELETE", "", "");
-        String command = "restore primary --yes --repository " + index.name;
+        String command = "queue restore primary --yes --repository " + index.name;
 
         assertThat(command(1, command)).contains("writes that Kafka has deleted", "--accept-loss");
         assertThat(index.exists(PRIMARY)).isFalse();
@@ -222,12 +222,12 @@ final class RestoreAndSwitchFaultIT {
         index.change(20);
         index.assertApplied(PRIMARY);
 
-        var restored = result(1, "restore standby --yes --repository " + index.name);
+        var restored = result(1, "queue restore standby --yes --repository " + index.name);
 
         assertThat(restored.required("succeeded").asBoolean()).isFalse();
         assertThat(requireNonNull(index.read(STANDBY).comparison()).wrong()).isEqualTo(10);
         assertThat(awaitingStep().read()).isInstanceOf(CallResult.Blocked.class);
-        command(0, "compare search --repair --from primary --yes");
+        command(0, "queue repair search --from primary --yes");
         index.assertApplied(PRIMARY, STANDBY);
         assertThat(awaitingStep().read()).isInstanceOf(CallResult.Done.class);
     }
@@ -237,7 +237,7 @@ final class RestoreAndSwitchFaultIT {
         index.startAndFill();
         index.set(STANDBY, "blocks.write", true);
 
-        assertThat(command(1, "restore standby --replay-only --yes")).contains("deleted directly will return",
+        assertThat(command(1, "queue restore standby --replay-only --yes")).contains("deleted directly will return",
                 "has a write block");
     }
 }

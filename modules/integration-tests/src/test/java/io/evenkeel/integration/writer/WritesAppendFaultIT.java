@@ -140,7 +140,7 @@ final class WritesAppendFaultIT {
         index.startWriter();
         log(10, Instant.now());
 
-        assertThat(report(1, "compare search --repair --yes").repaired()).isZero();
+        assertThat(report(1, "queue repair search --yes").repaired()).isZero();
 
         BOTH.forEach(cluster -> assertThat(index.documents(cluster)).hasSize(110));
         assertThat(index.read(STANDBY).comparison().lacking()).isZero();
@@ -165,7 +165,7 @@ final class WritesAppendFaultIT {
         index.call(STANDBY, "DELETE", "/_doc/1-2-5", "");
         index.awaitWrong(STANDBY, 1);
         index.awaitWrong(PRIMARY, 0);
-        command(0, "compare search --repair --yes");
+        command(0, "queue repair search --yes");
         assertThat(index.documents(STANDBY)).hasSize(200);
     }
 
@@ -190,7 +190,7 @@ final class WritesAppendFaultIT {
             assertThat(restore.run(restore.plan().getFirst(), Progress.NONE).text())
                     .isEqualTo("equal (compared all %d)", isDataStream ? 61 : 60);
         }
-        assertThat(command(1, "restore primary --replay-only --yes")).contains("would duplicate");
+        assertThat(command(1, "queue restore primary --replay-only --yes")).contains("would duplicate");
     }
 
     @Test
@@ -208,7 +208,7 @@ final class WritesAppendFaultIT {
 
         log(20, Instant.now());
 
-        assertThat(command(1, "writes dead-letters")).contains("2 PENDING", "1-0-1");
+        assertThat(command(1, "queue dead-letters")).contains("2 PENDING", "1-0-1");
         assertThat(report(0, "compare search --full").coverage()).isEqualTo(Coverage.all(21));
     }
 }

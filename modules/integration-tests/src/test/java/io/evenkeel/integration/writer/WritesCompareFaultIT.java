@@ -125,7 +125,7 @@ final class WritesCompareFaultIT {
         assertThat(index.differences().severity()).isEqualTo(Alert.Severity.WARN);
         assertThat(scrolls("")).isZero();
         command(1, "compare search");
-        var repair = report(0, "compare search --repair --from primary --yes");
+        var repair = report(0, "queue repair search --from primary --yes");
         assertThat(repair.repaired()).isOne();
         assertThat(repair.coverage()).isEqualTo(Coverage.all(30_000));
         // One pass with two listings of two shards.
@@ -420,11 +420,11 @@ final class WritesCompareFaultIT {
         index.reindex(STANDBY, source -> source);
         writeAndApply("later-", 3, "{\"price\": 1}");
 
-        assertThat(command(1, "writes swap %1$s %1$s-2 --yes".formatted(index.name)))
+        assertThat(command(1, "queue swap %1$s %1$s-2 --yes".formatted(index.name)))
                 .contains("3 later writes came from the topic", "20 documents differ");
-        assertThat(command(1, "compare search --repair --yes"))
+        assertThat(command(1, "queue repair search --yes"))
                 .contains("leave 20 documents that a direct write or a reindex has changed in primary");
-        command(0, "compare search --repair --from primary --yes");
+        command(0, "queue repair search --from primary --yes");
 
         BOTH.forEach(
                 cluster -> assertThat(index.documents(cluster).values()).filteredOn(document -> document.has("added"))
@@ -437,7 +437,7 @@ final class WritesCompareFaultIT {
         writeAndApply("erased-", 50, "{}");
         index.deleteDirectly(PRIMARY, ids("erased-", 50));
 
-        assertThat(report(1, "compare search --repair --from primary --delete --yes").unrepaired())
+        assertThat(report(1, "queue repair search --from primary --delete --yes").unrepaired())
                 .containsExactlyInAnyOrderElementsOf(ids("erased-", 50).toList());
 
         assertThat(index.documents(PRIMARY)).isEmpty();
@@ -455,11 +455,11 @@ final class WritesCompareFaultIT {
         index.deleteAllRecords();
         index.call(PRIMARY, "PUT", "/_mapping", "{\"dynamic\": false}");
 
-        assertThat(report(1, "compare search --repair --from primary --delete --yes").unrepaired())
+        assertThat(report(1, "queue repair search --from primary --delete --yes").unrepaired())
                 .containsExactlyInAnyOrderElementsOf(ids("old-", 6).toList());
 
         index.assertApplied(STANDBY);
-        command(0, "compare search --repair --from standby --yes");
+        command(0, "queue repair search --from standby --yes");
         index.assertApplied(PRIMARY, STANDBY);
     }
 
@@ -471,7 +471,7 @@ final class WritesCompareFaultIT {
 
         index.awaitWrong(STANDBY, 1);
         assertThat(comparison(STANDBY).isComplete()).isTrue();
-        assertThat(command(1, "compare search --repair --from primary --delete --yes"))
+        assertThat(command(1, "queue repair search --from primary --delete --yes"))
                 .contains("leave 1 document with custom routing");
     }
 }

@@ -60,7 +60,7 @@ final class WritesRepairFaultIT {
         return CompareOutput.parse(command(exitCode, line + " --output json"));
     }
 
-    /** The result of a subcommand of {@code writes} for the only index. */
+    /** The result of a subcommand of {@code queue} for the only index. */
     private JsonNode result(int exitCode, String line) throws IOException {
         return Json.tree(command(exitCode, line + " --output json")).requiredAt("/0/result");
     }
@@ -93,10 +93,10 @@ final class WritesRepairFaultIT {
 
         index.awaitWrong(STANDBY, 120);
         index.awaitCheckpoint(STANDBY);
-        assertThat(command(1, "compare search --repair --from primary"))
+        assertThat(command(1, "queue repair search --from primary"))
                 .contains("write 120 documents from primary to standby", "add --yes");
         assertThat(index.documents(STANDBY)).doesNotContainKey("lost-0");
-        command(0, "compare search --repair --from primary --yes");
+        command(0, "queue repair search --from primary --yes");
         index.assertApplied(PRIMARY, STANDBY);
     }
 
@@ -111,11 +111,11 @@ final class WritesRepairFaultIT {
 
         index.awaitWrong(PRIMARY, 30);
         index.awaitWrong(STANDBY, 0);
-        assertThat(command(0, "compare search --repair --yes"))
+        assertThat(command(0, "queue repair search --yes"))
                 .contains("write 30 documents from the topic to primary");
         index.write("newest-29", "{\"price\": 1}");
         index.assertApplied(PRIMARY, STANDBY);
-        command(0, "restore primary --replay-only --yes");
+        command(0, "queue restore primary --replay-only --yes");
         index.assertApplied(PRIMARY);
     }
 
@@ -126,7 +126,7 @@ final class WritesRepairFaultIT {
         index.set(PRIMARY, "blocks.write", true);
         index.change(5);
         index.flush();
-        String repair = "compare search --repair --from primary --delete --yes";
+        String repair = "queue repair search --from primary --delete --yes";
 
         assertThat(command(4, repair)).contains("is 5 writes behind");
         index.call(PRIMARY, "DELETE", "", "");
@@ -143,7 +143,7 @@ final class WritesRepairFaultIT {
             index.call(PRIMARY, "POST", "/_bulk?filter_path=errors", "{\"index\": {}}\n{}\n".repeat(250));
         }
 
-        var repair = report(0, "compare search --repair --from primary --yes");
+        var repair = report(0, "queue repair search --from primary --yes");
 
         assertThat(repair.repaired()).isEqualTo(12_500);
         assertThat(repair.row().plan()).singleElement().matches(line -> line.text().contains("12,500"));
@@ -182,7 +182,7 @@ final class WritesRepairFaultIT {
 
         index.raiseEpoch();
         index.awaitNoLag(PRIMARY, STANDBY);
-        command(0, "writes dead-letters --apply");
+        command(0, "queue dead-letters --apply");
 
         index.assertApplied(PRIMARY, STANDBY);
         command(0, "compare search --full");
@@ -198,16 +198,16 @@ final class WritesRepairFaultIT {
         index.delete("moved-1");
         index.flush();
 
-        var listed = result(1, "writes dead-letters");
+        var listed = result(1, "queue dead-letters");
         assertThat(listed.path("counts"))
                 .isEqualTo(Json.tree("{\"PENDING\": 36, \"MALFORMED\": 2, \"SUPERSEDED\": 4}"));
         assertThat(listed.findValuesAsText("reason")).anyMatch(reason -> reason.contains("murmur2_random"));
-        command(0, "writes dead-letters --apply");
+        command(0, "queue dead-letters --apply");
 
         index.assertApplied(PRIMARY, STANDBY);
-        assertThat(result(0, "writes dead-letters").at("/counts/APPLIED").asInt()).isEqualTo(36);
+        assertThat(result(0, "queue dead-letters").at("/counts/APPLIED").asInt()).isEqualTo(36);
         index.deleteAllRecords();
-        var expired = result(0, "writes dead-letters --apply");
+        var expired = result(0, "queue dead-letters --apply");
         assertThat(expired.at("/counts/EXPIRED").asInt()).isEqualTo(40);
         assertThat(expired.requiredAt("/applied/written").asInt()).isZero();
     }
@@ -219,9 +219,9 @@ final class WritesRepairFaultIT {
         index.assertApplied(PRIMARY, STANDBY);
         index.writeMisplaced("a", "{\"price\": 2}");
         index.awaitNoLag(PRIMARY, STANDBY);
-        command(0, "writes dead-letters --apply");
+        command(0, "queue dead-letters --apply");
 
-        command(0, "restore standby --replay-only --yes");
+        command(0, "queue restore standby --replay-only --yes");
 
         index.assertApplied(PRIMARY, STANDBY);
     }
@@ -240,7 +240,7 @@ final class WritesRepairFaultIT {
         index.startWriter();
 
         index.awaitNoLag(PRIMARY, STANDBY);
-        assertThat(result(0, "writes dead-letters --apply").at("/counts/PENDING").asInt()).isEqualTo(2);
+        assertThat(result(0, "queue dead-letters --apply").at("/counts/PENDING").asInt()).isEqualTo(2);
         index.assertApplied(PRIMARY, STANDBY);
     }
 
@@ -255,7 +255,7 @@ final class WritesRepairFaultIT {
         index.call(PRIMARY, "PUT", "/_doc/same", "{\"a\": 1, \"b\": null}");
         index.call(STANDBY, "PUT", "/_doc/same", "{\"b\":null,\n\"a\":1}");
 
-        assertThat(report(0, "compare search --repair --from primary --yes").repaired()).isOne();
+        assertThat(report(0, "queue repair search --from primary --yes").repaired()).isOne();
 
         assertThat(Indices.call(clusters.url(STANDBY), "GET", "/" + index.name + "/_source/odd", "")).contains(odd);
     }
@@ -281,7 +281,7 @@ final class WritesRepairFaultIT {
         index.change(20);
         index.awaitNoLag(PRIMARY, STANDBY);
 
-        command(0, "writes swap %1$s %1$s-2 --yes".formatted(index.name));
+        command(0, "queue swap %1$s %1$s-2 --yes".formatted(index.name));
 
         index.assertApplied(PRIMARY, STANDBY);
     }
@@ -322,7 +322,7 @@ final class WritesRepairFaultIT {
         BOTH.forEach(cluster -> assertThat(index.deadLetters(cluster)).hasSize(2));
         assertThat(report(0, "compare search --full").coverage()).isEqualTo(Coverage.all(300));
         index.call(STANDBY, "DELETE", "/_doc/good-7", "");
-        assertThat(report(0, "compare search --repair --yes").repaired()).isOne();
+        assertThat(report(0, "queue repair search --yes").repaired()).isOne();
     }
 
     @Test
@@ -331,7 +331,7 @@ final class WritesRepairFaultIT {
         index.writeDirectly("old", "{}", PRIMARY, STANDBY);
         index.startAndFill();
         BOTH.forEach(cluster -> index.call(cluster, "PUT", "-2", ""));
-        String swap = "writes swap %1$s %1$s-2 --yes".formatted(index.name);
+        String swap = "queue swap %1$s %1$s-2 --yes".formatted(index.name);
         assertThat(result(1, swap).required("swapped").asBoolean()).isFalse();
         BOTH.forEach(cluster -> index.reindex(cluster, source -> source));
 

@@ -125,7 +125,7 @@ final class ReplicationScenario {
 
     /** Returns the state of each write that is left, by its id. */
     Map<String, String> recover() {
-        var result = lab.command(List.of("writes", "unreplicated", SERVICE, "--apply", "--output", "json")).json();
+        var result = lab.command(List.of("rewind", "recover", SERVICE, "--apply", "--output", "json")).json();
         stage.reach("the unreplicated writes are applied", result.required("counts").toString());
         return result.path("writes")
                 .valueStream()

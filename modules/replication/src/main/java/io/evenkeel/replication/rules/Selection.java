@@ -164,7 +164,7 @@ public record Selection(List<String> expressions, Set<String> queued) {
             return Optional.of("it belongs to the cluster itself, or to Evenkeel. Each cluster has its own");
         }
         if (index.names().anyMatch(queued::contains)) {
-            return Optional.of("it is written through the queue. Sync its copy with evenkeel restore");
+            return Optional.of("it is written through the queue. Sync its copy with evenkeel queue restore");
         }
         return Optional.empty();
     }

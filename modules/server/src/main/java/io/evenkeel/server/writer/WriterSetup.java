@@ -57,7 +57,7 @@ public final class WriterSetup {
     }
 
     /**
-     * Returns the settings for {@code evenkeel writes} and {@code evenkeel compare}, which read and repair both
+     * Returns the settings for {@code evenkeel queue} and {@code evenkeel compare}, which read and repair both
      * clusters.
      */
     public static WriterSettings forRepair(EvenkeelConfig config) {

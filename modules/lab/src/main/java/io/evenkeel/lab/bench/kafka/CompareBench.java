@@ -104,13 +104,13 @@ public final class CompareBench implements Bench {
                 figures.add(Figure.of(size + "from the start of the writer to the first verdict", "s",
                         secondsSince(began), Goal.atMost((double) VERDICT_WITHIN.toSeconds())));
                 figures.add(Figure.of(size + "compare --full, " + HEAP.getFirst(), "documents/s",
-                        documents / run(config, "--full")));
+                        documents / run(config, "compare", "--full")));
                 figures.add(tryToFindLoss(size + "a loss of 2 % is found", clients, index));
                 if (epoch == 1) {
                     write(IntStream.range(0, documents).filter(id -> id % 10 != 0), clusters);
                     figures.add(tryToFindLoss(size + "the same after 90 % were updated", clients, index));
                     figures.add(Figure.of(size + "its repair", "s",
-                            run(config, "--repair", "--from", "primary", "--delete", "--yes")));
+                            run(config, "queue", "repair", "--from", "primary", "--delete", "--yes")));
                 }
                 writer.stop(Duration.ofSeconds(15));
                 figures.forEach(
@@ -139,11 +139,11 @@ public final class CompareBench implements Bench {
         }
 
         /** Seconds, with the start of the process. */
-        private double run(Path config, String... more) throws IOException {
-            options.log("compare " + String.join(" ", more));
+        private double run(Path config, String... words) throws IOException {
+            options.log(String.join(" ", words));
             long began = System.nanoTime();
             var command = world.evenkeel("compare", HEAP,
-                    Stream.concat(Stream.of("compare", "--config", config.toString()), Stream.of(more)).toList());
+                    Stream.concat(Stream.of(words), Stream.of("--config", config.toString())).toList());
             if (command.onExit().join() != 0) {
                 throw new IllegalStateException(
                         "compare has found a difference, or failed: " + Files.readString(command.log()));

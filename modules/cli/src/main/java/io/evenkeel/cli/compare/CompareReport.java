@@ -1,5 +1,6 @@
-package io.evenkeel.cli.writer;
+package io.evenkeel.cli.compare;
 
+import io.evenkeel.cli.ReportOptions;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.DefinitionDifference;
@@ -21,21 +22,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The output of {@code compare}, as text or JSON.
+ * The output of {@code compare} and {@code queue repair}, as text or JSON.
  *
  * @param primary the name of the first cluster
  * @param standby the name of the second cluster
  * @param uncopied the pipelines, stored scripts and synonym sets that the second cluster lacks or has differently
  * @param notCompared the definitions that were skipped, and why
  */
-record CompareReport(Verdict verdict, String primary, String standby, List<Row> indices,
+public record CompareReport(Verdict verdict, String primary, String standby, List<Row> indices,
         List<DefinitionDifference> definitions, List<UncopiedDefinitions.Definition> uncopied,
         List<String> notCompared) {
 
     private static final int SHOWN_DEFINITIONS = 20;
     private static final int SHOWN_IDS = 20;
 
-    enum Verdict {
+    public enum Verdict {
         EQUAL(0), NO_DIFFERENCE_FOUND(0), DIFFERENT(1), UNKNOWN(4);
 
         private final int exitCode;
@@ -55,7 +56,7 @@ record CompareReport(Verdict verdict, String primary, String standby, List<Row> 
      * @param result the result of the comparison, after the repair if there was one; null if there is an error
      * @param repaired null unless a repair was carried out
      */
-    record Row(String index, @Nullable IndexResult result, @Nullable String error, List<String> notes,
+    public record Row(String index, @Nullable IndexResult result, @Nullable String error, List<String> notes,
             List<Repair.PlanLine> plan, @Nullable RepairCounts repaired) {
 
         static Row of(DirectComparisons.Row row) {
@@ -74,7 +75,7 @@ record CompareReport(Verdict verdict, String primary, String standby, List<Row> 
             if (!plan.isEmpty()) {
                 lines.add(repaired == null ? "Plan:" : "Carried out:");
                 plan.forEach(step -> lines.addAll(describe(step)));
-                lines.add(repaired == null ? WritesOptions.NO_CHANGE : WritesOptions.describe(repaired));
+                lines.add(repaired == null ? ReportOptions.NO_CHANGE : CompareReport.describe(repaired));
                 Stream.ofNullable(repaired)
                         .flatMap(tally -> tally.failures().stream())
                         .forEach(line -> lines.add("- " + line));
@@ -93,7 +94,13 @@ record CompareReport(Verdict verdict, String primary, String standby, List<Row> 
         }
     }
 
-    static CompareReport of(ClusterPair clusters, DefinitionComparison.Result definitions, UncopiedDefinitions uncopied,
+    /** Returns how many documents a repair has written, and how many it failed to write. */
+    public static String describe(RepairCounts tally) {
+        return "repaired " + Counts.exact(tally.written(), "document")
+                + (tally.failed() == 0 ? "" : ", and failed to repair " + tally.failed());
+    }
+
+    public static CompareReport of(ClusterPair clusters, DefinitionComparison.Result definitions, UncopiedDefinitions uncopied,
             List<Row> rows) {
         boolean areDefinitionsEqual = definitions.differences().isEmpty() && uncopied.found().isEmpty();
         return new CompareReport(judge(areDefinitionsEqual, rows), clusters.primary().name(), clusters.standby().name(),

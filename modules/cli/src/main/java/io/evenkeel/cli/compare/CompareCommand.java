@@ -1,42 +1,30 @@
-package io.evenkeel.cli.writer;
+package io.evenkeel.cli.compare;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.AuthOptions;
 import io.evenkeel.cli.BatchSizeOption;
-import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.IndexNames;
-import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.OwnSettingsOptions;
-import io.evenkeel.cli.ProgressBar;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.elasticsearch.compare.DirectComparisons;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;
-import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.server.config.ConfigException;
-import io.evenkeel.server.process.ShutdownSignal;
 import io.evenkeel.server.writer.ClusterPair;
 import io.evenkeel.server.writer.WriterSetup;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -51,13 +39,11 @@ import picocli.CommandLine.Spec;
                 " 2:wrong command line or configuration", " 4:a cluster or an index could not be compared"},
         footer = """
                 evenkeel compare search
-                evenkeel compare search --index products --repair
+                evenkeel compare search --index products --full
                 evenkeel compare http://a:9200 http://b:9200 --index 'shop-*' --full""")
 public final class CompareCommand implements Callable<Integer> {
 
     private static final Duration DEFAULT_MAX_LAG = Duration.ofSeconds(10);
-    /** How long closing the search contexts may take after Ctrl-C. */
-    private static final Duration STOP_WITHIN = Duration.ofSeconds(5);
 
     @Spec
     private CommandSpec spec;
@@ -77,68 +63,27 @@ public final class CompareCommand implements Callable<Integer> {
     private BatchSizeOption batchSize = new BatchSizeOption();
     @Mixin
     private OwnSettingsOptions ownSettings = new OwnSettingsOptions();
-
-    @Mixin
-    private RepairOptions repair = new RepairOptions();
     @Mixin
     private AuthOptions authOptions = new AuthOptions();
     @Mixin
-    private ConfigOption config = new ConfigOption();
-    @Mixin
-    private OutputOption output = new OutputOption();
+    private ComparisonOptions options = new ComparisonOptions();
 
     @Override
     public Integer call() throws JsonProcessingException {
         requireFittingOptions();
-        try (var signal = new ShutdownSignal(STOP_WITHIN)) {
-            // From this call on, Ctrl-C waits until the search contexts are closed.
-            var _ = signal.isRaised();
-            var bar = new ProgressBar(spec.commandLine());
-            Progress progress = (task, done, total) -> {
-                if (signal.isRaised()) {
-                    throw new InterruptedException("interrupted");
-                }
-                bar.report(task, done, total);
-            };
-            var report = subjects.size() == 2 ? compareClusters(progress) : compareService(progress);
-            if (output.isJson()) {
-                output.printJson(report);
-            } else {
-                report.print(spec.commandLine().getOut());
-            }
-            return report.verdict().exitCode();
-        } catch (ParameterException | ConfigException wrong) {
-            throw wrong;
-        } catch (ClusterException | InterruptedException | RuntimeException failed) {
-            // Other commands exit with 1 after an error, but here 1 means that the clusters differ.
-            LoggerFactory.getLogger(CompareCommand.class).atDebug().setCause(failed).log("command failed");
-            spec.commandLine()
-                    .getErr()
-                    .println("Could not compare: "
-                            + (failed instanceof ClusterException ? failed.getMessage() : KafkaFailures.text(failed)));
-            return CompareReport.Verdict.UNKNOWN.exitCode();
-        }
+        return options.run(progress -> subjects.size() == 2 ? compareClusters(progress) : compareService(progress));
     }
 
     private void requireFittingOptions() {
         boolean hasUrls = subjects.size() == 2;
-        require(hasUrls || subjects.stream().noneMatch(subject -> subject.contains("://")),
+        options.require(hasUrls || subjects.stream().noneMatch(subject -> subject.contains("://")),
                 "name two URLs, or a service");
-        require(hasUrls || !authOptions.isGiven(),
+        options.require(hasUrls || !authOptions.isGiven(),
                 "a service takes its credentials from the configuration. The authentication options need two URLs");
-        require(!hasUrls || !repair.isWanted(),
-                "--repair needs a service with queued indices. With two URLs, this command only reads");
-        require(repair.isConsistent(), "--from, --delete and --yes need --repair");
-        require(hasUrls || !batchSize.isGiven(), "--batch-size needs two URLs. For a service, set writer.batchSize");
-        require(hasUrls || !ownSettings.isGiven(),
+        options.require(hasUrls || !batchSize.isGiven(), "--batch-size needs two URLs. For a service, set writer.batchSize");
+        options.require(hasUrls || !ownSettings.isGiven(),
                 "--setting, --standby-setting and --ignore-definition need two URLs. For a service, set indexSettings or ignoreDefinitions of its clusters");
         indices = IndexNames.parse(spec.commandLine(), "--index", indices);
-    }
-
-    private void require(boolean condition, String otherwise) {
-        if (!condition) {
-            throw new ParameterException(spec.commandLine(), otherwise);
-        }
     }
 
     private CompareReport compareClusters(Progress progress) throws ClusterException, InterruptedException {
@@ -156,25 +101,19 @@ public final class CompareCommand implements Callable<Integer> {
     }
 
     private CompareReport compareService(Progress progress) throws ClusterException, InterruptedException {
-        var read = config.read();
-        var service = select(read.policies().decision().services());
-        var names = select(service);
-        var queued = read.writes()
-                .indices()
-                .stream()
-                .filter(index -> index.service().equals(service.id()) && names.contains(index.name()))
-                .toList();
+        var read = options.config().read();
+        var service = options.selectService(read, subjects.isEmpty() ? null : subjects.getFirst());
+        var names = options.selectIndices(service, indices);
+        var queued = ComparisonOptions.findQueued(read, service, names);
         var direct =
                 names.stream().filter(name -> queued.stream().noneMatch(index -> index.name().equals(name))).toList();
-        require(!repair.isWanted() || !queued.isEmpty(),
-                "--repair needs a queued index. Applications write directly to " + String.join(", ", direct));
-        repair.requireSourceOf(service, spec.commandLine());
         // Only the agents' user may read direct indices, but its credentials need not be present on a host that only
-        // repairs queued indices.
+        // compares queued indices.
         try (var clusters = ClusterPair.of(service.primary(), service.standby(),
                 id -> direct.isEmpty() ? WriterSetup.manageAccess(read, id) : WriterSetup.readAccess(read, id))) {
             var definitions = clusters.compareDefinitions(names, id -> read.cluster(id).indexSettings());
-            var rows = new ArrayList<>(new QueueComparison(read, config, repair, isFull, progress).compare(queued));
+            var rows = new ArrayList<>(new QueueComparison(read, progress).run(queued,
+                    verifier -> QueueComparison.compare(verifier, isFull)));
             rows.addAll(compareDirectly(clusters, definitions, direct, service::maxLag, progress));
             return CompareReport.of(clusters, definitions,
                     clusters.findUncopied(id -> read.cluster(id).indexSettings()), rows);
@@ -192,42 +131,5 @@ public final class CompareCommand implements Callable<Integer> {
                 .map(name -> CompareReport.Row.failed(name,
                         "neither cluster has such an index, or the user may not see it"));
         return Stream.concat(compared.stream().map(CompareReport.Row::of), unmatched).toList();
-    }
-
-    private Service select(List<Service> services) {
-        var selected = services.stream()
-                .filter(service -> subjects.isEmpty() || subjects.contains(service.id().value()))
-                .toList();
-        require(selected.size() == 1,
-                "name two URLs, or one service of " + config.file() + ". It has: " + (services.isEmpty()
-                        ? "none"
-                        : services.stream().map(service -> service.id().value()).collect(Collectors.joining(", "))));
-        return selected.getFirst();
-    }
-
-    /**
-     * Returns the service's index entries that {@code --index} selects. The option can also narrow a direct entry down
-     * to one of its indices.
-     */
-    private List<String> select(Service service) {
-        require(service.checksData(),
-                service.id() + " lists no indices. Add them to the service, or name the URLs of its clusters");
-        var selected = new LinkedHashSet<String>();
-        var entries = service.indexNames().stream().map(IndexPattern::parse).toList();
-        for (String expression : indices.isEmpty() ? List.of("*") : indices) {
-            var wanted = IndexPattern.parse(expression);
-            var whole = entries.stream()
-                    .filter(entry -> wanted.selects(entry.inclusion(), List.of()))
-                    .map(entry -> entry.withExclusionsOf(wanted))
-                    .toList();
-            var narrowed = entries.stream()
-                    .filter(entry -> entry.selects(wanted.inclusion(), List.of()))
-                    .map(wanted::withExclusionsOf)
-                    .toList();
-            require(!whole.isEmpty() || !narrowed.isEmpty(), service.id() + " has no index '" + expression
-                    + "'. It has: " + String.join(", ", service.indexNames()));
-            (whole.isEmpty() ? narrowed : whole).forEach(pattern -> selected.add(pattern.expression()));
-        }
-        return List.copyOf(selected);
     }
 }

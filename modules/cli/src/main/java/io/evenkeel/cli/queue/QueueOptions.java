@@ -1,13 +1,12 @@
-package io.evenkeel.cli.writer;
+package io.evenkeel.cli.queue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.ReportOptions;
-import io.evenkeel.core.text.Counts;
+import io.evenkeel.cli.compare.CompareReport;
+import io.evenkeel.cli.compare.QueueComparison;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.writer.WriterSetup;
 import io.evenkeel.writer.QueuedIndex;
-import io.evenkeel.writer.WriteFailure;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.repair.RepairCounts;
 import java.util.ArrayList;
@@ -16,8 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The options and helpers shared by the subcommands of {@code writes}. */
-final class WritesOptions extends ReportOptions {
+/** The options and helpers shared by {@code queue dead-letters} and {@code queue swap}. */
+final class QueueOptions extends ReportOptions {
 
     /**
      * The result of a command for one queued index.
@@ -53,19 +52,11 @@ final class WritesOptions extends ReportOptions {
 
     private <T> Row<T> attempt(WriterClients clients, QueuedIndex index, Work<T> work) throws InterruptedException {
         try {
-            requireTopic(clients, index);
+            QueueComparison.requireTopic(clients, index);
             return new Row<>(index.service().value(), index.name(), work.on(clients, index), null);
         } catch (ClusterException failed) {
             print(index.name() + ": FAILED: " + failed.getMessage());
             return new Row<>(index.service().value(), index.name(), null, failed.getMessage());
-        }
-    }
-
-    static void requireTopic(WriterClients clients, QueuedIndex index) throws ClusterException, InterruptedException {
-        if (!clients.exists(index.topic())) {
-            throw WriteFailure.Kind.REFUSED.exception("topic " + index.topic()
-                    + " does not exist, or you may not read it. The writer creates it when it starts"
-                    + KafkaFailures.ACL_HINT);
         }
     }
 
@@ -79,7 +70,7 @@ final class WritesOptions extends ReportOptions {
                 .toList();
         if (name != null && selected.size() != 1) {
             throw wrongUse("'" + name + "' does not name one queued index. There are: "
-                    + indices.stream().map(WritesOptions::fullName).collect(Collectors.joining(", ")));
+                    + indices.stream().map(QueueOptions::fullName).collect(Collectors.joining(", ")));
         }
         return selected;
     }
@@ -93,23 +84,7 @@ final class WritesOptions extends ReportOptions {
     }
 
     void print(QueuedIndex index, RepairCounts tally) {
-        print(index.name() + ": " + describe(tally));
+        print(index.name() + ": " + CompareReport.describe(tally));
         printList(tally.failures());
-    }
-
-    static String describe(RepairCounts tally) {
-        return "repaired " + Counts.exact(tally.written(), "document")
-                + (tally.failed() == 0 ? "" : ", and failed to repair " + tally.failed());
-    }
-
-    static List<String> describeInFlight(WriterClients clients, QueuedIndex index) throws InterruptedException {
-        var lines = new ArrayList<String>();
-        for (var copy : index.copies()) {
-            long lag = clients.readTopic(copy).lag(clients.readApplied(copy));
-            if (lag > 0) {
-                lines.add("Not counted: " + Counts.exact(lag, "write") + " in flight to " + copy.cluster() + ".");
-            }
-        }
-        return lines;
     }
 }

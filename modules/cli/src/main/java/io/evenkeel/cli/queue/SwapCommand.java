@@ -1,4 +1,4 @@
-package io.evenkeel.cli.writer;
+package io.evenkeel.cli.queue;
 
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.elasticsearch.ClusterException;
@@ -21,15 +21,15 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit codes:%n", exitCodeList = {" 0:done, or the plan can be carried out",
                 " 1:the new index differs, or a request failed", " 2:wrong command line or configuration"},
         footer = """
-                evenkeel writes swap products products-2
-                evenkeel writes swap products products-2 --yes""")
+                evenkeel queue swap products products-2
+                evenkeel queue swap products products-2 --yes""")
 final class SwapCommand implements Callable<Integer> {
 
     /** @param equal whether both clusters were found equal after the swap */
     record Result(List<String> plan, List<AliasSwap.Comparison> comparisons, boolean swapped, boolean equal) {}
 
     @Mixin
-    private WritesOptions writes = new WritesOptions();
+    private QueueOptions options = new QueueOptions();
 
     @Parameters(index = "0", paramLabel = "ALIAS", description = "a queued index, or SERVICE/ALIAS")
     private String name = "";
@@ -46,37 +46,37 @@ final class SwapCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         if (!QueuedIndex.NAME.matcher(to).matches()) {
-            throw writes.wrongUse("INDEX must be the name of one index, was '" + to + "'");
+            throw options.wrongUse("INDEX must be the name of one index, was '" + to + "'");
         }
-        return writes.run(name, this::plan, result -> !confirmed || result.equal());
+        return options.run(name, this::plan, result -> !confirmed || result.equal());
     }
 
     private Result plan(WriterClients clients, QueuedIndex index) throws ClusterException, InterruptedException {
         var swaps = new ArrayList<AliasSwap>();
         for (var copy : index.copies().reversed()) {
-            swaps.add(new AliasSwap(clients, copy, to, writes.progress()));
+            swaps.add(new AliasSwap(clients, copy, to, options.progress()));
         }
         var plan = swaps.stream().map(AliasSwap::plan).toList();
-        writes.print("Plan:");
-        writes.printList(plan);
+        options.print("Plan:");
+        options.printList(plan);
         if (!confirmed) {
-            writes.print(WritesOptions.NO_CHANGE);
+            options.print(QueueOptions.NO_CHANGE);
             return new Result(plan, List.of(), false, false);
         }
         swaps.removeIf(AliasSwap::isDone);
         var comparisons = prepare(swaps);
         if (!acceptLoss && comparisons.stream().anyMatch(found -> found.differing() > 0)) {
-            writes.print(
+            options.print(
                     "The alias was not swapped. Let the reindex finish, or correct the mapping. If you want these differences, add --accept-loss.");
             return new Result(plan, comparisons, false, false);
         }
         for (var swap : swaps) {
             swap.swap(acceptLoss);
         }
-        writes.print(index.name() + " now points to " + to + " in both clusters.");
-        var found = new Verifier(clients, index, writes.progress()).sample();
-        writes.print(index.name() + ": " + found.describe());
-        writes.printList(found.examples());
+        options.print(index.name() + " now points to " + to + " in both clusters.");
+        var found = new Verifier(clients, index, options.progress()).sample();
+        options.print(index.name() + ": " + found.describe());
+        options.printList(found.examples());
         return new Result(plan, comparisons, true, found.foundEqual());
     }
 
@@ -84,11 +84,11 @@ final class SwapCommand implements Callable<Integer> {
         var comparisons = new ArrayList<AliasSwap.Comparison>();
         for (var swap : swaps) {
             var found = swap.prepare();
-            writes.print(found.cluster() + ": " + to + " differs from " + found.from() + " in " + found.differing()
+            options.print(found.cluster() + ": " + to + " differs from " + found.from() + " in " + found.differing()
                     + " of " + found.documents() + " documents");
-            writes.printList(found.examples());
+            options.printList(found.examples());
             if (found.withoutChanges() > 0) {
-                writes.print("The reindex has changed the documents, but "
+                options.print("The reindex has changed the documents, but "
                         + Counts.exact(found.withoutChanges(), "later write")
                         + " came from the topic without that change. So will all future ones. Let the application make the change,"
                         + " or a default pipeline of " + to + ".");

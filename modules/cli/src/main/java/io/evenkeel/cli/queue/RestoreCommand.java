@@ -1,4 +1,4 @@
-package io.evenkeel.cli.writer;
+package io.evenkeel.cli.queue;
 
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
@@ -29,10 +29,10 @@ import picocli.CommandLine.Spec;
         exitCodeList = {" 0:done, or the plan can be carried out",
                 " 1:an index is blocked or differs, or a request failed", " 2:wrong command line or configuration"},
         footer = """
-                evenkeel restore primary --repository backups
-                evenkeel restore primary --repository backups --yes
-                evenkeel restore standby --index products --replay-only --yes""")
-public final class RestoreCommand implements Callable<Integer> {
+                evenkeel queue restore primary --repository backups
+                evenkeel queue restore primary --repository backups --yes
+                evenkeel queue restore standby --index products --replay-only --yes""")
+final class RestoreCommand implements Callable<Integer> {
 
     /**
      * The restore plan of one index, and its outcome.

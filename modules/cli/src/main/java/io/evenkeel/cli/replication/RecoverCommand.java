@@ -6,7 +6,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.evenkeel.cli.TextTable;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
@@ -34,8 +37,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-@Command(name = "unreplicated", header = "List the writes that a rewind has saved, and apply them", description = """
+@Command(name = "recover", header = "List the writes that a rewind has saved, and apply them", description = """
         Lists up to 100 saved writes, without their documents. A write is PENDING if the active cluster has not \
         changed the document since, and --apply applies these writes. Otherwise the write is a CONFLICT, and is \
         never applied. A document that is MISSING from the active cluster may have been deleted there, so it is \
@@ -43,10 +47,10 @@ import picocli.CommandLine.Option;
         exitCodeList = {" 0:no saved writes remain", " 1:some remain, or a cluster cannot be read",
                 " 2:wrong command line or configuration"},
         footer = """
-                evenkeel writes unreplicated search
-                evenkeel writes unreplicated search --apply --create
-                evenkeel writes unreplicated search --export saved.ndjson --discard""")
-public final class UnreplicatedCommand implements Callable<Integer> {
+                evenkeel rewind recover search
+                evenkeel rewind recover search --apply --create
+                evenkeel rewind recover search --export saved.ndjson --discard""")
+final class RecoverCommand implements Callable<Integer> {
 
     private static final int SHOWN = 100;
 
@@ -71,6 +75,8 @@ public final class UnreplicatedCommand implements Callable<Integer> {
 
     @Mixin
     private ServiceOptions options = new ServiceOptions();
+    @Parameters(paramLabel = "SERVICE", description = "a service with replicated indices")
+    private String name = "";
     @Option(names = "--apply", description = "apply the PENDING writes")
     private boolean applies;
     @Option(names = "--create", description = "with --apply: also write the documents that the active cluster lacks")
@@ -99,7 +105,7 @@ public final class UnreplicatedCommand implements Callable<Integer> {
         if (export != null && !Files.isDirectory(export.resolveSibling("."))) {
             throw options.wrongUse("the directory of " + export + " does not exist. Create it, or name another file");
         }
-        return options.run(this::recover);
+        return options.run(name, this::recover);
     }
 
     private int recover(ReplicatedService service, Supplier<ServiceStatus> status)
@@ -128,7 +134,7 @@ public final class UnreplicatedCommand implements Callable<Integer> {
                         .filter(count -> !applies || count.getKey() != UnreplicatedWrite.State.APPLIED)
                         .mapToLong(Map.Entry::getValue)
                         .sum();
-        print(new Result(counts, rows, left));
+        print(service.id(), new Result(counts, rows, left));
         return left == 0 ? 0 : 1;
     }
 
@@ -164,9 +170,10 @@ public final class UnreplicatedCommand implements Callable<Integer> {
         }
     }
 
-    private void print(Result result) throws JsonProcessingException {
+    private void print(ServiceId service, Result result) throws JsonProcessingException {
         options.print(result.counts().isEmpty()
-                ? "No unreplicated writes are saved."
+                ? "No unreplicated writes are saved. A pending rewind has not saved its writes yet. To check for one: "
+                        + CommandLine.of(new Remedy.Rewind(service))
                 : result.counts()
                         .entrySet()
                         .stream()

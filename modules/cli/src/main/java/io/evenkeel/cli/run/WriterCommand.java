@@ -1,4 +1,4 @@
-package io.evenkeel.cli.writer;
+package io.evenkeel.cli.run;
 
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.server.process.ShutdownSignal;

@@ -1,6 +1,7 @@
-package io.evenkeel.cli.writer;
+package io.evenkeel.cli.queue;
 
 import io.evenkeel.cli.TextTable;
+import io.evenkeel.cli.compare.QueueComparison;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.checkpoint.WriterClients;
@@ -24,12 +25,12 @@ import picocli.CommandLine.Parameters;
                 " 1:some are PENDING or were rejected again, or a cluster cannot be read",
                 " 2:wrong command line or configuration"},
         footer = """
-                evenkeel writes dead-letters
-                evenkeel writes dead-letters products --apply""")
+                evenkeel queue dead-letters
+                evenkeel queue dead-letters products --apply""")
 final class DeadLettersCommand implements Callable<Integer> {
 
     @Mixin
-    private WritesOptions writes = new WritesOptions();
+    private QueueOptions options = new QueueOptions();
 
     @Parameters(paramLabel = "INDEX", arity = "0..1", description = "a queued index, or SERVICE/INDEX; default: all")
     private @Nullable String name;
@@ -39,34 +40,34 @@ final class DeadLettersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        return writes.run(name, this::replay,
+        return options.run(name, this::replay,
                 result -> applies ? result.applied().failed() == 0 : !result.counts().containsKey(State.PENDING));
     }
 
     private DeadLetterReplay.Result replay(WriterClients clients, QueuedIndex index)
             throws ClusterException, InterruptedException {
-        var result = new DeadLetterReplay(new Verifier(clients, index, writes.progress()), applies).run();
+        var result = new DeadLetterReplay(new Verifier(clients, index, options.progress()), applies).run();
         String counts = result.counts()
                 .entrySet()
                 .stream()
                 .map(count -> count.getValue() + " " + count.getKey())
                 .collect(Collectors.joining(", "));
-        writes.print(index.name() + ": "
+        options.print(index.name() + ": "
                 + (counts.isEmpty()
                         ? "no dead letters"
                         : counts + ". Each cluster has its own dead letter of a write"));
-        WritesOptions.describeInFlight(clients, index).forEach(writes::print);
+        QueueComparison.describeInFlight(clients, index).forEach(options::print);
         if (applies) {
-            writes.print(index, result.applied());
+            options.print(index, result.applied());
             return result;
         }
         var table = new TextTable("STATE", "CLUSTER", "ID", "PARTITION", "OFFSET", "REASON");
         result.letters()
                 .forEach(letter -> table.row(letter.state().name(), letter.cluster(), letter.id(),
                         String.valueOf(letter.partition()), String.valueOf(letter.offset()), letter.reason()));
-        writes.print(table);
+        options.print(table);
         if (result.counts().containsKey(State.PENDING)) {
-            writes.print("When their cause is corrected, add --apply.");
+            options.print("When their cause is corrected, add --apply.");
         }
         return result;
     }

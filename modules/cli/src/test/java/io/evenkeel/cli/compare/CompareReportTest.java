@@ -1,4 +1,4 @@
-package io.evenkeel.cli.writer;
+package io.evenkeel.cli.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
