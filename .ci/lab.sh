@@ -44,7 +44,7 @@ check 'a command calls the simulated AWS, whatever its shell has' accepted \
 check 'status' '^primary  *HEALTHY' sh -c './evenkeel status --all || [ $? = 1 ]'
 check 'the standby is readable' '"count":1' curl -fs "$SEARCH_STANDBY_URL/evenkeel-readable-$SEARCH_SERVICE/_count"
 check 'a reason survives the C locale' größe env -u HOME LC_ALL=C sh -c \
-  './evenkeel alerts silence standby --reason größe --for 1m >/dev/null && ./evenkeel overrides'
+  './evenkeel alerts silence standby --reason größe --for 1m >/dev/null && { ./evenkeel status || [ $? = 1 ]; }'
 check 'kcat lists the topics' evenkeel.node-transitions.v1 kcat -L -b "$EVENKEEL_BOOTSTRAP_SERVERS"
 check 'kcat reads transitions' primary/master-1 \
   kcat -C -q -e -b "$EVENKEEL_BOOTSTRAP_SERVERS" -t evenkeel.node-transitions.v1 -f '%k\n'

@@ -85,7 +85,8 @@ start_standalone() {
     --volume evenkeel-verify:/var/lib/evenkeel --volume "$PWD/deploy/verify/standalone.yaml:/etc/evenkeel/evenkeel.yaml:ro" \
     evenkeel standalone
 }
-has_hold() { podman exec evenkeel-verify evenkeel overrides | grep survives; }
+# The exit code of status is 1, because this container has no clusters.
+has_hold() { { podman exec evenkeel-verify evenkeel status || true; } | grep survives; }
 standalone_keeps_hold() {
   start_standalone && within 120 podman exec evenkeel-verify evenkeel hold primary --reason survives &&
     podman kill evenkeel-verify && start_standalone && within 120 has_hold &&
@@ -104,7 +105,7 @@ build_example() { podman build -q --network host -f deploy/examples/search-servi
 # shellcheck disable=SC2086
 up() { timeout 5m podman-compose up -d --no-build $services; }
 down() { podman-compose down -t 3 >/dev/null 2>&1 || true; }
-ready() { podman exec evenkeel_run_1 evenkeel can-failover; }
+ready() { podman exec evenkeel_run_1 evenkeel status --failover; }
 put() { curl -fsS -m 20 -X PUT --json "{\"name\": \"$1\"}" "http://127.0.0.1:8000/products/$1"; }
 has() { curl -fsS "http://127.0.0.1:$1/products/_doc/$2"; }
 writes_to_both() { within 60 put anchor && within 60 has 9200 anchor && within 60 has 9201 anchor; }

@@ -40,7 +40,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.service }} would not fail over now.'
-          action: Run evenkeel can-failover with the name of the service. Dry run and holds also cause this alert.
+          action: Run evenkeel status --failover with the name of the service. Dry run and holds also cause this alert.
       - alert: EvenkeelCannotFallBack
         expr: max by (service) (last_over_time(evenkeel_service_can_fall_back[5m])) == 0
         for: 30m

@@ -104,7 +104,7 @@ test_service() {
   ! grep -rqF "$password" terraform.tfstate "$work"/machines/*/{seed,console} || fail "a password is in the state, the user data or a console"
   quietly on evenkeel-serve-us-west-2a sh -c 'echo "oauth2-bearer = $(cat /etc/evenkeel/dashboard-token)" | curl -fsS -K - http://127.0.0.1:9467/api/v1/status'
   quietly stack evenkeel arm '*' --reason test
-  eventually stack evenkeel can-failover
+  eventually stack evenkeel status --failover
   quietly stack evenkeel switch search --to standby --reason test
   passed "the dashboard answers, and the service has switched to its standby"
 }

@@ -11,9 +11,9 @@ await 'evenkeel hold primary --reason survives'
 
 systemctl kill --signal=KILL evenkeel-standalone
 await '[ "$(systemctl show --value -p NRestarts evenkeel-standalone)" = 1 ]'
-await 'evenkeel overrides | grep survives'
+await 'evenkeel status | grep survives'
 await 'evenkeel why primary'
-if error=$(runuser -u nobody -- evenkeel overrides 2>&1); then exit 1; fi
+if error=$(runuser -u nobody -- evenkeel status 2>&1); then exit 1; fi
 [[ $error == *sudo* ]]
 
 systemctl stop evenkeel-standalone

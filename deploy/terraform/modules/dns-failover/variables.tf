@@ -43,7 +43,7 @@ variable "route53_checks" {
 }
 
 variable "standby_verified" {
-  description = "Set this to true when 'evenkeel can-failover' shows that the gate catch-up passes. You can set it immediately if both clusters start empty and all indices are queued."
+  description = "Set this to true when 'evenkeel status --failover' shows that the gate catch-up passes. You can set it immediately if both clusters start empty and all indices are queued."
   type        = bool
   default     = false
 }

@@ -11,7 +11,6 @@ import io.evenkeel.cli.orders.ApproveCommand;
 import io.evenkeel.cli.orders.ArmCommand;
 import io.evenkeel.cli.orders.DisarmCommand;
 import io.evenkeel.cli.orders.HoldCommand;
-import io.evenkeel.cli.orders.OverridesCommand;
 import io.evenkeel.cli.orders.ReleaseCommand;
 import io.evenkeel.cli.orders.ReplaceCommand;
 import io.evenkeel.cli.orders.ResumeCommand;
@@ -30,7 +29,6 @@ import io.evenkeel.cli.run.WriterCommand;
 import io.evenkeel.cli.serve.ServeCommand;
 import io.evenkeel.cli.status.StatusCommand;
 import io.evenkeel.cli.watch.WatchCommand;
-import io.evenkeel.cli.whatif.CanFailOverCommand;
 import io.evenkeel.cli.whatif.WhatIfCommand;
 import java.util.Arrays;
 import java.util.List;
@@ -40,7 +38,7 @@ import java.util.List;
  * commands.
  */
 enum CommandGroup {
-    LOOK("Look", "status", "alerts", "why", "can-failover", "what-if", "compare", "overrides"),
+    LOOK("Look", "status", "alerts", "why", "what-if", "compare"),
     DECIDE("Decide", "switch", "replace", "approve", "resume", "arm", "disarm", "target", "rewind", "queue"),
     STOP("Stop", "hold", "release"),
     RUN("Run", "standalone", "run", "agent", "node-health", "reset-connections", "writer", "replicate", "serve",
@@ -76,10 +74,8 @@ enum CommandGroup {
             case "status" -> StatusCommand.class;
             case "alerts" -> AlertsCommand.class;
             case "why" -> WhyCommand.class;
-            case "can-failover" -> CanFailOverCommand.class;
             case "what-if" -> WhatIfCommand.class;
             case "compare" -> CompareCommand.class;
-            case "overrides" -> OverridesCommand.class;
             case "switch" -> SwitchCommand.class;
             case "replace" -> ReplaceCommand.class;
             case "approve" -> ApproveCommand.class;

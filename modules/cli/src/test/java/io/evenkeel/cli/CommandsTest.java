@@ -156,12 +156,12 @@ class CommandsTest {
     void onlyAnIncidentHasAReportInHtml() {
         assertThat(call("why primary --output html").errors()).contains("--output html needs the id of an incident");
         assertThat(call("why primary --output xml").errors()).contains("--output", "[TEXT, JSON, HTML]", "'xml'");
-        assertThat(call("overrides --output html").errors()).contains("[TEXT, JSON]");
+        assertThat(call("status --output html").errors()).contains("[TEXT, JSON]");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"hold primary/d1 --silence --reason r", "alerts silence primary/d1 --reason r --for 8h",
-            "alerts --output json", "overrides --output json", "arm * --reason r",
+            "alerts --output json", "status --output json", "arm * --reason r",
             "arm primary replace --reason r --by ann", "disarm primary failover", "hold * --for forever --reason r",
             "replace primary/d1 --force hold --reason r", "release * --by ann --reason r",
             "alerts unsilence cluster=quiet"})
@@ -208,9 +208,9 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"hodl primary, hold", "can-fail-over, can-failover", "alert, alerts",
+    @CsvSource({"hodl primary, hold", "can-fail-over, status --failover", "alert, alerts",
             "alerts acknowledged x, acknowledge", "hold primary --raeson r, --reason",
-            "overrides --ouput json, --output", "aproove x, approve", "staus, status"})
+            "status --ouput json, --output", "aproove x, approve", "staus, status"})
     void aWrongWordIsAnsweredWithTheRightOne(String line, String meant) {
         var answer = call(line);
         assertThat(answer.code()).isEqualTo(2);
@@ -227,7 +227,7 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"what-if primary", "can-failover", "overrides", "config check"})
+    @ValueSource(strings = {"what-if primary", "status --failover", "status", "config check"})
     void aFormatIsTextOrJson(String line) {
         assertThat(Evenkeel.commandLine().parseArgs((line + " --output JSON").split(" ", -1)).subcommand()).isNotNull();
         assertThat(call(line + " --output xml").errors()).contains("--output", "[TEXT, JSON]", "'xml'");

@@ -131,7 +131,7 @@ class PrintedCommandsTest {
                     }
                 }
                 case "hold", "replace" -> subjects.checkWithNodes(Subject.parse(subject));
-                case "arm", "can-failover", "switch" -> subjects.check(Subject.parse(subject));
+                case "arm", "status", "switch" -> subjects.check(Subject.parse(subject));
                 case "silence" -> Silences.check(Subject.parse(subject), clusters, nodes::values);
                 case "resume" -> assertThat(subject).matches("c\\d+|zone:zone-[abc]|\\*");
                 case "release" -> assertThat(parsed.hasMatchedOption("--id") && (!subject.equals("*")

@@ -215,7 +215,7 @@ final class Deployment implements AutoCloseable {
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .untilAsserted(() -> assertThat(run.read("/ready")).isEqualTo("ready\n"));
         }
-        awaitSuccess("can-failover " + service);
+        awaitSuccess("status --failover " + service);
     }
 
     @Override

@@ -88,7 +88,7 @@ final class StandaloneFaultIT {
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(site.directory))).isEqualTo("rwx------");
         assertThat(site.run("status").output()).contains("after your approval");
-        assertThat(site.run("can-failover").exitCode()).isZero();
+        assertThat(site.run("status --failover").exitCode()).isZero();
     }
 
     private static void assertExits(ChildProcess process, int exitCode, String message) throws IOException {

@@ -324,7 +324,7 @@ final class ThreeBrokersFaultIT {
         try {
             await().atMost(Deployment.LIMIT).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> {
                 assertThat(lab.runs.getFirst().read("/ready")).contains("the dns of direct");
-                var check = lab.call("can-failover direct");
+                var check = lab.call("status --failover direct");
                 assertThat(check.exitCode()).isNotZero();
                 assertThat(check.toString()).contains("differs from the policy in force");
             });

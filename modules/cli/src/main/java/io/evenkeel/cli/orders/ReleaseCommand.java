@@ -23,7 +23,7 @@ public final class ReleaseCommand implements Callable<Integer> {
 
     @Mixin
     private OperatorOptions options = new OperatorOptions();
-    @Parameters(paramLabel = "SUBJECT", description = "the subject, as shown by 'evenkeel overrides'")
+    @Parameters(paramLabel = "SUBJECT", description = "the subject, as shown by 'evenkeel status'")
     private String named = "";
     @Option(names = "--disarm",
             description = "cancel a 'disarm', so that the configuration applies again; to arm, use 'evenkeel arm'")

@@ -19,7 +19,7 @@ public final class UnsilenceCommand implements Callable<Integer> {
     @Mixin
     private OperatorOptions options = new OperatorOptions();
 
-    @Parameters(paramLabel = "SUBJECT", description = "the subject, as shown by 'evenkeel overrides'")
+    @Parameters(paramLabel = "SUBJECT", description = "the subject, as shown by 'evenkeel status'")
     private String named = "";
 
     @Option(names = "--id", paramLabel = "ID",

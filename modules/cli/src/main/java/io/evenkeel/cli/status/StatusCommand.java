@@ -15,7 +15,6 @@ import io.evenkeel.events.json.Json;
 import io.evenkeel.server.config.EvenkeelConfig;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,13 +28,19 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(name = "status", header = "Show what needs attention, and what Evenkeel is doing", description = """
-        By default, lists only what is abnormal: incidents, services, actions in progress, overrides and clusters.""",
-        exitCodeListHeading = "%nExit codes:%n", exitCodeList = {" 0:nothing needs attention",
-                " 1:something needs attention, or the state is unknown", " 2:wrong command line or configuration"},
+        By default, lists only what is abnormal: incidents, services, actions in progress, overrides (such as holds \
+        and silences) and clusters. If the rest of the state cannot be read, it still lists the overrides.""",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+                " 0:nothing needs attention. With --failover: each service could fail over now, or after an approval",
+                " 1:something needs attention, or the state is unknown. With --failover: a service could not fail "
+                        + "over, or the result is unknown",
+                " 2:wrong command line or configuration"},
         footer = """
                 evenkeel status
                 evenkeel status primary
                 evenkeel status --all --watch
+                evenkeel status --failover search && echo possible
                 evenkeel status --output json""")
 public final class StatusCommand implements Callable<Integer> {
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
@@ -50,10 +55,16 @@ public final class StatusCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(arity = "0..1", paramLabel = "CLUSTER", description = "only this cluster, with its nodes")
-    private @Nullable String cluster;
+    @Parameters(arity = "0..1", paramLabel = "CLUSTER | SERVICE",
+            description = "only this cluster, with its nodes; with --failover, only this service")
+    private @Nullable String name;
 
-    @Option(names = "--all", description = "also list the services and clusters that are normal")
+    @Option(names = "--failover",
+            description = "show whether each gate would pass, block or defer a failover if the active cluster "
+                    + "failed now")
+    private boolean failover;
+
+    @Option(names = "--all", description = "also list the services and clusters that are normal, and the armings that never expire")
     private boolean all;
 
     @Option(names = "--watch",
@@ -62,20 +73,43 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, JsonProcessingException {
+        if (failover && (all || watch)) {
+            throw new ParameterException(spec.commandLine(), "--failover cannot be combined with --all or --watch");
+        }
         var settings = config.read();
         try (var session = config.openSession(settings)) {
+            if (failover) {
+                return new FailoverStatus(spec.commandLine(), output).print(session.fleet(), name);
+            }
             if (watch) {
                 watch(session.fleet(), settings);
                 return 1;
             }
-            var status = read(session.fleet());
-            if (output.isJson()) {
-                output.printJson(status);
-            } else {
-                out().print(text(status));
-                out().flush();
-            }
+            return printOnce(session.fleet(), settings);
+        }
+    }
+
+    private int printOnce(FleetView fleet, EvenkeelConfig settings) throws JsonProcessingException {
+        try {
+            var status = read(fleet);
+            print(status, text(status));
             return status.headline().verdict() == Headline.Verdict.OK ? 0 : 1;
+        } catch (ReadFailedException failed) {
+            var partial = PartialStatus.read(fleet, settings, failed);
+            if (partial.overrides() == null) {
+                throw failed;
+            }
+            print(partial.json(), partial.text());
+            return 1;
+        }
+    }
+
+    private void print(Object json, String text) throws JsonProcessingException {
+        if (output.isJson()) {
+            output.printJson(json);
+        } else {
+            out().print(text);
+            out().flush();
         }
     }
 
@@ -99,26 +133,25 @@ public final class StatusCommand implements Callable<Integer> {
             var status = read(fleet);
             return output.isJson() ? jsonLine(status) : text(status);
         } catch (ReadFailedException failed) {
-            var unknown = new Headline(Headline.Verdict.UNKNOWN,
-                    "UNKNOWN: " + settings.explain(failed).orElse(failed.getMessage()));
-            return output.isJson() ? jsonLine(Map.of("headline", unknown)) : unknown.text();
+            var partial = PartialStatus.read(fleet, settings, failed);
+            return output.isJson() ? jsonLine(partial.json()) : partial.text();
         }
     }
 
     private FleetStatus read(FleetView fleet) {
         var status = FleetStatus.read(fleet);
-        if (cluster == null) {
+        if (name == null) {
             return status;
         }
         String known = status.clusters().stream().map(ClusterRow::name).collect(Collectors.joining(", "));
-        return status.narrowTo(cluster)
+        return status.narrowTo(name)
                 .orElseThrow(() -> new ParameterException(spec.commandLine(),
-                        "there is no cluster '" + cluster + "'. There are: " + known));
+                        "there is no cluster '" + name + "'. There are: " + known));
     }
 
     private String text(FleetStatus status) {
         var detail = all ? StatusReport.Detail.ALL : StatusReport.Detail.PROBLEMS;
-        return StatusReport.render(status, cluster == null ? detail : StatusReport.Detail.NODES);
+        return StatusReport.render(status, name == null ? detail : StatusReport.Detail.NODES);
     }
 
     private static String jsonLine(Object value) throws JsonProcessingException {

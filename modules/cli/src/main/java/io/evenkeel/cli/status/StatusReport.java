@@ -4,6 +4,7 @@ import io.evenkeel.admin.status.AlertRow;
 import io.evenkeel.admin.status.ClusterRow;
 import io.evenkeel.admin.status.FleetStatus;
 import io.evenkeel.admin.status.Headline;
+import io.evenkeel.admin.status.OverrideRow;
 import io.evenkeel.admin.status.ServiceRow;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.health.event.ClusterState;
@@ -204,16 +205,30 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
 
     /** Prints the overrides. An arming that never expires is the normal state, so it is hidden by default. */
     private void printOrders() {
-        var table = new TextTable("OVERRIDES", "ENDS", "BY", "REASON");
-        for (var order : status.orders()) {
-            boolean normal = order.kind() == StandingOrder.Kind.ARM && order.until() == null;
-            if (!normal || detail != Detail.PROBLEMS) {
-                table.row(order.label() + " " + order.subject(),
-                        order.until() == null ? "never" : relative(order.until()), order.by().toString(),
-                        order.reason());
-            }
+        var shown = status.orders()
+                .stream()
+                .filter(row -> detail != Detail.PROBLEMS || row.kind() != StandingOrder.Kind.ARM || row.until() != null)
+                .toList();
+        if (!shown.isEmpty() || detail == Detail.ALL) {
+            printOverrides(out, shown, status.age().now());
         }
-        printTable(table);
+    }
+
+    /** Prints a table of these overrides, or a sentence that says that there are none. */
+    static void printOverrides(PrintWriter out, List<OverrideRow> rows, Instant now) {
+        out.println();
+        if (rows.isEmpty()) {
+            out.println("No override is active: no hold, silence, arming or disarm.");
+            return;
+        }
+        var table = new TextTable("OVERRIDES", "ENDS", "SET", "BY", "ID", "REASON");
+        for (var row : rows) {
+            table.row(row.label() + " " + row.subject(),
+                    row.until() == null ? "never" : ReportTimes.relative(row.until(), now),
+                    ReportTimes.relative(row.setAt(), now), row.by().toString(),
+                    Objects.requireNonNullElse(row.id(), "-"), row.reason());
+        }
+        table.print(out);
     }
 
     private void printClusters() {

@@ -6,9 +6,9 @@ import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Instant;
 
 /** The snapshot that a report is based on, with the current time to compute its age. */
-record AsOf(DecisionSnapshot present, Instant now) {
+public record AsOf(DecisionSnapshot present, Instant now) {
 
-    DataAge age() {
+    public DataAge age() {
         return new DataAge(present.asOf(), now);
     }
 

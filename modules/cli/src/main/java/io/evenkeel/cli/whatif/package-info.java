@@ -1,4 +1,4 @@
-/** The commands {@code can-failover} and {@code what-if}. */
+/** {@code evenkeel what-if}. */
 @NullMarked
 package io.evenkeel.cli.whatif;
 

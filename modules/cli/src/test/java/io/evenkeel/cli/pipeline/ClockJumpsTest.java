@@ -54,7 +54,7 @@ final class ClockJumpsTest {
             agent.findNode(cluster, "d0", "data", "zone-a");
         }
         pass(1);
-        pipeline.call(0, "can-failover");
+        pipeline.call(0, "status --failover");
     }
 
     private void pass(int seconds) {
@@ -107,12 +107,12 @@ final class ClockJumpsTest {
         pass(1);
 
         assertThat(pages()).containsExactly(Notification.Kind.FIRING);
-        assertThat(pipeline.call(1, "can-failover").replaceAll("\\s+", " ")).contains("Kafka's clock went back",
+        assertThat(pipeline.call(1, "status --failover").replaceAll("\\s+", " ")).contains("Kafka's clock went back",
                 "29 s ahead of Kafka's", "ends when Kafka's clock reaches 2026-11-22T10:00:32Z", "Check the time");
 
         pass(29);
         assertThat(pages()).containsExactly(Notification.Kind.FIRING, Notification.Kind.RESOLVED);
-        pipeline.call(0, "can-failover");
+        pipeline.call(0, "status --failover");
         primaryDies();
         assertFailsOverIn(FAIL_OVER_AFTER);
     }
@@ -126,7 +126,7 @@ final class ClockJumpsTest {
         pass(1);
 
         assertThat(pages()).containsExactly(Notification.Kind.FIRING);
-        assertThat(pipeline.call(1, "can-failover").replaceAll("\\s+", " ")).contains("364 days", "ClockJumped");
+        assertThat(pipeline.call(1, "status --failover").replaceAll("\\s+", " ")).contains("364 days", "ClockJumped");
     }
 
     @Test
@@ -150,7 +150,7 @@ final class ClockJumpsTest {
 
         assertThat(sentTo("pager")).anyMatch(sent -> sent.title().contains(PAGE));
         assertThat(sentTo("watchdog")).isNotEmpty().isEqualTo(heartbeats);
-        assertThat(pipeline.call(1, "can-failover").replaceAll("\\s+", " ")).contains("brokers differ");
+        assertThat(pipeline.call(1, "status --failover").replaceAll("\\s+", " ")).contains("brokers differ");
     }
 
     @Test
@@ -159,7 +159,7 @@ final class ClockJumpsTest {
         pass(70);
 
         assertThat(sentTo("pager")).anyMatch(sent -> sent.title().contains("is not checking"));
-        assertThat(pipeline.call(1, "can-failover").replaceAll("\\s+", " ")).contains("have not been evaluated yet");
+        assertThat(pipeline.call(1, "status --failover").replaceAll("\\s+", " ")).contains("have not been evaluated yet");
     }
 
     @Test
@@ -193,7 +193,7 @@ final class ClockJumpsTest {
         pass(FAIL_OVER_AFTER + 2);
 
         assertThat(pipeline.switched()).isEmpty();
-        assertThat(pipeline.call(0, "overrides")).contains("search");
+        assertThat(pipeline.answer("status").text()).contains("hold search");
         pipeline.call(0, "release search");
         assertFailsOverIn(FAIL_OVER_AFTER);
     }

@@ -130,7 +130,7 @@ final class DashboardDataTest {
         pipeline.publish(InMemoryPipeline.TOPICS.alerts(), SampleAlerts.of(AlertName.WRITES_BLOCKED));
 
         assertThat(readiness()).isEqualTo(ServiceRow.Readiness.AT_RISK);
-        assertThat(pipeline.call(0, "can-failover")).contains("has blocked writes");
+        assertThat(pipeline.call(0, "status --failover")).contains("has blocked writes");
     }
 
     @Test
@@ -173,13 +173,13 @@ final class DashboardDataTest {
         pipeline.publish(InMemoryPipeline.TOPICS.standingOrders(),
                 StandingOrder.afterLoss("the topics are new", pipeline.now()));
 
-        pipeline.end(pipeline.call(1, "can-failover search")
+        pipeline.end(pipeline.call(1, "status --failover search")
                 .lines()
                 .filter(line -> line.contains("to pass armed"))
                 .findFirst()
                 .orElseThrow());
 
-        pipeline.call(0, "can-failover search");
+        pipeline.call(0, "status --failover search");
     }
 
     private ServiceRow.Readiness readiness() {

@@ -173,7 +173,7 @@ final class InformedOperatorTest {
         pipeline.pass(Duration.ofSeconds(5));
 
         String loss = "may lack every write that standby has accepted since the traffic moved";
-        assertThat(pipeline.call(1, "can-failover search")).contains("--force catch-up", loss);
+        assertThat(pipeline.call(1, "status --failover search")).contains("--force catch-up", loss);
         assertThat(pipeline.call(1, "switch search --to primary --reason r"))
                 .as("the standby works, so waiting loses nothing")
                 .contains(loss, "catches up when its rewind has ended")

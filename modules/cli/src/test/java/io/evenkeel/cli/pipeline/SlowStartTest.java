@@ -226,7 +226,7 @@ final class SlowStartTest {
         pipeline.pass(Duration.ofMinutes(4));
         pipeline.setBrokerClocks(Duration.ofMinutes(-5), Duration.ZERO);
         pipeline.pass(Duration.ofSeconds(80));
-        String gates = pipeline.answer("can-failover search").text();
+        String gates = pipeline.answer("status --failover search").text();
         pipeline.setBrokerClocks(Duration.ofMinutes(-5), Duration.ofMinutes(-5));
         pipeline.pass(Duration.ofSeconds(2));
 

@@ -154,7 +154,7 @@ final class StopReasonsTest {
         pipeline.pause();
         pipeline.publish(InMemoryPipeline.TOPICS.problems(), stall);
 
-        for (String command : List.of("status", "can-failover")) {
+        for (String command : List.of("status", "status --failover")) {
             assertThat(pipeline.call(1, command)).as(command).contains(stall.title());
         }
         assertThat(PipelineChecks.failovers(pipeline.fleet()))
@@ -172,11 +172,11 @@ final class StopReasonsTest {
         pipeline.resume();
         pipeline.publish(InMemoryPipeline.TOPICS.decisionInputs(), new Tick("run-2", 1));
 
-        assertThat(pipeline.call(1, "can-failover")).contains("HEALTH has not checked all clusters");
+        assertThat(pipeline.call(1, "status --failover")).contains("HEALTH has not checked all clusters");
     }
 
     private void assertCommandsName(String named, String incident) {
-        for (String command : List.of("status", "can-failover")) {
+        for (String command : List.of("status", "status --failover")) {
             assertThat(pipeline.call(1, command)).as(command).contains(named);
         }
         // The other checks of doctor need a broker.

@@ -217,7 +217,7 @@ final class StopsTest {
             pipeline.call(0, line + " --by ann --reason r");
         }
 
-        assertThat(pipeline.call(0, "overrides")).contains("ann (not verified)");
+        assertThat(pipeline.answer("status --all").text()).contains("ann (not verified)");
         assertThat(pipeline.fleet().recentChanges()).extracting(Change::text)
                 .contains("ann (not verified) released the hold on shop: r",
                         "ann (not verified) released the disarm on search: r",
@@ -239,7 +239,7 @@ final class StopsTest {
         assertThat(pipeline.call(0, "hold '*' --by ann --reason r")).contains("until a person releases it");
         pipeline.call(0, "hold '*' --for 5s --by ann --reason r");
         pipeline.pass(Duration.ofSeconds(10));
-        assertThat(pipeline.call(0, "overrides")).containsPattern("hold +\\* +never");
+        assertThat(pipeline.answer("status --all").text()).containsPattern("hold +\\* +never");
         assertThat(pipeline.call(2, "release '*' --reason r")).contains("give your name and a reason");
         assertThat(pipeline.call(1, "switch search --to standby --force hold --reason r"))
                 .contains("ann (not verified) holds everything")
@@ -254,7 +254,7 @@ final class StopsTest {
     void aHoldOfOneSubjectLastsFourHoursOrForever() {
         pipeline.call(0, "hold shop --silence --reason r");
         pipeline.call(0, "hold search --for forever --reason r");
-        assertThat(pipeline.call(0, "overrides")).containsPattern("hold --silence +shop +in 4 h")
+        assertThat(pipeline.answer("status --all").text()).containsPattern("hold --silence +shop +in 4 h")
                 .containsPattern("hold +search +never");
         assertThat(pipeline.call(2, "hold '*' --silence --reason r")).contains("nothing is held");
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code status}, {@code can-failover} and {@code what-if} with two clusters and a service. */
+/** {@code status} and {@code what-if} with two clusters and a service. */
 final class WhatIfTest {
 
     @TempDir
@@ -54,12 +54,12 @@ final class WhatIfTest {
 
     @Test
     void whatRoute53NeedsIsPartOfTheAnswer() throws Exception {
-        assertThat(pipeline.call(1, "can-failover search")).containsSubsequence(
+        assertThat(pipeline.call(1, "status --failover search")).containsSubsequence(
                 "SERVICE  ACTIVE         OTHER           FAILOVER NOW  BECAUSE",
                 "search   shop, HEALTHY  spare, HEALTHY  no            Route 53", "search, if shop failed now:",
                 "evidence", "assumed: FAILED, and all 1 vantage points see it; it is HEALTHY now", "standby", "as of ",
                 "; policy ");
-        var service = json(1, "can-failover").at("/services/0");
+        var service = json(1, "status --failover").at("/services/0");
         assertThat(service.at("/active/value").asText()).isEqualTo("shop");
         assertThat(service.at("/decision/verdict").asText()).isEqualTo("ACT");
         assertThat(service.at("/decision/gates/0/gate").asText()).isEqualTo("rule-error");
@@ -68,10 +68,10 @@ final class WhatIfTest {
     @Test
     void aServiceOnHoldCouldNotAndTheExitCodeIsOne() throws IOException {
         pipeline.call(0, "hold search --reason upgrade");
-        assertThat(pipeline.call(1, "can-failover")).contains("not before ", "hold: ", " holds search until",
+        assertThat(pipeline.call(1, "status --failover")).contains("not before ", "hold: ", " holds search until",
                 "(upgrade)");
         pipeline.call(0, "release search");
-        assertThat(json(1, "can-failover").at("/services/0/decision/verdict").asText()).isEqualTo("ACT");
+        assertThat(json(1, "status --failover").at("/services/0/decision/verdict").asText()).isEqualTo("ACT");
     }
 
     @Test
@@ -116,7 +116,7 @@ final class WhatIfTest {
 
     @Test
     void anUnknownServiceIsAWrongCall() throws Exception {
-        assertThat(pipeline.call(2, "can-failover find")).contains("there is no service 'find'", "There are: search");
+        assertThat(pipeline.call(2, "status --failover find")).contains("there is no service 'find'", "There are: search");
         assertThat(pipeline.call(2, "what-if shop/n9"))
                 .contains("there is no node 'n9' in shop. There are: n1, n2, n3");
         assertThat(pipeline.call(2, "what-if shop --ahead 3h")).contains("1s to 2h");
@@ -157,12 +157,12 @@ final class WhatIfTest {
     void anAnswerFromOldDataSaysSo() throws IOException {
         pipeline.pause();
         pipeline.pass(Duration.ofSeconds(11));
-        assertThat(pipeline.call(1, "can-failover")).contains("Evenkeel may be stopped, starting or overloaded");
-        assertThat(json(1, "can-failover").at("/old").asBoolean()).isTrue();
+        assertThat(pipeline.call(1, "status --failover")).contains("Evenkeel may be stopped, starting or overloaded");
+        assertThat(json(1, "status --failover").at("/old").asBoolean()).isTrue();
         assertThat(pipeline.call(1, "status")).startsWith("UNKNOWN: no data since");
 
         pipeline.resume();
         pipeline.pass(Duration.ofSeconds(1));
-        assertThat(json(1, "can-failover").at("/old").asBoolean()).isFalse();
+        assertThat(json(1, "status --failover").at("/old").asBoolean()).isFalse();
     }
 }

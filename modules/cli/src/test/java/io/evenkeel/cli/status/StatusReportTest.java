@@ -176,8 +176,8 @@ class StatusReportTest {
                 IN PROGRESS        SINCE  STEP
                 replace logs-a/n2  14 s   requested
 
-                OVERRIDES    ENDS       BY   REASON
-                hold logs-b  in 10 min  ann  upgrade
+                OVERRIDES    ENDS       SET        BY   ID  REASON
+                hold logs-b  in 10 min  0.0 s ago  ann  1   upgrade
 
                 CLUSTER   STATE   SINCE  NODES UP  VOTERS  NOT UP  SEARCHES
                 search-a  FAILED  49 s   0/1       0/1     all     -

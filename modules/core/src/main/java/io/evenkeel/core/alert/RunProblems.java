@@ -111,7 +111,7 @@ public final class RunProblems {
                 "Kafka has lost records of " + topic,
                 List.of("The topic was recreated, truncated or restored from a copy",
                         "Evenkeel continues with the first new record",
-                        "Check with 'evenkeel overrides' that your holds and silences still exist"),
+                        "Check with 'evenkeel status' that your holds and silences still exist"),
                 new Remedy.Diagnose());
     }
 

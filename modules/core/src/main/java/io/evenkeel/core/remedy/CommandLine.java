@@ -56,11 +56,11 @@ public final class CommandLine {
             case Remedy.UndoDrill() -> "drill undo";
             case Remedy.Explain(var subject) -> words("why", subject);
             case Remedy.ExplainIncident(var incident) -> words("why", incident);
-            case Remedy.CheckFailover(var service) -> words("can-failover", service);
+            case Remedy.CheckFailover(var service) -> words("status", "--failover", service);
             case Remedy.TestChannel(var channel) -> words("alerts", "send-test", channel);
             case Remedy.Diagnose() -> "doctor";
             case Remedy.ListAlerts() -> "alerts";
-            case Remedy.ListOrders() -> "overrides";
+            case Remedy.ListOrders() -> "status";
             case Remedy.ListTopics() -> "kafka topics";
         };
     }

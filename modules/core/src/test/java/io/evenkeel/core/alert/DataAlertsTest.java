@@ -173,7 +173,7 @@ class DataAlertsTest {
         replicate(STANDBY, ReplicationReading.State.REFUSED, "orders: its _source is filtered", 0);
         tickFor(10);
 
-        assertThat(named(AlertName.REPLICATION_STOPPED).getLast().command()).startsWith("evenkeel can-failover");
+        assertThat(named(AlertName.REPLICATION_STOPPED).getLast().command()).startsWith("evenkeel status --failover");
     }
 
     @Test

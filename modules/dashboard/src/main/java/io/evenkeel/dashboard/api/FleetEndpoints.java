@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The endpoints that correspond to {@code status}, {@code why}, {@code can-failover} and {@code what-if}. */
+/** The endpoints that correspond to {@code status}, {@code why} and {@code what-if}. */
 record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
 
     private static final Duration LOOK_AHEAD = Duration.ofMinutes(10);

@@ -87,7 +87,7 @@ public final class KafkaOperatorLog implements OperatorLog, AutoCloseable {
                 + (why instanceof TimeoutException
                         ? "no response within " + ACKNOWLEDGED_WITHIN_SECONDS + " s"
                         : KafkaFailures.text(why))
-                + ". Do not rely on it: check with 'evenkeel overrides' what is in force, and try again"
+                + ". Do not rely on it: check with 'evenkeel status' what is in force, and try again"
                 + ". To stop a host without Kafka, create a file HOLD in its actions.home directory"
                 + " (packages: /var/lib/evenkeel/HOLD)", why);
     }

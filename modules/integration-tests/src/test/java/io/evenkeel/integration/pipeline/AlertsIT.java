@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.events.Topics;
 import java.time.Duration;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,9 +73,7 @@ final class AlertsIT {
         var agent = bench.reports("quiet");
         call(0, "alerts", "silence", "cluster=quiet", "--by", "ann", "--reason", "known disk", "--for", "1h",
                 "--config", config);
-        assertThat(call(0, "overrides", "--config", config)).containsPattern(
-                "OVERRIDE +SUBJECT +EXPIRES +SET +BY +ID +REASON\\Rsilence +cluster=quiet +in \\d+ min +\\d\\.\\d s "
-                        + "ago +ann \\(not verified\\) +[0-9a-f]{8} +known disk");
+        assertThat(overrides()).contains("SILENCE cluster=quiet: known disk");
         down(agent);
         // Longer than groupWait and two ticks.
         await().during(Duration.ofSeconds(4))
@@ -88,7 +87,7 @@ final class AlertsIT {
                 "evenkeel alerts unsilence cluster=quiet --id [0-9a-f]{8} +# silence of cluster=quiet by ann");
         call(0, "alerts", "unsilence", "cluster=quiet", "--by", "ann", "--config", config);
         await().atMost(LIMIT).untilAsserted(() -> assertThat(hook.taken("quiet")).startsWith("FIRING 1"));
-        assertThat(call(0, "overrides", "--config", config)).contains("no active overrides");
+        assertThat(overrides()).doesNotContain("cluster=quiet");
         assertThat(call(2, "alerts", "silence", "quite", "--reason", "r", "--config", config))
                 .contains("there is no cluster 'quite'");
         assertThat(call(2, "alerts", "silence", "color=red", "--reason", "r", "--config", config))
@@ -105,8 +104,7 @@ final class AlertsIT {
         call(0, "arm", "loud", "replace", "--reason", "r", "--config", config);
         assertThat(call(0, "hold", "*", "--by", "ann", "--reason", "r", "--config", config))
                 .contains("everything is on hold until a person releases it");
-        assertThat(call(0, "overrides", "--config", config)).containsPattern("hold +\\* +never")
-                .containsPattern("hold --silence +loud +in [34] h");
+        assertThat(overrides()).contains("HOLD *: r", "HOLD loud: r", "HOLD loud/n1: r", "ARM loud/replace: r");
         assertThat(call(2, "alerts", "unsilence", "loud", "--config", config))
                 .contains("there is no silence of loud", "evenkeel release loud/n1 --id ",
                         "evenkeel release loud --id ", "evenkeel release '*' --by NAME --reason TEXT ")
@@ -115,9 +113,9 @@ final class AlertsIT {
         call(0, "release", "loud", "--config", config);
         call(0, "disarm", "loud", "replace", "--config", config);
         call(0, "release", "*", "--by", "ann", "--reason", "r", "--config", config);
-        assertThat(call(0, "overrides", "--config", config)).contains("disarm").doesNotContain("hold");
+        assertThat(overrides()).contains("DISARM loud/replace").doesNotContain("HOLD");
         call(0, "release", "loud/replace", "--disarm", "--config", config);
-        assertThat(call(0, "overrides", "--config", config)).doesNotContain("loud");
+        assertThat(overrides()).doesNotContain("loud");
     }
 
     @Test
@@ -126,9 +124,17 @@ final class AlertsIT {
         call(0, "hold", "loud", "--by", "bob", "--reason", "look", "--for", "30s", "--config", config);
         assertThat(call(0, "release", "loud", "--by", "bob", "--config", config)).contains("hold of loud is released",
                 "overrides of other operators are still active", "by ann (not verified): upgrade");
-        assertThat(call(0, "overrides", "--config", config)).contains("upgrade").doesNotContain("look");
+        assertThat(overrides()).contains("upgrade").doesNotContain("look");
         call(0, "release", "loud", "--by", "ann", "--config", config);
-        assertThat(call(0, "overrides", "--config", config)).doesNotContain("upgrade");
+        assertThat(overrides()).doesNotContain("upgrade");
     }
 
+    /** One line for each override, with its kind, subject and reason. */
+    private static String overrides() {
+        return PipelineBench.overrides(config)
+                .valueStream()
+                .map(row -> row.path("kind").asText() + " " + row.path("subject").asText() + ": "
+                        + row.path("reason").asText())
+                .collect(Collectors.joining("\n"));
+    }
 }

@@ -98,7 +98,7 @@ final class AnswersIT {
             }, Optional::isPresent).orElseThrow();
 
             eventually(() -> assertThat(call(1, "status")).contains("HOLD file"));
-            eventually(() -> assertThat(call(1, "can-failover")).contains("HOLD file"));
+            eventually(() -> assertThat(call(1, "status --failover")).contains("HOLD file"));
             eventually(() -> assertThat(call(1, "doctor", withoutServices)).contains("HOLD file"));
             assertThat(call(0, "approve " + page.key() + " --reason r")).contains("HOLD file");
             assertThat(shared.bench().aws().journal().calls("UpdateHealthCheck")).isEmpty();

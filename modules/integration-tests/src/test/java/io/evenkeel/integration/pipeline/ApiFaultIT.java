@@ -118,7 +118,7 @@ final class ApiFaultIT {
     void aSilenceLastsUntilItIsReleased() throws Exception {
         api.post(201, SILENCES, "{\"subject\": \"cluster=quiet\", \"reason\": \"known disk\", \"for\": \"1h\"}");
         assertThat(api.get(200, SILENCES).findValuesAsText("subject")).contains("cluster=quiet");
-        assertThat(PipelineBench.json(0, "overrides", "--config", config)).map(
+        assertThat(PipelineBench.overrides(config)).map(
                 order -> Stream.of("kind", "subject", "by", "reason").map(key -> order.path(key).asText()).toList())
                 .contains(List.of("SILENCE", "cluster=quiet", "ann", "known disk"));
         down(bench.reports("quiet"));

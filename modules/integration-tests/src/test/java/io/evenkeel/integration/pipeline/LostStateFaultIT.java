@@ -174,7 +174,7 @@ final class LostStateFaultIT {
                 .stream()
                 .anyMatch(StandingOrder.Hold.class::isInstance));
         lose(List.of(topics.standingOrders()));
-        var orders = PipelineBench.json(0, "overrides", "--config", config);
+        var orders = PipelineBench.overrides(config);
         assertThat(orders.findValuesAsText("id")).contains(OverrideKeys.AFTER_LOSS_ID);
         assertThat(orders.findValuesAsText("reason")).contains("upgrade")
                 .anyMatch(reason -> reason.contains(topics.standingOrders().name()));
@@ -306,9 +306,8 @@ final class LostStateFaultIT {
     void whatWouldStopAFailoverUnnoticedIsAPage() throws Exception {
         var file = Files.createFile(directory.resolve("bench").resolve("HOLD"));
         until(fleet -> !fleet.obstacles().isEmpty());
-        for (String command : List.of("can-failover", "status")) {
-            assertThat(call(1, command, "--config", config)).contains(file.getParent().getParent().toString());
-        }
+        assertThat(List.of(call(1, "status", "--config", config), call(1, "status", "--failover", "--config", config)))
+                .allSatisfy(printed -> assertThat(printed).contains(file.getParent().getParent().toString()));
         var settings = bench.kafka().transactionalProducer("stuck", topics.prefix() + "stuck");
         settings.put("transaction.timeout.ms", "120000");
         try (var admin = Admin.create(bench.kafka().admin("test"));

@@ -323,7 +323,7 @@ final class ManagedDomainClientIT {
             bench.repeatDiscovery();
             String config = domains.directory.resolve("bench/run.yaml").toString();
             var writer = start(bench, dns, config);
-            await().atMost(LIMIT).untilAsserted(() -> call(0, "can-failover", "--config", config));
+            await().atMost(LIMIT).untilAsserted(() -> call(0, "status", "--failover", "--config", config));
             queueOneWrite(topics);
             // The text is the subject here: it must not count nodes.
             await().atMost(LIMIT)
@@ -346,7 +346,7 @@ final class ManagedDomainClientIT {
             }
             shop.change(PRIMARY, "0=2");
             shop.awaitEqual("@");
-            await().atMost(LIMIT).untilAsserted(() -> call(0, "can-failover", "--config", config));
+            await().atMost(LIMIT).untilAsserted(() -> call(0, "status", "--failover", "--config", config));
             assertThat(new Doctor(ConfigFile.read(Path.of(config)), true, LIMIT).check().get("replication"))
                     .extracting("level")
                     .containsExactly(Level.OK, Level.OK);

@@ -66,7 +66,7 @@ final class OrdersIT {
                 record -> bench.serdes().deserializer().deserialize(record.topic(), record.value()), LIMIT)) {
             call(0, "hold", "shop", "--by", "ann", "--reason", "upgrade", "--config", config);
             call(0, "hold", "*", "--by", "ann", "--reason", "bad image", "--config", config);
-            assertThat(call(0, "overrides", "--config", config)).contains("upgrade", "bad image");
+            assertThat(PipelineBench.overrides(config).findValuesAsText("reason")).contains("upgrade", "bad image");
             var changelog = TopicTable.whole(log, Changelogs.decision(TOPICS), InstantSource.system());
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(changelog.bytes().keySet()).as("what DECISION has read")
@@ -74,7 +74,7 @@ final class OrdersIT {
                             .anyMatch(key -> key.contains("hold/*#")));
             call(0, "release", "*", "--by", "ann", "--reason", "fixed", "--config", config);
             call(0, "release", "shop", "--by", "ann", "--config", config);
-            assertThat(call(0, "overrides", "--config", config)).doesNotContain("upgrade", "bad image");
+            assertThat(PipelineBench.overrides(config).findValuesAsText("reason")).doesNotContain("upgrade", "bad image");
         } finally {
             bench.registry().start();
         }
@@ -84,7 +84,7 @@ final class OrdersIT {
     void anEmptyReasonIsRefused() {
         assertThat(call(2, "hold", "shop", "--by", "eve", "--reason", " ", "--config", file.toString()))
                 .contains("the reason is empty");
-        assertThat(paste(0, "overrides")).doesNotContain(" eve ");
+        assertThat(PipelineBench.overrides(file.toString()).findValuesAsText("by")).noneMatch(by -> by.startsWith("eve "));
     }
 
     /** As just after the first start, when the group has committed only the topics that it copies. */
@@ -113,7 +113,7 @@ final class OrdersIT {
                 .as("hold, silence, and the disarming that ended the arming")
                 .hasSize(3)
                 .allSatisfy(command -> paste(0, command));
-        assertThat(PrintedCommands.in(paste(0, "overrides"))).isEmpty();
+        assertThat(PipelineBench.overrides(file.toString()).findValuesAsText("subject")).doesNotContain("*", "shop", "shop/replace", "name=NodeDown");
     }
 
     private static boolean namesAnOrder(String command) {

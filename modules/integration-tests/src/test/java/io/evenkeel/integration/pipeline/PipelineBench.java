@@ -291,6 +291,14 @@ final class PipelineBench implements AutoCloseable {
         return Json.tree(out.toString());
     }
 
+    /** The overrides that {@code evenkeel status} lists. Its exit code depends on the alerts, so it is ignored. */
+    static JsonNode overrides(String config) {
+        String[] arguments = {"status", "--output", "json", "--config", config};
+        var out = new StringWriter();
+        Evenkeel.commandLine(arguments, AdminSessions::open).setOut(new PrintWriter(out, true)).execute(arguments);
+        return Json.tree(out.toString()).required("orders");
+    }
+
     /** The names of the alerts that {@code evenkeel alerts} lists. */
     static List<AlertName> firingAlerts(String config) {
         return json(0, "alerts", "--config", config).valueStream()

@@ -54,7 +54,7 @@ final class RehearsalFaultIT {
                                 .filteredOn(alert -> alert.subject().equals(service + "/readiness"))
                                 .anySatisfy(alert -> assertThat(alert.lines().toString()).contains(problem))));
             }
-            problems.forEach((service, problem) -> assertThat(call(1, "can-failover", service, "--config", config))
+            problems.forEach((service, problem) -> assertThat(call(1, "status", "--failover", service, "--config", config))
                     .contains(problem));
 
             var doctor = bench.evenkeel("doctor", List.of("doctor", "--before", "--timeout", "2m", "--config", config));

@@ -77,7 +77,7 @@ final class StuckApplicationFaultIT {
                 new PipelineBench(directory.resolve("bench"), new Topics(SharedKafka.topicPrefix()), List.of());
                 var dns = DnsServer.start(bench.aws().publishedZones(), 0)) {
             start(engine, bench, dns);
-            awaitOutput(0, "can-failover", "");
+            awaitOutput(0, "status --failover", "");
 
             assertThat(
                     evenkeel(1, "drill run switch-and-back --yes --wait 1m --file " + directory.resolve("drill.html")))

@@ -159,7 +159,7 @@ public final class RecoveryMeasurement {
     }
 
     private boolean canFailOver() {
-        return lab.command(List.of("can-failover")).exitCode() == 0;
+        return lab.command(List.of("status", "--failover")).exitCode() == 0;
     }
 
     private boolean isOnStandby(String dnsName) {

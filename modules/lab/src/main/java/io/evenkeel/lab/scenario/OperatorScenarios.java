@@ -63,7 +63,7 @@ final class OperatorScenarios {
         }
         stage.require("the primary has all orders", () -> client.countLost(lab.primaryUrl()) == 0);
         unblock();
-        awaitSuccess("the cool-down has ended", List.of("can-failover"));
+        awaitSuccess("the cool-down has ended", List.of("status", "--failover"));
         ClusterScenarios.failOver(stage);
     }
 
@@ -106,7 +106,7 @@ final class OperatorScenarios {
         awaitSuccess("the restored copies are resynced", List.of("rewind", "search", "--yes"));
         move(LabPlan.PRIMARY);
         unblock();
-        awaitSuccess("the service is protected again", List.of("can-failover"));
+        awaitSuccess("the service is protected again", List.of("status", "--failover"));
     }
 
     private void rebuildPrimary() {

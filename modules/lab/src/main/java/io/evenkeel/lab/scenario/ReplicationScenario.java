@@ -106,7 +106,7 @@ final class ReplicationScenario {
     }
 
     void awaitProtected() throws InterruptedException {
-        orders.awaitSuccess("the service is protected", List.of("can-failover"));
+        orders.awaitSuccess("the service is protected", List.of("status", "--failover"));
     }
 
     private static Optional<String> findLack(Alert alert) {

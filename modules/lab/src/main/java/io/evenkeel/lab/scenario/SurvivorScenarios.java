@@ -112,7 +112,7 @@ final class SurvivorScenarios {
         var client = new ItemClient(orders::resolve);
         try (client) {
             orders.move(LabPlan.STANDBY);
-            orders.awaitSuccess("the blocked primary could take over", List.of("can-failover"));
+            orders.awaitSuccess("the blocked primary could take over", List.of("status", "--failover"));
             orders.unblock();
 
             orders.awaitSuccess("replication has reversed", switchDryRun());
@@ -160,7 +160,7 @@ final class SurvivorScenarios {
     }
 
     private void awaitBlocked(String reason) throws InterruptedException {
-        orders.awaitResult("a failover would be blocked: " + reason, List.of("can-failover"),
+        orders.awaitResult("a failover would be blocked: " + reason, List.of("status", "--failover"),
                 result -> result.exitCode() == 1 && result.output().replaceAll("\\s+", " ").contains(reason));
     }
 

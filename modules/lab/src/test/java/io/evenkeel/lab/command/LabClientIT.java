@@ -103,7 +103,7 @@ final class LabClientIT {
         String mark = scenario.title().replace("-", "");
         Indices.create(lab.primaryUrl(), mark, 1);
         Indices.create(lab.standby().url(), mark, 0);
-        await().atMost(LIMIT).until(() -> lab.command(List.of("can-failover")).exitCode() == 0);
+        await().atMost(LIMIT).until(() -> lab.command(List.of("status", "--failover")).exitCode() == 0);
         long recordsBefore = countRecords();
         var load = start("load", Map.of("MARK", mark, "PROXY_URL", startHaproxy().toString()), PYTHON,
                 "modules/lab/src/test/resources/clients/load.py");

@@ -122,7 +122,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
         return fleet.newestInputAt().equals(newest) ? Duration.ZERO : ahead;
     }
 
-    /** Runs the check of {@code can-failover} for each service in the current policy. */
+    /** Runs the check of {@code status --failover} for each service in the current policy. */
     List<Finding> failovers() {
         try (var session = kafka.openSession()) {
             return failovers(session.fleet());

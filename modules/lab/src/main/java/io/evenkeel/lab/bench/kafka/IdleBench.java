@@ -54,7 +54,7 @@ public record IdleBench(String name, int services, Duration warmUp) implements B
             var warm = Instant.now().plus(options.quick() ? Duration.ZERO : warmUp);
             succeed(installation, "arm", "*", "failover", "--reason", "bench");
             for (int service = 1; service <= services; service++) {
-                succeed(installation, "can-failover", "shop-" + service);
+                succeed(installation, "status", "--failover", "shop-" + service);
             }
             options.log("waiting until " + warm.truncatedTo(ChronoUnit.SECONDS) + ", for process " + process.pid());
             Thread.sleep(Duration.between(Instant.now(), warm));

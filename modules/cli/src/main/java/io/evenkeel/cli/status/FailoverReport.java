@@ -1,13 +1,14 @@
-package io.evenkeel.cli.whatif;
+package io.evenkeel.cli.status;
 
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.cli.explain.GateTable;
+import io.evenkeel.cli.whatif.AsOf;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.event.Verdict;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** The text output of {@code evenkeel can-failover}. */
+/** The text output of {@code evenkeel status --failover}. */
 record FailoverReport(PrintWriter out, AsOf asOf) {
 
     void print(List<FailoverCheck> checks) {
