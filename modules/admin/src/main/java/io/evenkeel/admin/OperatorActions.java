@@ -204,6 +204,7 @@ public final class OperatorActions {
      */
     public Released release(Kind kind, Subject subject, Author by, String reason, @Nullable String id)
             throws InterruptedException {
+        Attribution.rejectPlaceholder(reason);
         var all = inForce(kind, subject);
         if (kind == Kind.HOLD && subject.equals(Subject.everything()) && reason.isBlank()) {
             throw new CommandRejectedException(

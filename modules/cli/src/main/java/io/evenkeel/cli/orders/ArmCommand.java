@@ -1,7 +1,9 @@
 package io.evenkeel.cli.orders;
 
 import io.evenkeel.admin.ActiveOverrides;
+import io.evenkeel.admin.OperatorActions;
 import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.order.StandingOrder.Kind;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.server.doctor.Finding;
@@ -15,9 +17,11 @@ import picocli.CommandLine.Option;
 
 @Command(name = "arm", header = "End the dry run: allow actions on a cluster or a service", description = """
         In dry run, Evenkeel records its decisions but takes no action. 'evenkeel why INCIDENT' shows what it would \
-        have done. Arming a subject also cancels an earlier 'evenkeel disarm' of the same subject.""", footer = """
+        have done. Arming a subject also ends an earlier 'evenkeel disarm' of the same subject. To end a disarm \
+        without arming anything else, add its --id.""", footer = """
         evenkeel arm primary replace --reason "two weeks of dry run were right"
-        evenkeel arm search failover --reason "drill" --for 2h""")
+        evenkeel arm search failover --reason "drill" --for 2h
+        evenkeel arm '*' --id 3f9a1c2b --reason "the cause is fixed\"""")
 public final class ArmCommand implements Callable<Integer> {
 
     @Mixin
@@ -29,31 +33,56 @@ public final class ArmCommand implements Callable<Integer> {
     @Option(names = "--for", paramLabel = "DURATION", converter = OverrideDuration.class,
             description = "how long to stay armed, 1s to 30d; default: no expiry")
     private @Nullable Duration lasting;
+    @Option(names = "--id", paramLabel = "ID",
+            description = "only end the disarm with this id, which 'evenkeel status' shows. The configuration and "
+                    + "the other overrides then decide what is armed")
+    private @Nullable String id;
 
     @Override
     public Integer call() throws InterruptedException {
+        if (id != null && lasting != null) {
+            throw options.refused("use either --id or --for");
+        }
         var config = options.read();
         var authentication = KafkaAuthentication.check(config);
         if (authentication.level() == Finding.Level.WARNING) {
             options.warn(authentication.text() + ". To fix it, " + authentication.fix() + ".");
         }
         try (var session = options.openSession(config)) {
-            if (armed.subject().equals(Subject.everything()) && armed.action() == null && lasting == null
-                    && session.orders().confirmOrders(options.attribution(reason.text()))) {
-                options.print("Evenkeel is armed, as its policy says. To end it: "
-                        + CommandLine.of(new Remedy.Disarm(Subject.everything(), null)));
-                return 0;
-            }
-            var result =
-                    session.orders().arm(armed.subject(), armed.action(), lasting, options.attribution(reason.text()));
-            var order = result.order();
-            options.print(order.subject() + " is armed" + order.expiresAt().map(end -> " until " + end).orElse("")
-                    + ". To end it: " + CommandLine.of(Remedy.ending(order)));
-            if (!result.stillDisarmed().isEmpty()) {
-                options.print("These overrides still disarm what they cover. To end them:"
-                        + ActiveOverrides.releaseCommands(result.stillDisarmed()));
+            if (id == null) {
+                arm(session.orders());
+            } else {
+                endDisarm(session.orders(), id);
             }
         }
         return 0;
+    }
+
+    private void arm(OperatorActions actions) throws InterruptedException {
+        var attribution = options.attribution(reason.text());
+        if (armed.subject().equals(Subject.everything()) && armed.action() == null && lasting == null
+                && actions.confirmOrders(attribution)) {
+            options.print("Evenkeel is armed, as its policy says. To end it: "
+                    + CommandLine.of(new Remedy.Disarm(Subject.everything(), null)));
+            return;
+        }
+        var result = actions.arm(armed.subject(), armed.action(), lasting, attribution);
+        var order = result.order();
+        options.print(order.subject() + " is armed" + order.expiresAt().map(end -> " until " + end).orElse("")
+                + ". To end it: " + CommandLine.of(Remedy.ending(order)));
+        if (!result.stillDisarmed().isEmpty()) {
+            options.print("These overrides still disarm what they cover. To end them:"
+                    + ActiveOverrides.releaseCommands(result.stillDisarmed()));
+        }
+    }
+
+    /** Ends one disarm and publishes no arming. The subject is not validated, because it may have been removed. */
+    private void endDisarm(OperatorActions actions, String disarmId) throws InterruptedException {
+        var attribution = options.attribution(reason.text());
+        var subject = Kind.DISARM.subject(armed.subject() + (armed.action() == null ? "" : "/" + armed.action()));
+        var ended = actions.release(Kind.DISARM, subject, attribution.by(), attribution.reason(), disarmId);
+        options.print(
+                ActiveOverrides.name(Kind.DISARM, subject) + " has ended" + ReleaseCommand.left(ended.remaining()));
+        options.print("The configuration and the other overrides decide what is armed.");
     }
 }

@@ -12,10 +12,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "release", header = "Release a hold, or cancel a 'disarm'", description = """
-        Ends your own overrides on the subject. It lists the overrides of other operators, with the command that \
-        ends each. If Evenkeel has suspended actions by itself, use 'evenkeel resume'. To end a silence, use \
-        'evenkeel alerts unsilence'.""", footer = """
+@Command(name = "release", header = "Release a hold", description = """
+        Ends your own holds on the subject. It lists the holds of other operators, with the command that ends each. \
+        If Evenkeel has suspended actions by itself, use 'evenkeel resume'. To end a disarm, use 'evenkeel arm'. To \
+        end a silence, use 'evenkeel alerts unsilence'.""", footer = """
         evenkeel release primary
         evenkeel release primary --id 3f9a1c2b
         evenkeel release '*' --by ann --reason "the image is fixed\"""")
@@ -25,11 +25,8 @@ public final class ReleaseCommand implements Callable<Integer> {
     private OperatorOptions options = new OperatorOptions();
     @Parameters(paramLabel = "SUBJECT", description = "the subject, as shown by 'evenkeel status'")
     private String named = "";
-    @Option(names = "--disarm",
-            description = "cancel a 'disarm', so that the configuration applies again; to arm, use 'evenkeel arm'")
-    private boolean disarm;
     @Option(names = "--id", paramLabel = "ID",
-            description = "end the override with this id, even if another operator set it")
+            description = "end the hold with this id, even if another operator set it")
     private @Nullable String id;
     @Option(names = "--reason", paramLabel = "TEXT",
             description = "why you are doing this; releasing a hold of * requires --reason and --by")
@@ -37,14 +34,13 @@ public final class ReleaseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var kind = disarm ? Kind.DISARM : Kind.HOLD;
         try (var session = options.openSession(options.read())) {
-            var subject = kind.subject(named);
+            var subject = Kind.HOLD.subject(named);
             // Releasing a global hold requires an explicit --by. An account name such as root does not identify a
             // person.
-            boolean unnamed = kind == Kind.HOLD && subject.equals(Subject.everything()) && !options.has("--by");
-            var released = session.orders().release(kind, subject, options.by(), unnamed ? "" : reason, id);
-            options.print(ActiveOverrides.name(kind, subject) + " is released" + left(released.remaining()));
+            boolean unnamed = subject.equals(Subject.everything()) && !options.has("--by");
+            var released = session.orders().release(Kind.HOLD, subject, options.by(), unnamed ? "" : reason, id);
+            options.print(ActiveOverrides.name(Kind.HOLD, subject) + " is released" + left(released.remaining()));
         }
         return 0;
     }

@@ -138,7 +138,7 @@ final class HoldCasesTest {
         String id = pipeline.fleet().orders().all().getFirst().id();
         List.of("release '*' --by bob --reason r", "release '*' --by ann", "release '*' --by ann --reason ' '",
                 "release '*' --id " + id, "release '*' --by ann --reason r --id ''",
-                "alerts unsilence '*' --by ann --reason r", "release '*' --by ann --reason r --disarm",
+                "alerts unsilence '*' --by ann --reason r", "arm '*' --by ann --reason r --id " + id,
                 "release shop --by ann --reason r --id " + id, "resume '*' --by ann --reason r",
                 "resume shop --by ann --reason r", "resume zone:zone-1 --reason r")
                 .forEach(command -> pipeline.call(2, command));

@@ -212,7 +212,7 @@ final class StopsTest {
 
     @Test
     void everyOrderAndEveryReleaseOfACommandHasAnAuthorWhoIsNotVerified() {
-        for (String line : List.of("hold shop", "release shop", "disarm search", "release search --disarm",
+        for (String line : List.of("hold shop", "release shop", "disarm search", "arm search",
                 "alerts silence shop", "alerts unsilence shop", "disarm shop", "arm shop")) {
             pipeline.call(0, line + " --by ann --reason r");
         }
@@ -223,6 +223,42 @@ final class StopsTest {
                         "ann (not verified) released the disarm on search: r",
                         "ann (not verified) released the silence on shop: r",
                         "ann (not verified) released the disarm on shop: r");
+    }
+
+    @Test
+    void aReleaseNeverEndsADisarm() {
+        pipeline.call(0, "disarm shop --by ann --reason r");
+        String id = pipeline.fleet().orders().all().getFirst().id();
+
+        assertThat(pipeline.call(2, "release shop --by ann")).contains("evenkeel arm shop --id " + id);
+        pipeline.call(2, "release shop --id " + id);
+
+        assertThat(pipeline.fleet().orders().all()).hasSize(1);
+    }
+
+    @Test
+    void armingWithAnIdEndsOnlyThatDisarmAndArmsNothing() {
+        String ann = pipeline.call(0, "disarm shop replace --by ann --reason r");
+        String bob = pipeline.call(0, "disarm shop replace --by bob --reason r");
+        pipeline.call(2, "arm shop replace --id unknown --reason r");
+
+        pipeline.end(bob);
+        dies("shop", "d0");
+        blocked("shop/d0", "armed");
+
+        pipeline.end(ann);
+        assertThat(pipeline.fleet().orders().all()).isEmpty();
+        assertIsReplaced("shop", "d0");
+    }
+
+    @Test
+    void thePlaceholderOfAPrintedCommandIsNoReason() {
+        pipeline.call(0, "hold '*' --by ann --reason r");
+
+        for (String line : List.of("hold shop", "arm shop", "release '*'")) {
+            assertThat(pipeline.call(2, line + " --by ann --reason TEXT")).contains("TEXT is only a placeholder");
+        }
+        assertThat(pipeline.fleet().orders().all()).hasSize(1);
     }
 
     @Test

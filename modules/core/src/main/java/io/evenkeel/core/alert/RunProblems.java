@@ -240,7 +240,7 @@ public final class RunProblems {
     /** @param evidence why Evenkeel suspects that overrides were lost */
     public static ProblemReported ordersLost(String evidence) {
         return ProblemReported.firing(AlertName.ORDERS_LOST, "orders", Severity.PAGE,
-                "Evenkeel is in dry run until you release it, because overrides may have been lost",
+                "Evenkeel is in dry run until you arm it, because overrides may have been lost",
                 List.of("First repeat each 'evenkeel hold' and 'evenkeel disarm' that you still need",
                         "Reason: " + evidence),
                 Remedy.CONFIRM_ORDERS);

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class CommandLine {
 
     /** The placeholder for the reason that the operator must type. */
-    private static final String REASON = " --reason TEXT";
+    public static final String REASON_PLACEHOLDER = "TEXT";
+
+    private static final String REASON = " --reason " + REASON_PLACEHOLDER;
 
     private static final Pattern SAFE = Pattern.compile("[A-Za-z0-9@%+=:,./_-]+");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+");
@@ -80,19 +82,22 @@ public final class CommandLine {
             case Remedy.Disarm(var subject, var action) ->
                 words("disarm", subject) + (action == null ? "" : " " + action.label());
             case Remedy.Hold(var subject) -> words("hold", subject) + REASON;
-            case Remedy.Release(var kind, var subject, var id) -> release(kind, subject) + option("--id ", id);
+            case Remedy.Release(var kind, var subject, var id) -> release(kind, subject, option("--id ", id));
             case Remedy.Resume(var subject) -> words("resume", subject) + REASON;
             case Remedy.Switch(var service, var to, var forced) ->
                 words("switch", service, "--to", to) + (forced == null ? "" : " --force " + forced.label()) + REASON;
         };
     }
 
-    private static String release(StandingOrder.Kind kind, Subject subject) {
+    private static String release(StandingOrder.Kind kind, Subject subject, String id) {
         return switch (kind) {
             case HOLD ->
-                words("release", subject) + (subject.equals(Subject.everything()) ? " --by NAME" + REASON : "");
-            case SILENCE -> words("alerts", "unsilence", subject);
-            case DISARM -> words("release", subject, "--disarm");
+                words("release", subject) + (subject.equals(Subject.everything()) ? " --by NAME" + REASON : "") + id;
+            case SILENCE -> words("alerts", "unsilence", subject) + id;
+            // Without its id, this command would also arm the subject. The id therefore precedes the reason, so that
+            // an operator who types the reason does not drop it.
+            case DISARM -> words("arm", subject.withoutAction())
+                    + (subject instanceof Subject.ForAction one ? " " + words(one.action()) : "") + id + REASON;
             case ARM -> throw new IllegalArgumentException("only disarming ends the arming of " + subject);
         };
     }

@@ -113,7 +113,7 @@ class OrdersInForceTest {
         give(world, "ann", Kind.DISARM, "primary").later(1);
         assertThat(world.last().reason()).contains("ann has disarmed");
         assertThat(CommandLine.of(world.last().gates().getLast().remedies()))
-                .containsSubsequence("evenkeel release primary --disarm", "evenkeel arm primary");
+                .containsSubsequence("evenkeel arm primary --id ann", "evenkeel arm primary replace");
 
         world.apply(new DecisionInput.StandingOrderReleased("disarm/primary#ann")).later(1);
         assertThat(world.last().reason()).endsWith("is in dry run");

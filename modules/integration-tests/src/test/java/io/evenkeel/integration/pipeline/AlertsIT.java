@@ -111,10 +111,11 @@ final class AlertsIT {
                 .doesNotContain("disarm");
         call(0, "release", "loud/n1", "--config", config);
         call(0, "release", "loud", "--config", config);
-        call(0, "disarm", "loud", "replace", "--config", config);
+        String disarm = call(0, "disarm", "loud", "replace", "--config", config);
         call(0, "release", "*", "--by", "ann", "--reason", "r", "--config", config);
         assertThat(overrides()).contains("DISARM loud/replace").doesNotContain("HOLD");
-        call(0, "release", "loud/replace", "--disarm", "--config", config);
+        String id = disarm.replaceFirst("(?s).* --id (\\w+).*", "$1");
+        call(0, "arm", "loud", "replace", "--id", id, "--reason", "r", "--config", config);
         assertThat(overrides()).doesNotContain("loud");
     }
 

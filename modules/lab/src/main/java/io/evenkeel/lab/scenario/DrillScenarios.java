@@ -68,7 +68,7 @@ final class DrillScenarios {
         stage.command("release", "primary");
         stage.act("an operator disarms Evenkeel", () -> stage.command("disarm", "*", "--reason", "lab"));
         expect(startDrill("switch-and-back", "0s"), 1, "the gate armed blocks a switch");
-        stage.command("release", "*", "--disarm");
+        stage.command("arm", "*", "--reason", "lab");
         stage.act("kill -9 the writer", lab.writer()::kill9);
         String answer = expect(startDrill("switch-and-back", "20s"), 1, "writer");
         // The drill waits for its first write about as long as the page about the writer takes.
