@@ -34,7 +34,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The sections of {@code evenkeel --help}, and the commands in each. This is also the registry of all top-level
+ * The sections of {@code evenkeel --help-all}, and the commands in each. This is also the registry of all top-level
  * commands.
  */
 enum CommandGroup {
@@ -44,6 +44,10 @@ enum CommandGroup {
     RUN("Run", "standalone", "run", "agent", "node-health", "reset-connections", "writer", "replicate", "serve",
             "config", "prepare", "doctor", "kafka"),
     TRY("Try out", "watch", "drill");
+
+    /** The commands that {@code evenkeel --help} lists, in the order in which a new user needs them. */
+    static final List<String> MAIN = List.of("watch", "replicate", "compare", "prepare", "standalone", "doctor",
+            "status", "why", "arm", "approve", "switch", "hold", "release");
 
     private final String title;
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
@@ -84,7 +88,6 @@ enum CommandGroup {
             case "arm" -> ArmCommand.class;
             case "disarm" -> DisarmCommand.class;
             case "hold" -> HoldCommand.class;
-
             case "release" -> ReleaseCommand.class;
             case "standalone" -> StandaloneCommand.class;
             case "run" -> RunCommand.class;

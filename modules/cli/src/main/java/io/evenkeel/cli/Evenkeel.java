@@ -10,6 +10,7 @@ import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AdminSessions;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +55,8 @@ public final class Evenkeel implements Runnable {
             description = "show this help and exit")
     @SuppressWarnings("unused") // picocli acts on the option itself.
     private boolean help;
+    @Option(names = "--help-all", description = "list all commands and exit")
+    private boolean helpAll;
     @Option(names = {"-V", "--version"}, versionHelp = true, description = "show the version and exit")
     @SuppressWarnings("unused") // picocli acts on the option itself.
     private boolean version;
@@ -151,6 +154,9 @@ public final class Evenkeel implements Runnable {
 
     @Override
     public void run() {
+        if (helpAll) {
+            HelpLayout.listAllCommands(spec.commandLine());
+        }
         spec.commandLine().usage(spec.commandLine().getOut());
     }
 
@@ -159,11 +165,7 @@ public final class Evenkeel implements Runnable {
         var command = wrong.getCommandLine();
         var err = command.getErr();
         if (wrong instanceof UnmatchedArgumentException unmatched) {
-            String word = unmatched.getUnmatched().getFirst();
-            String positional = command.getSubcommands().isEmpty() ? "argument" : "command";
-            String kind = word.startsWith("-") ? "option" : positional;
-            err.println("unknown " + kind + " '" + word + "'");
-            UnmatchedArgumentException.printSuggestions(wrong, err);
+            printUnknownWord(unmatched, err);
         } else {
             err.println(wrong.getMessage());
             // A rejected operator command was well-formed, so the example could be the very command that failed.
@@ -174,6 +176,32 @@ public final class Evenkeel implements Runnable {
         err.println("Help: " + command.getCommandSpec().qualifiedName() + " --help");
         err.flush();
         return 2;
+    }
+
+    private static void printUnknownWord(UnmatchedArgumentException unmatched, PrintWriter err) {
+        var command = unmatched.getCommandLine();
+        String word = unmatched.getUnmatched().getFirst();
+        if (word.startsWith("-")) {
+            err.println("unknown option '" + word + "'");
+            unmatched.printSuggestions(err);
+            return;
+        }
+        if (command.getSubcommands().isEmpty()) {
+            err.println("unknown argument '" + word + "'");
+            return;
+        }
+        // 'rewind' takes a service or a subcommand, so the parser has taken a mistyped subcommand for the service.
+        String name = command.getCommandSpec()
+                .positionalParameters()
+                .stream()
+                .flatMap(parameter -> parameter.originalStringValues().stream())
+                .findFirst()
+                .orElse(word);
+        err.println("unknown command '" + name + "'");
+        var suggestions = CommandSuggestions.find(command, name);
+        if (!suggestions.isEmpty()) {
+            err.println("Did you mean: " + String.join(" or ", suggestions) + "?");
+        }
     }
 
     /**

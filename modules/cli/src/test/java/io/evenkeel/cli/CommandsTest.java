@@ -110,8 +110,19 @@ class CommandsTest {
     }
 
     @Test
-    void theOverviewListsEachCommandOnceOnALineOfItsOwn() {
-        var lines = Evenkeel.commandLine().getUsageMessage().lines().toList();
+    void theHelpListsTheMainCommandsAndSaysHowToListTheRest() {
+        String help = call("--help").output();
+        var names = Evenkeel.commandLine().getSubcommands().keySet();
+
+        assertThat(help.lines().map(line -> line.replaceFirst("^  (\\S+) .*", "$1")).filter(names::contains))
+                .containsExactlyElementsOf(CommandGroup.MAIN);
+        assertThat(help).contains("evenkeel --help-all");
+    }
+
+    @Test
+    void theFullHelpListsEachCommandOnceOnALineOfItsOwn() {
+        var lines = call("--help-all").output().lines().toList();
+        assertThat(lines).allMatch(line -> line.length() <= WIDTH);
         Evenkeel.commandLine()
                 .getSubcommands()
                 .forEach((name, command) -> assertThat(lines).filteredOn(line -> line.startsWith("  " + name + " "))
@@ -145,7 +156,7 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"config, config check", "kafka, kafka topics", "target, target accept"})
+    @CsvSource({"config, config check", "kafka, kafka topics", "target, target accept", "queue, queue dead-letters", "rewind, rewind search"})
     void aGroupWithoutItsSubcommandIsAnsweredWithAnExample(String group, String example) {
         var answer = call(group);
         assertThat(answer.code()).isEqualTo(2);
@@ -179,7 +190,7 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"release, SUBJECT", "hold * --for ever --reason r, --for"})
+    @CsvSource({"release, SUBJECT", "hold * --for ever --reason r, --for", "arm * --id a --for 1h --reason r, either --id or --for"})
     void anOrderThatIsIncompleteChangesNothing(String line, String error) {
         var answer = call(line);
         assertThat(answer.code()).isEqualTo(2);
@@ -208,15 +219,32 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"hodl primary, hold", "can-fail-over, status --failover", "alert, alerts",
-            "alerts acknowledged x, acknowledge", "hold primary --raeson r, --reason",
-            "status --ouput json, --output", "aproove x, approve", "staus, status"})
-    void aWrongWordIsAnsweredWithTheRightOne(String line, String meant) {
+    @CsvSource({"hodl primary, hold", "stauts, status", "aproove x, approve", "alert, alerts", "STATUS, status",
+            "alerts acknowledged x, alerts acknowledge", "queue restor primary, queue restore",
+            "rewind recovr search, rewind recover", "silence primary --reason r, alerts silence",
+            "ack x, alerts acknowledge", "restore primary, queue restore", "failover search --to standby, switch",
+            "can-failover, status --failover", "can-fail-over, status --failover", "overrides, status",
+            "unhold primary, release", "writes swap a b, queue or evenkeel rewind recover", "help, --help"})
+    void anUnknownCommandIsAnsweredWithTheRightOneAndIsNotRun(String line, String meant) {
+        var answer = call(line);
+        assertThat(answer.code()).isEqualTo(2);
+        assertThat(answer.output()).isEmpty();
+        assertThat(answer.errors().lines()).hasSize(3).contains("Did you mean: evenkeel " + meant + "?");
+    }
+
+    @Test
+    void aWordThatResemblesNoCommandGetsNoSuggestion() {
+        assertThat(call("banana").errors().lines()).containsExactly("unknown command 'banana'", "Help: evenkeel --help");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hold primary --raeson r, --reason", "status --ouput json, --output"})
+    void aWrongOptionIsAnsweredWithTheRightOne(String line, String meant) {
         var answer = call(line);
         assertThat(answer.code()).isEqualTo(2);
         assertThat(answer.output()).isEmpty();
         assertThat(answer.errors())
-                .containsPattern("(Did you mean|Possible solutions|Missing required option): .*" + meant);
+                .containsPattern("(Possible solutions|Missing required option): .*" + meant);
         assertThat(answer.errors().lines()).as("short enough to be read").hasSizeLessThanOrEqualTo(5);
     }
 

@@ -99,7 +99,7 @@ class DocumentationTest {
                     ? LabMain.commandLine()
                     : Evenkeel.commandLine(words, AdminSessions::open);
             var parsed = commands.parseArgs(words);
-            return parsed.hasSubcommand() || parsed.isUsageHelpRequested();
+            return parsed.hasSubcommand() || parsed.isUsageHelpRequested() || parsed.hasMatchedOption("--help-all");
         } catch (CommandLine.MissingParameterException missing) {
             return missing.getCommandLine().getCommandSpec().qualifiedName().equals("evenkeel " + command);
         } catch (CommandLine.ParameterException refused) {
