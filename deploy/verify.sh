@@ -85,7 +85,7 @@ start_standalone() {
     --volume evenkeel-verify:/var/lib/evenkeel --volume "$PWD/deploy/verify/standalone.yaml:/etc/evenkeel/evenkeel.yaml:ro" \
     evenkeel standalone
 }
-# The exit code of status is 1, because this container has no clusters.
+# The exit code of status is 1, because the configured cluster does not exist.
 has_hold() { { podman exec evenkeel-verify evenkeel status || true; } | grep survives; }
 standalone_keeps_hold() {
   start_standalone && within 120 podman exec evenkeel-verify evenkeel hold primary --reason survives &&

@@ -4,8 +4,8 @@ import io.evenkeel.core.action.Author;
 import io.evenkeel.core.remedy.CommandLine;
 
 /**
- * The author of an override or operator command, and the reason for it. Other operators see both, so a blank reason
- * or the placeholder of a printed command causes a {@link CommandRejectedException}.
+ * The author of an override or operator command, and the reason for it. Other operators see both, so a blank reason or
+ * the placeholder of a printed command causes a {@link CommandRejectedException}.
  */
 public record Attribution(Author by, String reason) {
     public Attribution {

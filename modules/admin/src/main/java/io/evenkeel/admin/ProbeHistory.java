@@ -56,28 +56,27 @@ public final class ProbeHistory {
                 targets.add(record);
             }
         });
-        long count =
-                log.readPeriod(topics.probeResults().carrying(Object.class), partition, from, null, record -> {
-                    while (!targets.isEmpty() && !targets.element().appendedAt().isAfter(record.appendedAt())) {
-                        replayTarget(targets.remove(), listener);
-                    }
-                    input(record).ifPresent(event -> listener.read(record.appendedAt(), event));
-                });
+        long count = log.readPeriod(topics.probeResults().carrying(Object.class), partition, from, null, record -> {
+            while (!targets.isEmpty() && !targets.element().appendedAt().isAfter(record.appendedAt())) {
+                replayTarget(targets.remove(), listener);
+            }
+            input(record).ifPresent(event -> listener.read(record.appendedAt(), event));
+        });
         targets.forEach(target -> replayTarget(target, listener));
         return count;
     }
 
     private void replayTarget(LogRecord<Target> target, Listener listener) {
         if (target.isTombstone()) {
-            listener.read(target.appendedAt(), new Tombstone(topics.targets().name(), target.key()), left);
+            listener.read(target.appendedAt(), new Tombstone(topics.targets().name(), target.key()));
         } else {
             target.event().ifPresent(event -> listener.read(target.appendedAt(), event));
         }
     }
 
     /**
-     * Returns the record's tick, or its probe result if that is about this cluster. It filters by key before
-     * decoding, because most records in a partition belong to other clusters.
+     * Returns the record's tick, or its probe result if that is about this cluster. It filters by key before decoding,
+     * because most records in a partition belong to other clusters.
      */
     private Optional<Object> input(LogRecord<Object> record) {
         if (isWanted(record.key())) {

@@ -156,7 +156,8 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"config, config check", "kafka, kafka topics", "target, target accept", "queue, queue dead-letters", "rewind, rewind search"})
+    @CsvSource({"config, config check", "kafka, kafka topics", "target, target accept", "queue, queue dead-letters",
+            "rewind, rewind search"})
     void aGroupWithoutItsSubcommandIsAnsweredWithAnExample(String group, String example) {
         var answer = call(group);
         assertThat(answer.code()).isEqualTo(2);
@@ -180,6 +181,12 @@ class CommandsTest {
         assertThat(Evenkeel.commandLine().parseArgs(line.split(" ", -1)).subcommand()).isNotNull();
     }
 
+    @Test
+    void aServiceMayHaveTheNameOfASubcommand() {
+        var rewind = Evenkeel.commandLine().parseArgs("rewind", "--", "recover").subcommand();
+        assertThat(rewind.matchedPositionalValue(0, "")).isEqualTo("recover");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"approve primary/d1@1", "alerts acknowledge primary/d1@1", "arm primary", "hold primary",
             "alerts silence primary", "hold *"})
@@ -190,7 +197,8 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"release, SUBJECT", "hold * --for ever --reason r, --for", "arm * --id a --for 1h --reason r, either --id or --for"})
+    @CsvSource({"release, SUBJECT", "hold * --for ever --reason r, --for",
+            "arm * --id a --for 1h --reason r, either --id or --for"})
     void anOrderThatIsIncompleteChangesNothing(String line, String error) {
         var answer = call(line);
         assertThat(answer.code()).isEqualTo(2);
@@ -234,7 +242,8 @@ class CommandsTest {
 
     @Test
     void aWordThatResemblesNoCommandGetsNoSuggestion() {
-        assertThat(call("banana").errors().lines()).containsExactly("unknown command 'banana'", "Help: evenkeel --help");
+        assertThat(call("banana").errors().lines()).containsExactly("unknown command 'banana'",
+                "Help: evenkeel --help");
     }
 
     @ParameterizedTest
@@ -243,8 +252,7 @@ class CommandsTest {
         var answer = call(line);
         assertThat(answer.code()).isEqualTo(2);
         assertThat(answer.output()).isEmpty();
-        assertThat(answer.errors())
-                .containsPattern("(Possible solutions|Missing required option): .*" + meant);
+        assertThat(answer.errors()).containsPattern("(Possible solutions|Missing required option): .*" + meant);
         assertThat(answer.errors().lines()).as("short enough to be read").hasSizeLessThanOrEqualTo(5);
     }
 

@@ -134,7 +134,9 @@ class PrintedCommandsTest {
                 case "arm", "status", "switch" -> subjects.check(Subject.parse(subject));
                 case "silence" -> Silences.check(Subject.parse(subject), clusters, nodes::values);
                 case "resume" -> assertThat(subject).matches("c\\d+|zone:zone-[abc]|\\*");
-                case "release" -> assertThat(parsed.hasMatchedOption("--id") && (!subject.equals("*") || parsed.hasMatchedOption("--by"))).isTrue();
+                case "release" -> assertThat(
+                        parsed.hasMatchedOption("--id") && (!subject.equals("*") || parsed.hasMatchedOption("--by")))
+                        .isTrue();
                 case "unsilence" -> assertThat(parsed.hasMatchedOption("--id")).isTrue();
                 case "send-test" -> assertThat(subject).isNotEmpty();
                 case "alerts", "doctor" -> assertThat(subject).isEmpty();

@@ -74,8 +74,7 @@ public final class RecentLag {
 
     private void follow(Map<String, Service> services, DecisionSnapshot decision, Instant from) {
         var moves = new ArrayList<FailoverTransition>();
-        log.readPeriod(topics.failoverTransitions(), 0, null, null,
-                record -> record.event().ifPresent(moves::add));
+        log.readPeriod(topics.failoverTransitions(), 0, null, null, record -> record.event().ifPresent(moves::add));
         var uptimes = new HashMap<String, ServiceUptime>();
         services.forEach((name, service) -> uptimes.put(name,
                 new ServiceUptime(service, decision.state().activeOrPrimary(service), moves, _ -> new Uptime())));

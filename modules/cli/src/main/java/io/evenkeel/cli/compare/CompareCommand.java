@@ -80,7 +80,8 @@ public final class CompareCommand implements Callable<Integer> {
                 "name two URLs, or a service");
         options.require(hasUrls || !authOptions.isGiven(),
                 "a service takes its credentials from the configuration. The authentication options need two URLs");
-        options.require(hasUrls || !batchSize.isGiven(), "--batch-size needs two URLs. For a service, set writer.batchSize");
+        options.require(hasUrls || !batchSize.isGiven(),
+                "--batch-size needs two URLs. For a service, set writer.batchSize");
         options.require(hasUrls || !ownSettings.isGiven(),
                 "--setting, --standby-setting and --ignore-definition need two URLs. For a service, set indexSettings or ignoreDefinitions of its clusters");
         indices = IndexNames.parse(spec.commandLine(), "--index", indices);

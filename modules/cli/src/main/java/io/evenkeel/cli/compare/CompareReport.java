@@ -100,8 +100,8 @@ public record CompareReport(Verdict verdict, String primary, String standby, Lis
                 + (tally.failed() == 0 ? "" : ", and failed to repair " + tally.failed());
     }
 
-    public static CompareReport of(ClusterPair clusters, DefinitionComparison.Result definitions, UncopiedDefinitions uncopied,
-            List<Row> rows) {
+    public static CompareReport of(ClusterPair clusters, DefinitionComparison.Result definitions,
+            UncopiedDefinitions uncopied, List<Row> rows) {
         boolean areDefinitionsEqual = definitions.differences().isEmpty() && uncopied.found().isEmpty();
         return new CompareReport(judge(areDefinitionsEqual, rows), clusters.primary().name(), clusters.standby().name(),
                 rows, definitions.differences(), uncopied.found(),

@@ -24,7 +24,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options and steps that {@code compare} and {@code queue repair} share: they select indices, and print a report. */
+/**
+ * The options and steps that {@code compare} and {@code queue repair} share: they select indices, and print a report.
+ */
 public final class ComparisonOptions {
 
     /** How long closing the search contexts may take after Ctrl-C. */

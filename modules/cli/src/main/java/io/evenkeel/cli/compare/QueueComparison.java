@@ -12,7 +12,6 @@ import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.WriteFailure;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.rejected.RejectedWrites;
-import io.evenkeel.writer.repair.Repair;
 import io.evenkeel.writer.verify.Verifier;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,7 +63,8 @@ public record QueueComparison(EvenkeelConfig config, Progress progress) {
     }
 
     /** Throws if the topic of the index does not exist, or if this user may not read it. */
-    public static void requireTopic(WriterClients clients, QueuedIndex index) throws ClusterException, InterruptedException {
+    public static void requireTopic(WriterClients clients, QueuedIndex index)
+            throws ClusterException, InterruptedException {
         if (!clients.exists(index.topic())) {
             throw WriteFailure.Kind.REFUSED.exception("topic " + index.topic()
                     + " does not exist, or you may not read it. The writer creates it when it starts"

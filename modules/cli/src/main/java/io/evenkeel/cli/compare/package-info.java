@@ -1,4 +1,6 @@
-/** {@code evenkeel compare}. The command {@code queue repair} uses the same selection of indices and the same report. */
+/**
+ * {@code evenkeel compare}. The command {@code queue repair} uses the same selection of indices and the same report.
+ */
 @NullMarked
 package io.evenkeel.cli.compare;
 

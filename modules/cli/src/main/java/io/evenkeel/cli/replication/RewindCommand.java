@@ -35,7 +35,8 @@ import picocli.CommandLine.Parameters;
         Shows the plan, and changes nothing without --yes. The rewind first saves each write that only the passive \
         cluster has. The writer ('evenkeel writer' or 'evenkeel standalone') must be running: it then undoes these \
         writes, and copies what has changed. After most failovers, the writer does all of this automatically. After \
-        Ctrl-C or a crash, run the same command again.""", subcommands = RecoverCommand.class, exitCodeListHeading = "%nExit codes:%n",
+        Ctrl-C or a crash, run the same command again.""", subcommands = RecoverCommand.class,
+        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:done, or the plan can be carried out",
                 " 1:a hold or a write block stops it, or a request failed", " 2:wrong command line or configuration"},
         footer = """

@@ -64,7 +64,8 @@ public final class StatusCommand implements Callable<Integer> {
                     + "failed now")
     private boolean failover;
 
-    @Option(names = "--all", description = "also list the services and clusters that are normal, and the armings that never expire")
+    @Option(names = "--all",
+            description = "also list the services and clusters that are normal, and the armings that never expire")
     private boolean all;
 
     @Option(names = "--watch",

@@ -159,7 +159,8 @@ final class ClockJumpsTest {
         pass(70);
 
         assertThat(sentTo("pager")).anyMatch(sent -> sent.title().contains("is not checking"));
-        assertThat(pipeline.call(1, "status --failover").replaceAll("\\s+", " ")).contains("have not been evaluated yet");
+        assertThat(pipeline.call(1, "status --failover").replaceAll("\\s+", " "))
+                .contains("have not been evaluated yet");
     }
 
     @Test

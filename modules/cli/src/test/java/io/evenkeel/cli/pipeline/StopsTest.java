@@ -212,8 +212,8 @@ final class StopsTest {
 
     @Test
     void everyOrderAndEveryReleaseOfACommandHasAnAuthorWhoIsNotVerified() {
-        for (String line : List.of("hold shop", "release shop", "disarm search", "arm search",
-                "alerts silence shop", "alerts unsilence shop", "disarm shop", "arm shop")) {
+        for (String line : List.of("hold shop", "release shop", "disarm search", "arm search", "alerts silence shop",
+                "alerts unsilence shop", "disarm shop", "arm shop")) {
             pipeline.call(0, line + " --by ann --reason r");
         }
 

@@ -116,7 +116,8 @@ final class WhatIfTest {
 
     @Test
     void anUnknownServiceIsAWrongCall() throws Exception {
-        assertThat(pipeline.call(2, "status --failover find")).contains("there is no service 'find'", "There are: search");
+        assertThat(pipeline.call(2, "status --failover find")).contains("there is no service 'find'",
+                "There are: search");
         assertThat(pipeline.call(2, "what-if shop/n9"))
                 .contains("there is no node 'n9' in shop. There are: n1, n2, n3");
         assertThat(pipeline.call(2, "what-if shop --ahead 3h")).contains("1s to 2h");

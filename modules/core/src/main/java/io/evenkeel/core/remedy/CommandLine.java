@@ -46,7 +46,8 @@ public final class CommandLine {
             case Remedy.Acknowledge(var incident) -> words("alerts", "acknowledge", incident) + REASON;
             case Remedy.Silence(var subject) -> words("alerts", "silence", subject) + REASON;
             case Remedy.Restore(var cluster) -> words("queue", "restore", cluster, "--repository", "NAME");
-            case Remedy.Replay(var cluster, var index) -> words("queue", "restore", cluster, "--index", index, "--replay-only");
+            case Remedy.Replay(var cluster, var index) ->
+                words("queue", "restore", cluster, "--index", index, "--replay-only");
             case Remedy.Compare(var service, var index) -> words("compare", service) + option("--index ", index);
             case Remedy.Repair(var service, var index) -> words("queue", "repair", service, "--index", index);
             case Remedy.ListDeadLetters(var index) -> words("queue", "dead-letters", index);
@@ -94,8 +95,8 @@ public final class CommandLine {
             case HOLD ->
                 words("release", subject) + (subject.equals(Subject.everything()) ? " --by NAME" + REASON : "") + id;
             case SILENCE -> words("alerts", "unsilence", subject) + id;
-            // Without its id, this command would also arm the subject. The id therefore precedes the reason, so that
-            // an operator who types the reason does not drop it.
+            // Without its id, this command would also arm the subject. The id therefore precedes the reason, so that an
+            // operator who types the reason does not drop it.
             case DISARM -> words("arm", subject.withoutAction())
                     + (subject instanceof Subject.ForAction one ? " " + words(one.action()) : "") + id + REASON;
             case ARM -> throw new IllegalArgumentException("only disarming ends the arming of " + subject);

@@ -74,7 +74,8 @@ final class OrdersIT {
                             .anyMatch(key -> key.contains("hold/*#")));
             call(0, "release", "*", "--by", "ann", "--reason", "fixed", "--config", config);
             call(0, "release", "shop", "--by", "ann", "--config", config);
-            assertThat(PipelineBench.overrides(config).findValuesAsText("reason")).doesNotContain("upgrade", "bad image");
+            assertThat(PipelineBench.overrides(config).findValuesAsText("reason")).doesNotContain("upgrade",
+                    "bad image");
         } finally {
             bench.registry().start();
         }
@@ -84,7 +85,8 @@ final class OrdersIT {
     void anEmptyReasonIsRefused() {
         assertThat(call(2, "hold", "shop", "--by", "eve", "--reason", " ", "--config", file.toString()))
                 .contains("the reason is empty");
-        assertThat(PipelineBench.overrides(file.toString()).findValuesAsText("by")).noneMatch(by -> by.startsWith("eve "));
+        assertThat(PipelineBench.overrides(file.toString()).findValuesAsText("by"))
+                .noneMatch(by -> by.startsWith("eve "));
     }
 
     /** As just after the first start, when the group has committed only the topics that it copies. */
@@ -113,7 +115,8 @@ final class OrdersIT {
                 .as("hold, silence, and the disarming that ended the arming")
                 .hasSize(3)
                 .allSatisfy(command -> paste(0, command));
-        assertThat(PipelineBench.overrides(file.toString()).findValuesAsText("subject")).doesNotContain("*", "shop", "shop/replace", "name=NodeDown");
+        assertThat(PipelineBench.overrides(file.toString()).findValuesAsText("subject")).doesNotContain("*", "shop",
+                "shop/replace", "name=NodeDown");
     }
 
     private static boolean namesAnOrder(String command) {

@@ -54,8 +54,9 @@ final class RehearsalFaultIT {
                                 .filteredOn(alert -> alert.subject().equals(service + "/readiness"))
                                 .anySatisfy(alert -> assertThat(alert.lines().toString()).contains(problem))));
             }
-            problems.forEach((service, problem) -> assertThat(call(1, "status", "--failover", service, "--config", config))
-                    .contains(problem));
+            problems.forEach(
+                    (service, problem) -> assertThat(call(1, "status", "--failover", service, "--config", config))
+                            .contains(problem));
 
             var doctor = bench.evenkeel("doctor", List.of("doctor", "--before", "--timeout", "2m", "--config", config));
             assertThat(doctor.await(LIMIT)).isTrue();

@@ -40,8 +40,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code evenkeel queue restore}, and the step of a switch that waits for queued writes. All tests share one broker and two
- * clusters.
+ * {@code evenkeel queue restore}, and the step of a switch that waits for queued writes. All tests share one broker and
+ * two clusters.
  */
 @Tag("long")
 @Tag("queue")

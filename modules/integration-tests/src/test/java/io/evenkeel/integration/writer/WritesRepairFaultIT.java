@@ -111,8 +111,7 @@ final class WritesRepairFaultIT {
 
         index.awaitWrong(PRIMARY, 30);
         index.awaitWrong(STANDBY, 0);
-        assertThat(command(0, "queue repair search --yes"))
-                .contains("write 30 documents from the topic to primary");
+        assertThat(command(0, "queue repair search --yes")).contains("write 30 documents from the topic to primary");
         index.write("newest-29", "{\"price\": 1}");
         index.assertApplied(PRIMARY, STANDBY);
         command(0, "queue restore primary --replay-only --yes");

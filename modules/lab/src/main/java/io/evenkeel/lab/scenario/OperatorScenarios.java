@@ -98,7 +98,8 @@ final class OperatorScenarios {
 
             stage.act("a new, empty cluster is built", this::rebuildPrimary);
             awaitOutput("a failback is refused", "primary/products needs restore", switchTo(LabPlan.PRIMARY));
-            var restore = List.of("queue", "restore", LabPlan.PRIMARY.value(), "--repository", Indices.REPOSITORY, "--yes");
+            var restore =
+                    List.of("queue", "restore", LabPlan.PRIMARY.value(), "--repository", Indices.REPOSITORY, "--yes");
             requireSuccess(restore, lab.command(restore));
             stage.await("the primary has every product", () -> products.isApplied(lab.primaryUrl()), STEP_WITHIN);
         }

@@ -32,8 +32,7 @@ public record Writes(List<QueuedIndex> indices, Map<ServiceId, Map<String, Durat
      * How to write to one cluster.
      *
      * @param auth the writer's credentials, which should not be allowed to create an index
-     * @param manageAuth the credentials for {@code evenkeel queue}, which must be allowed
-     *     to create one
+     * @param manageAuth the credentials for {@code evenkeel queue}, which must be allowed to create one
      * @param compresses whether replication compresses its bulk requests; null for the default
      */
     public record Target(List<URI> urls, RequestCredentials auth, RequestCredentials manageAuth,
