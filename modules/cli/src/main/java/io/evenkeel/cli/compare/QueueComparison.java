@@ -55,7 +55,7 @@ public record QueueComparison(EvenkeelConfig config, Progress progress) {
         var index = verifier.topic().index();
         var result = isFull ? verifier.compareAll().result() : verifier.sample();
         var notes = describeLimits(verifier);
-        if (result.differing() > 0 && index.hasOwnGroups()) {
+        if (result.differing() > 0) {
             notes.add("To see how a repair would change them: "
                     + CommandLine.of(new Remedy.Repair(index.service(), index.name())));
         }
