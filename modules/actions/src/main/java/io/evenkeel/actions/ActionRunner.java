@@ -70,7 +70,7 @@ final class ActionRunner implements AutoCloseable {
      * Waits up to {@code stopWithin} for the actions in flight. Call this on the thread that calls {@link #drainEnded},
      * and before you close the claims, because they publish the final outcomes.
      */
-    void awaitEnds(Claims claims) {
+    void awaitEnds(ClaimProducer claims) {
         long until = System.nanoTime() + times.stopWithin().toNanos();
         try {
             while (!busy.isEmpty() && claims.isUsable() && System.nanoTime() - until < 0) {
@@ -91,7 +91,7 @@ final class ActionRunner implements AutoCloseable {
      *     is none
      * @param claims the producer that published the claim. It also publishes the final outcome
      */
-    void start(ActionOutcome claim, LongSupplier newestVersion, Stopwatch sinceClaim, Claims claims) {
+    void start(ActionOutcome claim, LongSupplier newestVersion, Stopwatch sinceClaim, ClaimProducer claims) {
         var key = claim.request().serialKey();
         if (!busy.add(key)) {
             throw new IllegalStateException("serial key " + key + " is busy");
@@ -107,7 +107,7 @@ final class ActionRunner implements AutoCloseable {
     }
 
     private Optional<ActionOutcome> act(ActionOutcome claim, LongSupplier newestVersion, Stopwatch sinceClaim,
-            Claims claims) {
+            ClaimProducer claims) {
         var request = claim.request();
         LOG.atInfo()
                 .addKeyValue("request", request.id())
@@ -143,7 +143,7 @@ final class ActionRunner implements AutoCloseable {
      * serial key start. Returns empty if that fails, such as when another process has taken over the claim and fenced
      * this one.
      */
-    private static Optional<ActionOutcome> write(ActionOutcome end, Claims claims) {
+    private static Optional<ActionOutcome> write(ActionOutcome end, ClaimProducer claims) {
         try {
             claims.end(end);
             LOG.atInfo()

@@ -62,7 +62,7 @@ final class ClaimLoop implements RestartingWorker.Task {
 
     private final ActionConsumer.Parts parts;
     private final KafkaConsumer<byte[], byte[]> consumer;
-    private final Claims claims;
+    private final ClaimProducer claims;
     private final ClaimLedger ledger;
     private final Map<Integer, OwnedPartition> partitions = new HashMap<>();
     private final Set<ActionOutcome> fenced = new HashSet<>();
@@ -101,7 +101,7 @@ final class ClaimLoop implements RestartingWorker.Task {
         try {
             // Creating the producer waits until the last transaction of this process is committed or aborted. Only then
             // is the end offset of action-outcomes known.
-            this.claims = new Claims(parts.clients(), parts.owner(), parts.topics(), parts.encoder());
+            this.claims = new ClaimProducer(parts.clients(), parts.owner(), parts.topics(), parts.encoder());
         } catch (RuntimeException e) {
             consumer.close();
             throw e;
@@ -203,7 +203,8 @@ final class ClaimLoop implements RestartingWorker.Task {
 
     /**
      * Fences the Kafka producer of the process that claimed this request before, so that it can no longer publish a
-     * final outcome. Claims of this process need no fencing, because creating {@link Claims} has already fenced them.
+     * final outcome. Claims of this process need no fencing, because creating {@link ClaimProducer} has already fenced
+     * them.
      *
      * @return false if no fencing was needed. If true, the caller must wait until {@code action-outcomes} has been read
      *     again, because the former owner may have published an outcome just before
@@ -214,7 +215,7 @@ final class ClaimLoop implements RestartingWorker.Task {
             return false;
         }
         var owner = claim.get().owner();
-        Claims.fence(parts.clients(), parts.topics(), owner);
+        ClaimProducer.fence(parts.clients(), parts.topics(), owner);
         owned.outcomesRead = readOutcomes(owned);
         ledger.unfinished(other -> isIn(owned, other))
                 .forEach(other -> ledger.newest(other.id())

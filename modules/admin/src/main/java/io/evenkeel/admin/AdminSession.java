@@ -55,13 +55,13 @@ public final class AdminSession implements AutoCloseable {
     }
 
     /**
-     * Returns a new {@link Recovery}. It reads whole topics, so it has its own view, whose memory is freed along with
-     * it.
+     * Returns a new {@link StateRecovery}. It reads whole topics, so it has its own view, whose memory is freed along
+     * with it.
      *
      * @param publisher remains owned by the caller, which must close it
      */
-    public Recovery recovery(EventPublisher publisher) {
-        return new Recovery(new FleetView(fleet.config(), connection.present(), connection::policies, clock),
+    public StateRecovery recovery(EventPublisher publisher) {
+        return new StateRecovery(new FleetView(fleet.config(), connection.present(), connection::policies, clock),
                 connection.present(), publisher);
     }
 

@@ -31,7 +31,7 @@ record BufferedResponse(Node node, HttpResponse head, byte[] content, Source sou
 
     /** Returns whether this is a complete search response. */
     boolean isComplete() {
-        return Verdict.of(statusCode(), content, false) == Verdict.COMPLETE;
+        return ResponseVerdict.of(statusCode(), content, false) == ResponseVerdict.COMPLETE;
     }
 
     /**

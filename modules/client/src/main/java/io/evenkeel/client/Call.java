@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * Each step starts only after the previous step has finished, so the steps need no lock. Other threads only terminate
- * the current {@link Exchange}.
+ * the current {@link AddressExchange}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // runStep passes every failure on to the result.
 final class Call {
-    private record Attempt(Exchange exchange, ClusterConnection side, Address address, int switches, boolean isFallback,
-            Instant startedAt) {}
+    private record Attempt(AddressExchange exchange, ClusterConnection side, Address address, int switches,
+            boolean isFallback, Instant startedAt) {}
 
     private record Blocked(Failure failure, int switches) {}
 
@@ -209,7 +209,7 @@ final class Call {
     }
 
     private void attempt(ClusterConnection side, Address address, int switches, boolean isFallback) {
-        var exchange = new Exchange(() -> abortReason == null
+        var exchange = new AddressExchange(() -> abortReason == null
                 && (isFallback ? side.isReadable() : !mustWaitForDns() && !hasSwitchedSince(switches)));
         var attempt = new Attempt(exchange, side, address, switches, isFallback, client.clock.instant());
         if (attempts++ > 0) {
@@ -236,8 +236,8 @@ final class Call {
                     .onCall(outcome.hasStatus(401) ? Contact.UNAVAILABLE : outcome.contact(),
                             kind == RequestKind.SEARCH, client.clock.instant());
         }
-        var block = kind == RequestKind.DOCUMENT_WRITE ? WriteBlock.of(request, outcome) : WriteBlock.NONE;
-        if (block != WriteBlock.NONE) {
+        var block = kind == RequestKind.DOCUMENT_WRITE ? BlockedWrites.of(request, outcome) : BlockedWrites.NONE;
+        if (block != BlockedWrites.NONE) {
             runStep(() -> afterBlock(attempt, block, (BufferedResponse) outcome));
             return;
         }
@@ -268,9 +268,9 @@ final class Call {
      * block rejects all writes at once. The last attempt leaves time for its response, so that the caller learns for
      * certain that nothing was applied.
      */
-    private void afterBlock(Attempt attempt, WriteBlock block, BufferedResponse response) {
+    private void afterBlock(Attempt attempt, BlockedWrites block, BufferedResponse response) {
         var failure = new Failure(new WriteBlockedException(block, response));
-        if (block == WriteBlock.PART || abortReason != null
+        if (block == BlockedWrites.PART || abortReason != null
                 || timeLeft().compareTo(BLOCKED_PAUSE.multipliedBy(2)) < 0) {
             finish(failure);
             return;
@@ -314,11 +314,11 @@ final class Call {
     private boolean isWorthMoving(Outcome outcome) {
         return mayFallBack && outcome instanceof BufferedResponse answer
                 && !(answer.hasStatus(401) && request.hasCredentials())
-                && kind.judge(request, answer) == Verdict.FAILED;
+                && kind.judge(request, answer) == ResponseVerdict.FAILED;
     }
 
     private void afterFallback(Attempt attempt, Outcome outcome) {
-        if (outcome instanceof BufferedResponse answer && kind.judge(request, answer) == Verdict.COMPLETE) {
+        if (outcome instanceof BufferedResponse answer && kind.judge(request, answer) == ResponseVerdict.COMPLETE) {
             attempt.side().onSearchAnswered();
             boolean isDocument = request.path().contains("/_source/");
             finish((isDocument ? answer : answer.withForeignTerms()).from(answer.source().asFallback()));
@@ -346,8 +346,8 @@ final class Call {
     }
 
     private void finish(Outcome last) {
-        boolean isPartial =
-                cached != null && last.hasStatus(200) && kind.judge(request, (BufferedResponse) last) == Verdict.FAILED;
+        boolean isPartial = cached != null && last.hasStatus(200)
+                && kind.judge(request, (BufferedResponse) last) == ResponseVerdict.FAILED;
         var stale = last.isUnavailable() || isPartial ? staleAnswer() : null;
         if (cached != null && last instanceof BufferedResponse answer) {
             cached.update(answer);

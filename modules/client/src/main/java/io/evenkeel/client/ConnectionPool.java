@@ -43,7 +43,7 @@ import org.apache.hc.core5.util.Timeout;
  * verifies that name.
  */
 final class ConnectionPool implements AutoCloseable {
-    private static final String EXCHANGE = Exchange.class.getName();
+    private static final String EXCHANGE = AddressExchange.class.getName();
     private static final TimeValue DOUBTFUL_AFTER = TimeValue.ofSeconds(1);
 
     private final Cluster cluster;
@@ -130,7 +130,7 @@ final class ConnectionPool implements AutoCloseable {
      */
     private static void fence(HttpRequest request, AsyncEntityProducer body, AsyncExecChain.Scope scope,
             AsyncExecChain chain, AsyncExecCallback callback) throws HttpException, IOException {
-        if (!((Exchange) scope.clientContext.getAttribute(EXCHANGE)).startSending()) {
+        if (!((AddressExchange) scope.clientContext.getAttribute(EXCHANGE)).startSending()) {
             throw new NotSentException("the request was withdrawn", null);
         }
         chain.proceed(request, body, scope, callback);
@@ -138,7 +138,7 @@ final class ConnectionPool implements AutoCloseable {
 
     /** Sends the request once. Terminating the exchange aborts the request. */
     @SuppressWarnings("FutureReturnValueIgnored") // An outcome never completes exceptionally.
-    void send(InetAddress address, PreparedRequest request, Exchange exchange) {
+    void send(InetAddress address, PreparedRequest request, AddressExchange exchange) {
         var url = cluster.url();
         var target = new HttpHost(url.getScheme(), address, url.getHost(), url.getPort());
         byte[] body = request.body();
@@ -196,9 +196,9 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     private final class Callback implements FutureCallback<Message<HttpResponse, byte[]>> {
-        private final Exchange exchange;
+        private final AddressExchange exchange;
 
-        Callback(Exchange exchange) {
+        Callback(AddressExchange exchange) {
             this.exchange = exchange;
         }
 

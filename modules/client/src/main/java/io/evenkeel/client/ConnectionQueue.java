@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * newest. With strict FIFO, an overloaded client would send each request just before its deadline, and all would fail.
  */
 final class ConnectionQueue {
-    private record Turn(Exchange exchange, Instant lateAt, Runnable send) {}
+    private record Turn(AddressExchange exchange, Instant lateAt, Runnable send) {}
 
     private final int connections;
     private final InstantSource clock;
-    private final Map<Exchange, Turn> waiting = new LinkedHashMap<>();
-    private final Set<Exchange> admitted = new HashSet<>();
+    private final Map<AddressExchange, Turn> waiting = new LinkedHashMap<>();
+    private final Set<AddressExchange> admitted = new HashSet<>();
 
     ConnectionQueue(int connections, InstantSource clock) {
         this.connections = connections;
@@ -31,7 +31,7 @@ final class ConnectionQueue {
 
     /** Runs {@code send} when a connection is free. The exchange keeps its slot until it completes. */
     @SuppressWarnings("FutureReturnValueIgnored") // An outcome never completes exceptionally.
-    void add(Exchange exchange, Duration timeLeft, Runnable send) {
+    void add(AddressExchange exchange, Duration timeLeft, Runnable send) {
         synchronized (this) {
             waiting.put(exchange, new Turn(exchange, clock.instant().plus(timeLeft.dividedBy(2)), send));
         }
@@ -39,7 +39,7 @@ final class ConnectionQueue {
         sendNext();
     }
 
-    private void remove(Exchange exchange) {
+    private void remove(AddressExchange exchange) {
         synchronized (this) {
             waiting.remove(exchange);
             admitted.remove(exchange);

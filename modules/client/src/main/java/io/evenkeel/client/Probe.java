@@ -60,15 +60,15 @@ final class Probe implements AutoCloseable {
         if (!(outcome instanceof BufferedResponse answer) || !hasAlternative.getAsBoolean()) {
             return outcome.contact();
         }
-        var verdict = Verdict.of(answer.statusCode(), answer.content(), false);
-        return verdict == Verdict.COMPLETE || (verdict == Verdict.REFUSED && address.isUp())
+        var verdict = ResponseVerdict.of(answer.statusCode(), answer.content(), false);
+        return verdict == ResponseVerdict.COMPLETE || (verdict == ResponseVerdict.REFUSED && address.isUp())
                 ? Contact.ANSWERED
                 : Contact.UNAVAILABLE;
     }
 
     CompletableFuture<Outcome> send(Address address, PreparedRequest request, Duration timeout) {
         var sentAt = clock.instant();
-        var exchange = new Exchange(() -> true);
+        var exchange = new AddressExchange(() -> true);
         pool.send(address.ip(), request, exchange);
         CompletableFuture.delayedExecutor(timeout.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
                 .execute(() -> exchange.fail(new SocketTimeoutException("no response within " + timeout)));

@@ -73,15 +73,15 @@ enum RequestKind {
     }
 
     /** Classifies the response to a request of this kind. "Not found" is a valid result, except for a search. */
-    Verdict judge(PreparedRequest request, BufferedResponse answer) {
+    ResponseVerdict judge(PreparedRequest request, BufferedResponse answer) {
         if (this == SEARCH) {
-            return Verdict.of(answer.statusCode(), answer.content(), request.hasTimeout());
+            return ResponseVerdict.of(answer.statusCode(), answer.content(), request.hasTimeout());
         }
         boolean isHead = request.method().equals("HEAD");
         if (this == GET && !isHead && !request.path().contains("/_source/")) {
-            return Verdict.of(answer.hasStatus(404) ? 200 : answer.statusCode(), answer.content(), false);
+            return ResponseVerdict.of(answer.hasStatus(404) ? 200 : answer.statusCode(), answer.content(), false);
         }
-        return answer.hasStatus(404) ? Verdict.COMPLETE : Verdict.ofStatus(answer.statusCode());
+        return answer.hasStatus(404) ? ResponseVerdict.COMPLETE : ResponseVerdict.ofStatus(answer.statusCode());
     }
 
     boolean canRepeatAfter(Outcome outcome) {

@@ -14,13 +14,13 @@ public final class WriteBlockedException extends IOException {
     private final boolean isPartial;
     private final byte[] response;
 
-    WriteBlockedException(WriteBlock block, BufferedResponse response) {
-        super(block == WriteBlock.PART
+    WriteBlockedException(BlockedWrites block, BufferedResponse response) {
+        super(block == BlockedWrites.PART
                 ? "a write block (FORBIDDEN/8) has rejected items of this bulk request, and the others may have been "
                         + "applied. Repeat the items that have failed in partialResults()"
                 : "a write block (FORBIDDEN/8) has rejected this write, and nothing was applied. A planned switch "
                         + "sets such a block. Repeat the write later");
-        this.isPartial = block == WriteBlock.PART;
+        this.isPartial = block == BlockedWrites.PART;
         this.response = response.content();
     }
 

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * evaluates the real gates for the recovery that its fault requires: a replacement, a failover or a switch. The checks
  * change nothing.
  */
-public record DrillGates(Drill drill, Fault fault, DrillEnvironment site, AdminSession session,
+public record DrillGates(Drill drill, DrillFault fault, DrillEnvironment site, AdminSession session,
         Attribution attribution) {
 
     /**

@@ -223,23 +223,23 @@ public final class DrillRunner {
         record.lookForEnd();
         isFaultInPlace = true;
         watch();
-        var storedAt = record.change(run -> run.withUndo(fault instanceof Fault.Shell ? drill.fault() : null));
+        var storedAt = record.change(run -> run.withUndo(fault instanceof DrillFault.Shell ? drill.fault() : null));
         measurement.faultBegins(storedAt, stages.reached().size());
         stages.restartClock();
         stages.print("the times below count from the fault");
         stages.reach("fault: " + drill.fault(), target.toString());
         switch (fault) {
-            case Fault.Shell shell -> {
+            case DrillFault.Shell shell -> {
                 ShellCommand.run(shell.run(), record.run(), this::watch);
                 stages.reach("the fault command has exited", "");
             }
-            case Fault.Termination _ -> site.terminate()
+            case DrillFault.Termination _ -> site.terminate()
                     .apply(target.cluster(), Objects.requireNonNull(target.instance()))
                     .ifPresent(failure -> {
                         throw new StageFailure("AWS has not terminated " + target.instance() + ": " + failure.detail());
                     });
-            case Fault.HealthCheck _ -> moves.bypass(other(), () -> whyNotOn(other()));
-            case Fault.Switchover _ -> moves.switchTo(other());
+            case DrillFault.HealthCheck _ -> moves.bypass(other(), () -> whyNotOn(other()));
+            case DrillFault.Switchover _ -> moves.switchTo(other());
         }
     }
 
@@ -327,7 +327,7 @@ public final class DrillRunner {
     }
 
     private void undo(Runnable beforeStore) throws InterruptedException {
-        if (record.run().undo() != null && gates.fault() instanceof Fault.Shell shell) {
+        if (record.run().undo() != null && gates.fault() instanceof DrillFault.Shell shell) {
             ShellCommand.run(shell.undo(), record.run(), () -> {});
             isFaultInPlace = false;
             beforeStore.run();

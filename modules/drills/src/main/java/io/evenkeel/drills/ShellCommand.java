@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 
-/** Runs a command of a {@link Fault.Shell}. Environment variables pass the target to the command. */
+/** Runs a command of a {@link DrillFault.Shell}. Environment variables pass the target to the command. */
 public final class ShellCommand {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);

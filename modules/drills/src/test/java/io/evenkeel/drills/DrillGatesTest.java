@@ -36,7 +36,7 @@ class DrillGatesTest {
     private @Nullable Subject wanted;
 
     private Clearance check(Scope scope) {
-        return search.gates(new Fault.Shell(scope, "", "")).check(wanted, "own");
+        return search.gates(new DrillFault.Shell(scope, "", "")).check(wanted, "own");
     }
 
     private void assertAllowed(Scope... scopes) {

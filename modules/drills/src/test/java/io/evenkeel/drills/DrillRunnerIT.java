@@ -92,8 +92,8 @@ class DrillRunnerIT {
 
     private Report run() throws InterruptedException {
         String note = " $NODE_NAME >>'" + commands + "'; ";
-        var gates = search
-                .gates(new Fault.Shell(DrillRun.Scope.NODE, "echo fault" + note + fault, "echo undo" + note + undo));
+        var gates = search.gates(
+                new DrillFault.Shell(DrillRun.Scope.NODE, "echo fault" + note + fault, "echo undo" + note + undo));
         var allowed = (DrillGates.Clearance.Allowed) gates.check(Subject.parse("d1"), null);
         Consumer<String> out = line -> events.getOrDefault(line.replaceFirst("^ *[0-9.]+ s +", ""), () -> {}).run();
         return new DrillRunner(gates, allowed.target(), patience, out, () -> stopped.getAsBoolean()).run();

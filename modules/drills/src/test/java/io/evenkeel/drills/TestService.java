@@ -102,7 +102,7 @@ final class TestService implements Connection, PublishedPolicies {
         hasLastCopiesOn();
     }
 
-    DrillGates gates(Fault fault) {
+    DrillGates gates(DrillFault fault) {
         var tls = SSLContexts.createDefault();
         var access = new ServiceAccess(new ServiceAccess.ClusterUrl("primary", url, tls),
                 new ServiceAccess.ClusterUrl("standby", url, tls), "127.0.0.1:1", Optional::empty,

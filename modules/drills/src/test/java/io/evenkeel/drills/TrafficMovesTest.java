@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class TrafficMovesTest {
 
     private final TestService search = new TestService();
-    private final DrillGates gates = search.gates(new Fault.Switchover());
+    private final DrillGates gates = search.gates(new DrillFault.Switchover());
 
     @Test
     void anOrderIsRepeatedIfThePipelineHasFallenBehind() throws Exception {
@@ -58,7 +58,7 @@ class TrafficMovesTest {
         var run = new DrillRun("1", "weekly", TestService.ANN, search.service.id(),
                 new DrillRun.Target(DrillRun.Scope.SWITCH, PRIMARY), DrillRun.Status.RUNNING, null, search.now, null);
 
-        var rest = new TrafficMoves(search.gates(new Fault.Switchover()), (_, _) -> {}, () -> {}).describeRest(run,
+        var rest = new TrafficMoves(search.gates(new DrillFault.Switchover()), (_, _) -> {}, () -> {}).describeRest(run,
                 ServiceSnapshot.read(search.log.view(), search.service));
 
         assertThat(String.join("\n", rest)).containsSubsequence("Restart the applications", "evenkeel rewind search",

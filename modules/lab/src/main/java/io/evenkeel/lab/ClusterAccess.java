@@ -3,8 +3,8 @@ package io.evenkeel.lab;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.server.access.ClusterRole;
-import io.evenkeel.server.access.Outcome;
 import io.evenkeel.server.access.Preparation;
+import io.evenkeel.server.access.PreparationResult;
 import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
 import io.evenkeel.testkit.elasticsearch.NodeCredentials;
@@ -29,7 +29,7 @@ record ClusterAccess(ElasticsearchDistribution distribution, Path directory) {
         var config = ConfigFile.read(file);
         new Preparation(config, config.clusters(), List.of())
                 .create(cluster -> cluster.credentials(RequestCredentials.of(NodeCredentials.HEADER)), item -> {
-                    if (item.outcome() == Outcome.FAILED) {
+                    if (item.outcome() == PreparationResult.FAILED) {
                         throw new LabException("can't prepare the clusters: " + item);
                     }
                 });

@@ -79,12 +79,12 @@ public final class StandaloneInstallation implements AutoCloseable {
         String dnsName = services.isEmpty() ? LabPlan.DNS_NAME : name + "." + LabPlan.DNS_ZONE;
         String check = services.isEmpty() ? made.healthCheckId() : provision.addName(made, dnsName);
         services.add("""
-              - name: %s
-                primary: primary
-                standby: standby
-                indices: [{name: '%s', filledBy: replication, maxLag: 5m}]
-                dns: {strategy: health-check, healthCheckId: %s, hostedZoneId: %s, recordName: %s, resolver: "%s"}
-            """.formatted(name, pattern, check, made.hostedZoneId(), dnsName,
+                  - name: %s
+                    primary: primary
+                    standby: standby
+                    indices: [{name: '%s', filledBy: replication, maxLag: 5m}]
+                    dns: {strategy: health-check, healthCheckId: %s, hostedZoneId: %s, recordName: %s, resolver: "%s"}
+                """.formatted(name, pattern, check, made.hostedZoneId(), dnsName,
                 "127.0.0.1:" + dns.address().getPort()));
         Indices.call(primary.url(), "PUT", "/" + index, "{\"settings\": {\"auto_expand_replicas\": \"0-1\"}}");
         Indices.call(primary.url(), "PUT", "/" + index + "/_doc/first", "{}");
@@ -99,24 +99,24 @@ public final class StandaloneInstallation implements AutoCloseable {
     public void configure(String cluster, String decision) throws IOException {
         LabConfig.secret(processes.directory().resolve("pager.key"), LabPager.ROUTING_KEY);
         Files.writeString(file(), """
-            standalone: {directory: "%1$s/data"}
-            clusters:
-              - {id: primary, endpoint: "%2$s", %4$s}
-              - {id: standby, endpoint: "%3$s", %4$s}
-            services:
-            %5$s
-            decision: {%6$s}
-            actions: {lease: 12s, callTimeout: 4s}
-            alerts:
-              channels: {pager: {type: pagerduty, url: "%7$s", routingKey: {file: "%1$s/pager.key"}}}
-              route: {channels: [pager]}
-              links: [{text: Dashboard, url: "http://127.0.0.1:%8$d/ui/#/incident/{incident}"}]
-            metrics: {port: 0}
-            agent: {metrics: {port: 0}}
-            writer: {metrics: {port: 0}}
-            api: {port: %8$d}
-            """.formatted(processes.directory(), primary.url(), standby.url(), cluster,
-                String.join("", services), decision, receiver.pagerUrl(), apiPort));
+                standalone: {directory: "%1$s/data"}
+                clusters:
+                  - {id: primary, endpoint: "%2$s", %4$s}
+                  - {id: standby, endpoint: "%3$s", %4$s}
+                services:
+                %5$s
+                decision: {%6$s}
+                actions: {lease: 12s, callTimeout: 4s}
+                alerts:
+                  channels: {pager: {type: pagerduty, url: "%7$s", routingKey: {file: "%1$s/pager.key"}}}
+                  route: {channels: [pager]}
+                  links: [{text: Dashboard, url: "http://127.0.0.1:%8$d/ui/#/incident/{incident}"}]
+                metrics: {port: 0}
+                agent: {metrics: {port: 0}}
+                writer: {metrics: {port: 0}}
+                api: {port: %8$d}
+                """.formatted(processes.directory(), primary.url(), standby.url(), cluster, String.join("", services),
+                decision, receiver.pagerUrl(), apiPort));
     }
 
     /**

@@ -220,7 +220,8 @@ final class MetadataSync {
         var target = clusters.target();
         String silence = settings.isByHand() ? "add --ignore-definition" : "list it in ignoreDefinitions of a cluster";
         var lines = new ArrayList<String>();
-        var uncopied = UncopiedDefinitions.read(source.client(), source.ownSettings(), target.client(), target.ownSettings());
+        var uncopied =
+                UncopiedDefinitions.read(source.client(), source.ownSettings(), target.client(), target.ownSettings());
         if (!uncopied.notCompared().equals(notCompared)) {
             notCompared = uncopied.notCompared();
             notCompared.forEach(what -> events.accept("Not compared: " + what));

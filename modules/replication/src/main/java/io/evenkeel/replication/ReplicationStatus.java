@@ -53,7 +53,7 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
     public List<IndexStatus> findFollowing() {
         return indices.stream()
                 .filter(index -> index.follows() || index.state() == State.WAITING)
-                
+
                 .toList();
     }
 
@@ -76,13 +76,16 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
     }
 
     /**
-     * Returns the time up to which the copies of all selected indices are complete. Only deleted indices, and closed ones whose copy was complete when it was closed, are left out.
+     * Returns the time up to which the copies of all selected indices are complete. Only deleted indices, and closed
+     * ones whose copy was complete when it was closed, are left out.
      *
      * @param asOf selects the time of the writes or of the deletes
-     * @return empty if no index is selected, or if an index has no such time, for example during its initial sync, or while it is stopped
+     * @return empty if no index is selected, or if an index has no such time, for example during its initial sync, or
+     *     while it is stopped
      */
     public Optional<Instant> findOldestOfAll(Function<IndexStatus.Progress, @Nullable Instant> asOf) {
-        if (polledAt == null || indices.isEmpty() || count(State.FILLING) + count(State.REFUSED) + count(State.STOPPED) > 0) {
+        if (polledAt == null || indices.isEmpty()
+                || count(State.FILLING) + count(State.REFUSED) + count(State.STOPPED) > 0) {
             return Optional.empty();
         }
         return findFollowing().isEmpty() ? Optional.of(polledAt) : findOldest(asOf);

@@ -12,8 +12,8 @@ import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
-import io.evenkeel.replication.rewind.Recovery;
 import io.evenkeel.replication.rewind.Rewind;
+import io.evenkeel.replication.rewind.WriteRecovery;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
 import io.evenkeel.replication.testing.FaultyProxy;
@@ -259,7 +259,7 @@ final class ReplicateCostFaultIT extends ShopFixture {
         }
 
         assertThat(target.largestResponse.get() > 100_000).as("it has listed all ids").isEqualTo(hasChanged);
-        assertThat(replication.recover(Recovery.Mode.LIST))
+        assertThat(replication.recover(WriteRecovery.Mode.LIST))
                 .isEqualTo("1:PENDING 3:PENDING" + (hasChanged ? " 4:PENDING" : ""));
     }
 
@@ -276,14 +276,14 @@ final class ReplicateCostFaultIT extends ShopFixture {
         try (var active = new ClusterClient(
                 new ClusterAccess(List.of(target.url()), RequestCredentials.NONE, NodeCredentials::tls));
                 var old = replication.connectAsSuperuser(PRIMARY)) {
-            new Recovery(new ServiceId(shop.name), new Selection(List.of(shop.name), Set.of()),
+            new WriteRecovery(new ServiceId(shop.name), new Selection(List.of(shop.name), Set.of()),
                     new ReplicatedCluster(active), new ReplicatedCluster(old), Progress.NONE)
-                    .run(Recovery.Mode.APPLY, judged -> states.merge(judged.state(), 1, Integer::sum));
+                    .run(WriteRecovery.Mode.APPLY, judged -> states.merge(judged.state(), 1, Integer::sum));
         }
 
         assertThat(states).isEqualTo(Map.of(UnreplicatedWrite.State.APPLIED, 998, UnreplicatedWrite.State.CONFLICT, 1));
         assertThat(requests).hasSizeLessThan(40);
         assertThat(shop.count(STANDBY, "@")).isEqualTo(901);
-        assertThat(replication.recover(Recovery.Mode.LIST)).isEqualTo("5:CONFLICT");
+        assertThat(replication.recover(WriteRecovery.Mode.LIST)).isEqualTo("5:CONFLICT");
     }
 }

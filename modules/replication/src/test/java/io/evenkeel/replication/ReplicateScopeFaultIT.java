@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
-import io.evenkeel.replication.rewind.Recovery;
+import io.evenkeel.replication.rewind.WriteRecovery;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.testing.ShopFixture;
 import io.evenkeel.replication.testing.ShopReplication;
@@ -185,11 +185,11 @@ final class ReplicateScopeFaultIT extends ShopFixture {
                 .put("otherIndex", shop.get(STANDBY, "/@-audit/_settings").findPath("uuid").asText());
         shop.bulk(PRIMARY, Registry.UNREPLICATED, Stream.of("{'index': {'_id': '../../@-audit'}}\n" + forged));
 
-        items.recover(Recovery.Mode.CREATE);
-        assertThat(items.recover(Recovery.Mode.DISCARD)).isEqualTo("2:CONFLICT");
+        items.recover(WriteRecovery.Mode.CREATE);
+        assertThat(items.recover(WriteRecovery.Mode.DISCARD)).isEqualTo("2:CONFLICT");
 
         BOTH.forEach(cluster -> assertThat(shop.documents(cluster, "@-audit")).containsOnlyKeys("1"));
-        assertThat(items.recover(Recovery.Mode.LIST)).isEmpty();
+        assertThat(items.recover(WriteRecovery.Mode.LIST)).isEmpty();
     }
 
     @Test

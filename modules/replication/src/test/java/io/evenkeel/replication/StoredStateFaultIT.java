@@ -14,8 +14,8 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
-import io.evenkeel.replication.rewind.Recovery;
 import io.evenkeel.replication.rewind.Rewind;
+import io.evenkeel.replication.rewind.WriteRecovery;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.ReplicationException;
@@ -171,7 +171,7 @@ final class StoredStateFaultIT extends ShopFixture {
     }
 
     private void applySavedWrites() throws ClusterException, InterruptedException {
-        replication.recover(Recovery.Mode.APPLY);
+        replication.recover(WriteRecovery.Mode.APPLY);
     }
 
     private void rename(ClusterId cluster, String index, String field, String name) {

@@ -52,7 +52,7 @@ final class DrivenTopology implements AutoCloseable {
     }
 
     List<TopicSpec<?>> inputs() {
-        return Sources.of(built, Samples.TOPICS);
+        return SourceTopics.of(built, Samples.TOPICS);
     }
 
     /** Copies all stores. The rules have loaded their state before, so they would repeat every output. */

@@ -69,7 +69,7 @@ public record QueuedIndex(ServiceId service, String name, TopicSpec<byte[]> topi
         return Duration.ofMillis(Long.parseLong(requireNonNull(topic.configs().get("retention.ms"))));
     }
 
-    public List<IndexCopy> copies() {
-        return List.of(new IndexCopy(this, primary), new IndexCopy(this, standby));
+    public List<QueuedCopy> copies() {
+        return List.of(new QueuedCopy(this, primary), new QueuedCopy(this, standby));
     }
 }

@@ -23,7 +23,7 @@ public record WriterSettings(KafkaSettings kafka, Topics topics, List<QueuedInde
         clusters = Map.copyOf(clusters);
     }
 
-    public List<IndexCopy> copies() {
+    public List<QueuedCopy> copies() {
         return indices.stream().flatMap(index -> index.copies().stream()).toList();
     }
 

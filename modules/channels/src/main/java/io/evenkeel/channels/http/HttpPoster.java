@@ -107,7 +107,7 @@ public final class HttpPoster implements AutoCloseable {
                         : HttpRequest.BodyPublishers.ofByteArray(call.body()));
         // The timeout of HttpRequest covers only the headers, so use a timeout that includes the body.
         CompletableFuture<HttpResponse<String>> running =
-                client.sendAsync(request.build(), _ -> new BoundedBody(MAX_RESPONSE_BYTES));
+                client.sendAsync(request.build(), _ -> new TruncatedBody(MAX_RESPONSE_BYTES));
         try {
             return answer(running.get(callTimeout.toNanos(), TimeUnit.NANOSECONDS), Redactor.of(call.secrets()));
         } finally {

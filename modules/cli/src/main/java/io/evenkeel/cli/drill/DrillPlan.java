@@ -2,8 +2,8 @@ package io.evenkeel.cli.drill;
 
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.time.Durations;
+import io.evenkeel.drills.DrillFault;
 import io.evenkeel.drills.DrillGates;
-import io.evenkeel.drills.Fault;
 import io.evenkeel.drills.load.DrillClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,13 +50,13 @@ record DrillPlan(DrillGates gates, DrillRun.Target target) {
     private List<String> fault() {
         var other = gates.site().service().other(target.cluster());
         return switch (gates.fault()) {
-            case Fault.Shell shell -> List.of(line("Fault", shell.run()), line("Undo",
+            case DrillFault.Shell shell -> List.of(line("Fault", shell.run()), line("Undo",
                     shell.undo() + gates.drill().lasts().map(time -> ", after " + Durations.text(time)).orElse("")));
-            case Fault.Termination _ ->
+            case DrillFault.Termination _ ->
                 List.of(line("Fault", "Auto Scaling terminates the instance. This cannot be undone"));
-            case Fault.HealthCheck _ ->
+            case DrillFault.HealthCheck _ ->
                 List.of(line("Fault", "a call to AWS points the DNS name at " + other + ", bypassing the gates"));
-            case Fault.Switchover _ -> List.of(line("Fault", "a switch to " + other + ", with its gates"));
+            case DrillFault.Switchover _ -> List.of(line("Fault", "a switch to " + other + ", with its gates"));
         };
     }
 

@@ -7,7 +7,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.drills.Drill;
 import io.evenkeel.drills.DrillEnvironment;
-import io.evenkeel.drills.Fault;
+import io.evenkeel.drills.DrillFault;
 import io.evenkeel.drills.load.DrillClient;
 import io.evenkeel.drills.load.ServiceAccess;
 import io.evenkeel.drills.load.WriteKind;
@@ -60,14 +60,14 @@ final class DrillSetup implements AutoCloseable {
         service = found.getFirst();
     }
 
-    Fault fault(Drill drill) {
+    DrillFault fault(Drill drill) {
         var fault = config.drills().faults().get(drill.fault());
         if (fault == null) {
             throw refused("the configuration has no drills.faults." + drill.fault()
                     + ". docs/operate/drills.md shows such commands. It has: "
                     + String.join(", ", config.drills().faults().keySet()));
         }
-        if (drill.lasts().isPresent() && !(fault instanceof Fault.Shell)) {
+        if (drill.lasts().isPresent() && !(fault instanceof DrillFault.Shell)) {
             throw refused("fault.lasts needs a fault with an undo command, and " + drill.fault() + " has none");
         }
         return fault;

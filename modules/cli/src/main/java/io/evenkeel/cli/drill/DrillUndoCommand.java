@@ -5,7 +5,7 @@ import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.text.Printable;
-import io.evenkeel.drills.Fault;
+import io.evenkeel.drills.DrillFault;
 import io.evenkeel.drills.ShellCommand;
 import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -60,7 +60,7 @@ final class DrillUndoCommand implements Callable<Integer> {
         if (run.undo() == null) {
             return;
         }
-        if (!(read.drills().faults().get(run.undo()) instanceof Fault.Shell shell)) {
+        if (!(read.drills().faults().get(run.undo()) instanceof DrillFault.Shell shell)) {
             throw new IllegalStateException(config.file() + " has no drills.faults." + Printable.line(run.undo())
                     + ". Use the file that the drill has used");
         }

@@ -4,8 +4,8 @@ import io.evenkeel.cli.AuthOptions;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.server.access.ClusterNeeds;
-import io.evenkeel.server.access.Outcome;
 import io.evenkeel.server.access.Preparation;
+import io.evenkeel.server.access.PreparationResult;
 import io.evenkeel.server.config.EvenkeelConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ public final class PrepareCommand implements Callable<Integer> {
         } else {
             output.printDocument("\n" + summary());
         }
-        return count(Outcome.FAILED) == 0 ? 0 : 1;
+        return count(PreparationResult.FAILED) == 0 ? 0 : 1;
     }
 
     private List<EvenkeelConfig.Cluster> chosenIn(EvenkeelConfig read) {
@@ -95,8 +95,8 @@ public final class PrepareCommand implements Callable<Integer> {
             }
             String outcome = item.outcome().name();
             out.printf("  %-8s  %-5s  %s%n",
-                    item.outcome() == Outcome.FAILED ? outcome : outcome.toLowerCase(Locale.ROOT), item.kind(),
-                    item.name());
+                    item.outcome() == PreparationResult.FAILED ? outcome : outcome.toLowerCase(Locale.ROOT),
+                    item.kind(), item.name());
             item.details().forEach(line -> out.println(" ".repeat(21) + line));
             out.flush();
         }
@@ -107,11 +107,12 @@ public final class PrepareCommand implements Callable<Integer> {
         if (!confirmed) {
             return "Nothing was changed. To create what is missing, add: --yes --user ADMINISTRATOR";
         }
-        return "%d created, %d extended, %d unchanged, %d skipped, %d failed.".formatted(count(Outcome.CREATED),
-                count(Outcome.EXTENDED), count(Outcome.EXISTS), count(Outcome.SKIPPED), count(Outcome.FAILED));
+        return "%d created, %d extended, %d unchanged, %d skipped, %d failed.".formatted(
+                count(PreparationResult.CREATED), count(PreparationResult.EXTENDED), count(PreparationResult.EXISTS),
+                count(PreparationResult.SKIPPED), count(PreparationResult.FAILED));
     }
 
-    private long count(Outcome outcome) {
+    private long count(PreparationResult outcome) {
         return items.stream().filter(item -> item.outcome() == outcome).count();
     }
 }

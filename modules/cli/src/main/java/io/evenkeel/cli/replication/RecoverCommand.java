@@ -14,7 +14,7 @@ import io.evenkeel.core.text.Counts;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
 import io.evenkeel.elasticsearch.index.DocumentId;
-import io.evenkeel.replication.rewind.Recovery;
+import io.evenkeel.replication.rewind.WriteRecovery;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
 import io.evenkeel.replication.service.ReplicatedService;
 import java.io.IOException;
@@ -63,7 +63,7 @@ final class RecoverCommand implements Callable<Integer> {
     record Row(UnreplicatedWrite.State state, String index, String id, @Nullable String routing, boolean deletes,
             boolean wholeIndex, Instant savedAt, @Nullable String reason) {
 
-        Row(Recovery.Judged judged) {
+        Row(WriteRecovery.Judged judged) {
             this(judged.state(), judged.write().index(), judged.write().id(), judged.write().routing(),
                     judged.write().source() == null && !judged.write().concernsIndex(), judged.write().concernsIndex(),
                     judged.write().savedAt(), judged.reason());
@@ -111,11 +111,11 @@ final class RecoverCommand implements Callable<Integer> {
     private int recover(ReplicatedService service, Supplier<ServiceStatus> status)
             throws ClusterException, InterruptedException, IOException {
         var active = status.get().active();
-        var recovery = new Recovery(service.id(), service.selection(), service.cluster(active),
+        var recovery = new WriteRecovery(service.id(), service.selection(), service.cluster(active),
                 service.cluster(service.service().other(active)), options.progress());
         var mode = discards
-                ? Recovery.Mode.DISCARD
-                : creates ? Recovery.Mode.CREATE : applies ? Recovery.Mode.APPLY : Recovery.Mode.LIST;
+                ? WriteRecovery.Mode.DISCARD
+                : creates ? WriteRecovery.Mode.CREATE : applies ? WriteRecovery.Mode.APPLY : WriteRecovery.Mode.LIST;
         var counts = new EnumMap<UnreplicatedWrite.State, Long>(UnreplicatedWrite.State.class);
         var rows = new ArrayList<Row>();
         try (var file = openExport()) {
@@ -151,7 +151,7 @@ final class RecoverCommand implements Callable<Integer> {
                         StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
     }
 
-    private static void export(Recovery.Judged judged, OutputStream file) {
+    private static void export(WriteRecovery.Judged judged, OutputStream file) {
         var write = judged.write();
         var line = JsonNodeFactory.instance.objectNode()
                 .put("state", judged.state().name())

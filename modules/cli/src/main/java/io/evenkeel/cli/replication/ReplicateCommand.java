@@ -14,9 +14,9 @@ import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.definition.Permit;
-import io.evenkeel.replication.rules.Expiry;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode.Effect;
+import io.evenkeel.replication.rules.RetentionRules;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.server.process.ShutdownSignal;
 import io.evenkeel.server.writer.ReplicationMeters;
@@ -187,7 +187,7 @@ public final class ReplicateCommand implements Callable<Integer> {
         if (time == null) {
             return Map.of();
         }
-        requireBetween("--keep-deleted", time, Expiry.SHORTEST_RETENTION, Expiry.LONGEST_RETENTION);
+        requireBetween("--keep-deleted", time, RetentionRules.SHORTEST_RETENTION, RetentionRules.LONGEST_RETENTION);
         return selection.patterns().stream().distinct().collect(Collectors.toMap(pattern -> pattern, _ -> time));
     }
 

@@ -12,7 +12,7 @@ import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.operation.Operation.Cleanup;
 import io.evenkeel.core.decision.operation.Operation.Replacement;
 import io.evenkeel.core.decision.operation.OperationCause;
-import io.evenkeel.core.decision.operation.Progress;
+import io.evenkeel.core.decision.operation.StepProgress;
 import io.evenkeel.core.decision.state.WriteBlock;
 import io.evenkeel.core.health.event.ClusterState;
 import java.time.Duration;
@@ -74,7 +74,8 @@ final class CleanupRules {
     }
 
     private Cleanup start(String id, OperationCause cause, ClusterTask task, OperationStep only) {
-        var cleanup = new Cleanup(id, cause, task, Progress.start(only, step.now(), step.now().plus(OVERDUE_AFTER)));
+        var cleanup =
+                new Cleanup(id, cause, task, StepProgress.start(only, step.now(), step.now().plus(OVERDUE_AFTER)));
         step.state().put(cleanup);
         return cleanup;
     }

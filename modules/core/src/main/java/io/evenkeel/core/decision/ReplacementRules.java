@@ -10,7 +10,7 @@ import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.operation.Operation.Replacement;
 import io.evenkeel.core.decision.operation.OperationCause;
-import io.evenkeel.core.decision.operation.Progress;
+import io.evenkeel.core.decision.operation.StepProgress;
 import io.evenkeel.core.decision.state.ClusterCapacity;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
@@ -47,11 +47,11 @@ final class ReplacementRules {
     }
 
     Replacement start(String id, OperationCause cause, GateContext.NodeAction context) {
-        return start(id, cause, context, Progress.start(OperationStep.MARKING_UNHEALTHY, step.now(), overdueAt()),
+        return start(id, cause, context, StepProgress.start(OperationStep.MARKING_UNHEALTHY, step.now(), overdueAt()),
                 null);
     }
 
-    private Replacement start(String id, OperationCause cause, GateContext.NodeAction context, Progress progress,
+    private Replacement start(String id, OperationCause cause, GateContext.NodeAction context, StepProgress progress,
             @Nullable String drainedNodeId) {
         var excused = context.excused();
         var replacement = new Replacement(id, cause, context.command(), progress,
@@ -66,7 +66,7 @@ final class ReplacementRules {
      * @param within the timeout for moving the shards
      */
     Replacement startDraining(String id, OperationCause cause, GateContext.NodeAction context, Duration within) {
-        var progress = Progress.start(OperationStep.EXCLUDING, step.now(), step.now().plus(within));
+        var progress = StepProgress.start(OperationStep.EXCLUDING, step.now(), step.now().plus(within));
         return start(id, cause, context, progress, context.node().target().member().id());
     }
 

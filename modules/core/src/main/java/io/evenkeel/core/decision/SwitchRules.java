@@ -10,7 +10,7 @@ import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.operation.Operation.Switch;
 import io.evenkeel.core.decision.operation.OperationCause;
-import io.evenkeel.core.decision.operation.Progress;
+import io.evenkeel.core.decision.operation.StepProgress;
 import io.evenkeel.core.decision.state.WriteBlock;
 import io.evenkeel.core.health.event.ClusterState;
 import java.time.Duration;
@@ -87,7 +87,7 @@ final class SwitchRules {
         }
         var first = steps(context, catchesUp).getFirst();
         var deadline = first == OperationStep.MOVING_TRAFFIC ? step.outcomeDeadline() : step.now().plus(within);
-        var move = new Switch(id, cause, command, Progress.start(first, step.now(), deadline), blocksWrites,
+        var move = new Switch(id, cause, command, StepProgress.start(first, step.now(), deadline), blocksWrites,
                 catchesUp && !service.queues().isEmpty());
         step.state().put(move);
         return move;

@@ -8,7 +8,7 @@ import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.operation.Operation.Switch;
 import io.evenkeel.core.decision.operation.OperationCause;
-import io.evenkeel.core.decision.operation.Progress;
+import io.evenkeel.core.decision.operation.StepProgress;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.KnownTraffic;
@@ -141,6 +141,6 @@ final class TrafficChecks {
     private Switch external(String incident, Command.FailOver command) {
         return new Switch(command.service() + "#" + command.serviceVersion(),
                 new OperationCause.Observed(incident, "somebody has changed Route 53"), command,
-                Progress.start(OperationStep.AWAITING_CLIENTS, step.now(), step.now()), false, false);
+                StepProgress.start(OperationStep.AWAITING_CLIENTS, step.now(), step.now()), false, false);
     }
 }

@@ -35,13 +35,14 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
      */
     record Hello(String version, String name, String access, String login) {}
 
-    List<Route> routes() {
-        return List.of(Route.get("status", Keys.of(), (_, _) -> ApiResponse.of(200, Overview.read(ports.fleet()))),
-                Route.get("events", Keys.of(), (call, _) -> events(call)),
-                Route.get("cluster", Keys.of("name"), (_, given) -> cluster(given.text("name"))),
-                Route.get("incident", Keys.of("id"), (_, given) -> incident(given.text("id"))),
-                Route.get("can-failover", Keys.of("service"), (_, given) -> canFailOver(given.text("service"))),
-                Route.get("what-if", Keys.of("subject"), (_, given) -> whatIf(Subject.parse(given.text("subject")))));
+    List<ApiRoute> routes() {
+        return List.of(ApiRoute.get("status", Keys.of(), (_, _) -> ApiResponse.of(200, Overview.read(ports.fleet()))),
+                ApiRoute.get("events", Keys.of(), (call, _) -> events(call)),
+                ApiRoute.get("cluster", Keys.of("name"), (_, given) -> cluster(given.text("name"))),
+                ApiRoute.get("incident", Keys.of("id"), (_, given) -> incident(given.text("id"))),
+                ApiRoute.get("can-failover", Keys.of("service"), (_, given) -> canFailOver(given.text("service"))),
+                ApiRoute.get("what-if", Keys.of("subject"),
+                        (_, given) -> whatIf(Subject.parse(given.text("subject")))));
     }
 
     /** Splits an overview into the parts that the event stream sends separately. */

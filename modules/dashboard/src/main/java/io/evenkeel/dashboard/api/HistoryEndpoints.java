@@ -19,11 +19,11 @@ record HistoryEndpoints(ApiPorts ports, LastMonth month, RecentLag lag) {
     private static final String SANDBOX =
             "sandbox; default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
 
-    List<Route> routes() {
-        return List.of(Route.get("history", Keys.of(), (_, _) -> history()),
-                Route.get("searches", Keys.of("cluster"), (_, given) -> searches(given.text("cluster"))),
-                Route.get("lag", Keys.of(), (_, _) -> ApiResponse.of(200, lag.read(ports.fleet().decision()))),
-                Route.get("report", Keys.of("id"), (_, given) -> report(given.text("id"))));
+    List<ApiRoute> routes() {
+        return List.of(ApiRoute.get("history", Keys.of(), (_, _) -> history()),
+                ApiRoute.get("searches", Keys.of("cluster"), (_, given) -> searches(given.text("cluster"))),
+                ApiRoute.get("lag", Keys.of(), (_, _) -> ApiResponse.of(200, lag.read(ports.fleet().decision()))),
+                ApiRoute.get("report", Keys.of("id"), (_, given) -> report(given.text("id"))));
     }
 
     private ApiResponse history() {

@@ -28,26 +28,26 @@ record OperatorEndpoints(OperatorActions orders) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OperatorEndpoints.class);
 
-    List<Route> routes() {
+    List<ApiRoute> routes() {
         return List.of(act("POST", "holds", Keys.of("subject", "reason", "for"), this::hold),
                 act("DELETE", "holds", Keys.of("subject").withOptional("id", "reason"), this::release),
-                Route.get("approvals/preview", Keys.of("incident", "subject"),
+                ApiRoute.get("approvals/preview", Keys.of("incident", "subject"),
                         (_, given) -> ApiResponse.of(200, orders.previewApproval(decision(given)))),
                 act("POST", "approvals", Keys.of("incident", "subject", "version", "reason").withOptional("for"),
                         this::approve),
-                Route.get("switches/preview", Keys.of("service", "to").withOptional("force"),
+                ApiRoute.get("switches/preview", Keys.of("service", "to").withOptional("force"),
                         (call, given) -> ApiResponse.of(200, Preview.ofSwitch(draft(call, given)))),
                 act("POST", "switches", Keys.of("service", "to", "version", "reason").withOptional("force", "within"),
                         (call, given) -> start(draft(call, given), given)),
-                Route.get("unblocks/preview", Keys.of("service").withOptional("force"),
+                ApiRoute.get("unblocks/preview", Keys.of("service").withOptional("force"),
                         (call, given) -> ApiResponse.of(200, Preview.ofSwitch(draftUnblock(call, given)))),
                 act("POST", "unblocks", Keys.of("service", "version", "reason").withOptional("force"),
                         (call, given) -> start(draftUnblock(call, given), given)),
                 act("POST", "resumptions", Keys.of("subject", "reason"), this::resume));
     }
 
-    private static Route act(String method, String path, Keys keys, Route.Action action) {
-        return new Route(method, path, Permission.ACT, keys, (call, given) -> {
+    private static ApiRoute act(String method, String path, Keys keys, ApiRoute.Action action) {
+        return new ApiRoute(method, path, Permission.ACT, keys, (call, given) -> {
             var response = action.run(call, given);
             LOG.atInfo()
                     .addKeyValue("by", call.caller().name())

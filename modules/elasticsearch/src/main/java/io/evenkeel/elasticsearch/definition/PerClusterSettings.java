@@ -40,7 +40,9 @@ public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefini
      */
     public static String checkIgnored(String pattern) {
         if (!pattern.matches("(?s)\\*.*|(pipelines|search_pipelines|scripts|synonyms)\\..+")) {
-            throw new IllegalArgumentException("must begin with pipelines., search_pipelines., scripts. or synonyms., as in pipelines.old-*; was '" + pattern + "'");
+            throw new IllegalArgumentException(
+                    "must begin with pipelines., search_pipelines., scripts. or synonyms., as in pipelines.old-*; was '"
+                            + pattern + "'");
         }
         return pattern;
     }

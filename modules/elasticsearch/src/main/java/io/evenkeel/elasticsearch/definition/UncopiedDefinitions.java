@@ -49,11 +49,9 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
     /** The definitions that one API returns. */
     private record Part(Reader reader, String name, String privilege) {}
 
-    private static final List<Part> PARTS = List.of(
-            new Part(UncopiedDefinitions::readClusterState,
-                    "pipelines that no index names", "monitor"),
-            new Part(UncopiedDefinitions::readSynonyms,
-                    "synonym sets", "manage_search_synonyms"));
+    private static final List<Part> PARTS =
+            List.of(new Part(UncopiedDefinitions::readClusterState, "pipelines that no index names", "monitor"),
+                    new Part(UncopiedDefinitions::readSynonyms, "synonym sets", "manage_search_synonyms"));
 
     /** Reads both clusters. A definition that the settings of either cluster ignore is left out. */
     public static UncopiedDefinitions read(ClusterClient source, PerClusterSettings ownOfSource, ClusterClient target,
@@ -72,7 +70,8 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
                 });
             } catch (ClusterException failed) {
                 notCompared.add(part.name() + (failed.kind() == ClusterException.Kind.REFUSED
-                        ? ", which need the cluster privilege " + part.privilege() : ": " + failed.getMessage()));
+                        ? ", which need the cluster privilege " + part.privilege()
+                        : ": " + failed.getMessage()));
             }
         }
         return new UncopiedDefinitions(found, notCompared);
@@ -83,7 +82,8 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
         // Scripts come first, because a cluster rejects a pipeline whose stored script it lacks.
         var definitions = new LinkedHashMap<String, Object>();
         metadata.scripts().forEachEntry((id, script) -> definitions.put("scripts." + id, script));
-        metadata.listPipelines().sorted()
+        metadata.listPipelines()
+                .sorted()
                 .filter(path -> !isOfTheEngine(metadata.find(path))
                         && !ReservedNames.contains(ClusterMetadata.nameOf(path)))
                 .forEach(path -> definitions.put(path, Canonical.pipeline(metadata.find(path))));

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.evenkeel.channels.secret.Secrets;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
-import io.evenkeel.server.access.Outcome;
 import io.evenkeel.server.access.Preparation;
+import io.evenkeel.server.access.PreparationResult;
 import io.evenkeel.server.config.ClusterCredentials;
 import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.testkit.elasticsearch.Engine;
@@ -102,7 +102,7 @@ final class PrepareFaultIT {
         var changes = new ArrayList<String>();
         new Preparation(config, config.clusters().subList(0, chosenClusters), applicationUsers)
                 .create(cluster -> cluster.credentials(RequestCredentials.of(administrator)), item -> {
-                    if (item.outcome() != Outcome.EXISTS) {
+                    if (item.outcome() != PreparationResult.EXISTS) {
                         changes.add(String.join(" ", item.cluster(), item.kind(), item.name(), item.outcome().name(),
                                 String.join(" ", item.details())).strip());
                     }

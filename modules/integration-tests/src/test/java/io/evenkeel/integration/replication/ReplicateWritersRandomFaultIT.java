@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.RewindPermit;
-import io.evenkeel.replication.rewind.Recovery;
+import io.evenkeel.replication.rewind.WriteRecovery;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.testkit.process.ChildProcess;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ final class ReplicateWritersRandomFaultIT extends ShopServiceFixture {
         service.awaitCaughtUp(PRIMARY);
 
         shop.assertEqual("@");
-        var listed = replication.judge(Recovery.Mode.LIST)
+        var listed = replication.judge(WriteRecovery.Mode.LIST)
                 .stream()
                 .map(judged -> judged.write().id())
                 .collect(Collectors.toSet());

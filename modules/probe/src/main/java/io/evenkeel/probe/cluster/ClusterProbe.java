@@ -179,11 +179,11 @@ public final class ClusterProbe implements AutoCloseable {
         private final List<NodeResponses> nodes = new ArrayList<>();
         private boolean endpointIsCongested;
         private final String query;
-        private final Deadline deadline;
+        private final ProbeDeadline deadline;
 
         Round(String canaryIndex, Duration timeout) {
             query = TestSearch.path(canaryIndex, timeout);
-            deadline = Deadline.after(timeout);
+            deadline = ProbeDeadline.after(timeout);
         }
 
         ClusterView probe(List<String> configured, List<String> members) {

@@ -67,7 +67,7 @@ final class ProgressWatch {
      * Starts reading the nodes' search counters at the start of a cluster probe. Sends nothing unless the test searches
      * of the previous probe timed out or were rejected.
      */
-    synchronized List<CompletableFuture<Optional<Counters>>> startReading(Deadline deadline) {
+    synchronized List<CompletableFuture<Optional<Counters>>> startReading(ProbeDeadline deadline) {
         return urls.stream().map(url -> CompletableFuture.supplyAsync(() -> read(url, deadline), threads)).toList();
     }
 
@@ -113,8 +113,10 @@ final class ProgressWatch {
 
     private void searchPatiently(String url, String index, Duration timeout) {
         long before = served;
-        var _ = CompletableFuture.runAsync(() -> ended(
-                TestSearch.send(http, url, TestSearch.path(index, timeout), Deadline.after(timeout)), before), threads);
+        var _ = CompletableFuture.runAsync(
+                () -> ended(TestSearch.send(http, url, TestSearch.path(index, timeout), ProbeDeadline.after(timeout)),
+                        before),
+                threads);
     }
 
     private synchronized void ended(TestSearch patient, long servedBefore) {
@@ -127,7 +129,7 @@ final class ProgressWatch {
         }
     }
 
-    private Optional<Counters> read(String url, Deadline deadline) {
+    private Optional<Counters> read(String url, ProbeDeadline deadline) {
         String body = deadline.get(http, url, COUNTERS) instanceof ProbeResponse.Response answer ? answer.body() : "";
         return Json.tree(body).path("nodes").propertyStream().findFirst().map(node -> {
             var pool = node.getValue().at("/thread_pool/search");

@@ -28,7 +28,7 @@ record TestSearch(String url, ProbeResponse response, Duration latency) {
                 + "ms&filter_path=timed_out,_shards.failed,error.type";
     }
 
-    static TestSearch send(ProbeHttp http, String url, String path, Deadline deadline) {
+    static TestSearch send(ProbeHttp http, String url, String path, ProbeDeadline deadline) {
         long began = System.nanoTime();
         var response = deadline.get(http.withoutRepeats(), url, path);
         return new TestSearch(url, response, Duration.ofNanos(System.nanoTime() - began));

@@ -44,7 +44,7 @@ public final class ProbeHttp implements AutoCloseable {
 
     private final Credentials credentials;
     private final Tls tls;
-    private final Connections connections;
+    private final IdleConnections connections;
     private final HostResolver names;
     private final Reuse reuse;
 
@@ -76,11 +76,11 @@ public final class ProbeHttp implements AutoCloseable {
     }
 
     ProbeHttp(Credentials credentials, int connectionsPerTarget, HostResolver names) {
-        this(credentials, Tls.of(credentials), new Connections(connectionsPerTarget, OpenFiles.OWN::isRoomy), names,
+        this(credentials, Tls.of(credentials), new IdleConnections(connectionsPerTarget, OpenFiles.OWN::isRoomy), names,
                 Reuse.WITH_REPEAT);
     }
 
-    private ProbeHttp(Credentials credentials, Tls tls, Connections connections, HostResolver names, Reuse reuse) {
+    private ProbeHttp(Credentials credentials, Tls tls, IdleConnections connections, HostResolver names, Reuse reuse) {
         this.credentials = credentials;
         this.tls = tls;
         this.connections = connections;
@@ -277,7 +277,7 @@ public final class ProbeHttp implements AutoCloseable {
                     Connector.startTls(connection, (withheld ? tls.anonymous() : tls.identified()).get(),
                             new HttpHost(target.host(), target.port()), deadline, created -> engine = created);
                 }
-                var exchange = Exchange.start(connection, request, maxBytes);
+                var exchange = ProbeExchange.start(connection, request, maxBytes);
                 var response = Connector.await(exchange.response(), deadline);
                 if (exchange.isReusable() && !hidesCertificate()) {
                     connections.keep(target.name(), connection);

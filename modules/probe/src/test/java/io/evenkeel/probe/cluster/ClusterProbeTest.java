@@ -264,11 +264,11 @@ final class ClusterProbeTest {
         });
         opened.add(server);
         for (var client : List.of(http, http.alwaysConnecting())) {
-            assertThat(TestSearch.send(http, server.url(), "/", Deadline.after(PATIENT)).proof())
+            assertThat(TestSearch.send(http, server.url(), "/", ProbeDeadline.after(PATIENT)).proof())
                     .isEqualTo(Proof.SERVED);
             resets.set(1);
 
-            assertThat(TestSearch.send(client, server.url(), "/", Deadline.after(PATIENT)).sample())
+            assertThat(TestSearch.send(client, server.url(), "/", ProbeDeadline.after(PATIENT)).sample())
                     .map(SearchSample::result)
                     .contains(SearchSample.Result.UNANSWERED);
         }

@@ -15,7 +15,7 @@ import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Owners;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Registry;
-import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.ReplicationReport;
 import io.evenkeel.replication.rules.Selection;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the durable state of replication in the hidden index {@code evenkeel-replication} of the target: the
- * {@link Registry}, one {@link Position} per shard, the {@link Owners}, and the {@link Report}s. Thread-safe.
+ * {@link Registry}, one {@link Position} per shard, the {@link Owners}, and the {@link ReplicationReport}s.
+ * Thread-safe.
  *
  * <p>
  * Except for reports, every update is conditional on the sequence number and primary term of the stored document. This
@@ -201,13 +202,13 @@ public final class StateStore {
     }
 
     /** Returns null if no writer has replicated the service into this cluster. */
-    public @Nullable Report readReport(ServiceId service) throws ClusterException {
-        var found = read(reportId(service), Report.class, null);
+    public @Nullable ReplicationReport readReport(ServiceId service) throws ClusterException {
+        var found = read(reportId(service), ReplicationReport.class, null);
         return found == null ? null : found.value();
     }
 
     /** Writes a report unconditionally. If two processes write, the last one wins. */
-    public void writeReport(ServiceId service, Report report) throws ClusterException {
+    public void writeReport(ServiceId service, ReplicationReport report) throws ClusterException {
         String path = pathOf(reportId(service));
         if (cluster.get(path + "?_source=false").status() == 404) {
             create();

@@ -15,7 +15,7 @@ import io.evenkeel.replication.rules.Owners;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.ReplicationException;
-import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.ReplicationReport;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
 import java.io.IOException;
 import java.util.Map;
@@ -33,7 +33,7 @@ public final class StoredJson {
 
     /** The types of the documents, by their names in the compatibility baseline. No other type can be stored. */
     public static final Map<String, Class<?>> TYPES = Map.of("position", Position.class, "registry", Registry.class,
-            "report", Report.class, "owners", Owners.class, "unreplicated", UnreplicatedWrite.class);
+            "report", ReplicationReport.class, "owners", Owners.class, "unreplicated", UnreplicatedWrite.class);
 
     private static final ObjectMapper JSON = JsonMapper.builder()
             .addModule(new JavaTimeModule())

@@ -6,10 +6,10 @@ import io.evenkeel.core.time.Durations;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
-import io.evenkeel.replication.rules.Expiry;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.RetentionRules;
 import io.evenkeel.replication.rules.RetiredCopy;
 import java.time.Duration;
 import java.util.List;
@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes the retired copies that have {@linkplain Expiry expired}, and warns when copies that never expire are filling
- * up the target.
+ * Deletes the retired copies that have {@linkplain RetentionRules expired}, and warns when copies that never expire are
+ * filling up the target.
  *
  * @param retention how long to keep a copy that has no successor, by the pattern that selected its index
  * @param events receives a message for each change to the target
@@ -32,9 +32,11 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
         Consumer<String> events) {
 
     /** Three samples of ids: the oldest documents, the newest ones, and documents from anywhere in between. */
-    private static final List<Map<String, Object>> SAMPLES = List.of(Map.of("size", 50, "_source", false, "sort", Map.of("_seq_no", "asc")),
-            Map.of("size", 50, "_source", false, "sort", Map.of("_seq_no", "desc")),
-            Map.of("size", 900, "_source", false, "query", Map.of("function_score", Map.of("random_score", Map.of("seed", 1, "field", "_seq_no")))));
+    private static final List<Map<String, Object>> SAMPLES =
+            List.of(Map.of("size", 50, "_source", false, "sort", Map.of("_seq_no", "asc")),
+                    Map.of("size", 50, "_source", false, "sort", Map.of("_seq_no", "desc")),
+                    Map.of("size", 900, "_source", false, "query",
+                            Map.of("function_score", Map.of("random_score", Map.of("seed", 1, "field", "_seq_no")))));
 
     /**
      * The result of checking whether retired copies are filling up the target.
@@ -75,8 +77,8 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
     private void expire(RetiredCopy copy, Predicate<String> isCaughtUp) throws ClusterException {
         var now = clusters.clock().instant();
         var keptFor = findRetention(copy);
-        boolean isRetained = keptFor.isPresent() && !Expiry.isOlder(copy, keptFor.get(), now);
-        if (keptFor.isPresent() && !isRetained && Expiry.needsRetention(copy, rules)) {
+        boolean isRetained = keptFor.isPresent() && !RetentionRules.isOlder(copy, keptFor.get(), now);
+        if (keptFor.isPresent() && !isRetained && RetentionRules.needsRetention(copy, rules)) {
             delete(copy,
                     "the source has deleted " + copy.name() + " more than " + Durations.text(keptFor.get()) + " ago");
             return;
@@ -86,11 +88,11 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
             return;
         }
         var target = clusters.target();
-        boolean isDue = Expiry.isDue(copy, now, target.readDiskUsed());
+        boolean isDue = RetentionRules.isDue(copy, now, target.readDiskUsed());
         if (!isDue && !copy.awaitsSuccessor()) {
             return;
         }
-        if (!Expiry.isComplete(target.count(successor), target.count(copy.keptAs()))) {
+        if (!RetentionRules.isComplete(target.count(successor), target.count(copy.keptAs()))) {
             return;
         }
         if (isDue && (!isRetained || hasSameIds(successor, copy))) {
@@ -102,7 +104,7 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
     }
 
     private @Nullable String findSuccessor(RetiredCopy copy, Predicate<String> isCaughtUp) {
-        for (String name : Expiry.findSuccessors(copy, rules.target(), rules.registry())) {
+        for (String name : RetentionRules.findSuccessors(copy, rules.target(), rules.registry())) {
             // Skip a closed successor, because its documents cannot be counted.
             if (isCaughtUp.test(name) && requireNonNull(rules.target().indices().get(name)).isOpen()) {
                 return name;
@@ -112,8 +114,9 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
     }
 
     /**
-     * Returns whether the successor has all sampled documents of the copy. That tells a rebuild from the
-     * next index of a series. The seed is fixed, because this check is repeated every minute, and a new sample would pass sooner or later.
+     * Returns whether the successor has all sampled documents of the copy. That tells a rebuild from the next index of
+     * a series. The seed is fixed, because this check is repeated every minute, and a new sample would pass sooner or
+     * later.
      */
     private boolean hasSameIds(String successor, RetiredCopy copy) throws ClusterException {
         var target = clusters.target();
@@ -145,14 +148,14 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
                 .retired()
                 .stream()
                 .anyMatch(copy -> rules.selection().covers(copy) && rules.target().indices().containsKey(copy.keptAs())
-                        && findRetention(copy).isEmpty() && Expiry.needsRetention(copy, rules));
+                        && findRetention(copy).isEmpty() && RetentionRules.needsRetention(copy, rules));
         if (!hasLasting) {
             return new Capacity(null);
         }
         var target = clusters.target();
         double disk = target.readDiskUsed();
         double shards = target.readShardsUsed();
-        if (!Expiry.isRunningOut(disk, shards)) {
+        if (!RetentionRules.isRunningOut(disk, shards)) {
             return new Capacity(null);
         }
         return new Capacity(

@@ -4,10 +4,10 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.index.AutoExpand;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
-import io.evenkeel.replication.rules.Expiry;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.RetentionRules;
 import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.replication.rules.Step;
 import java.util.function.Consumer;
@@ -49,7 +49,7 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
                 // Reopen the copy first, because only an open index can be cloned.
                 var _ = CopyReopener.finish(clusters.target(), clusters.store(), copy, closure.get());
             }
-            retire(copy, link, Expiry.atDeletion(link, registry));
+            retire(copy, link, RetentionRules.atDeletion(link, registry));
         }
         clusters.store().update(stored -> stored.replaceLink(name, link, null));
     }

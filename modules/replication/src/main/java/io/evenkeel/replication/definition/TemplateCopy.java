@@ -146,7 +146,8 @@ public final class TemplateCopy {
     private void deleteComponents(boolean isDryRun) throws ClusterException {
         var released = target.withDependencies(List.copyOf(result.deleted()).stream());
         var used = target.withDependencies(target.listTemplates().filter(path -> !result.deleted().contains(path)));
-        deleteOrphans(target.listComponents().filter(path -> released.contains(path) && !used.contains(path)), isDryRun);
+        deleteOrphans(target.listComponents().filter(path -> released.contains(path) && !used.contains(path)),
+                isDryRun);
     }
 
     private void deleteOrphans(Stream<String> paths, boolean isDryRun) throws ClusterException {

@@ -20,11 +20,11 @@ import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.CopyCreator;
 import io.evenkeel.replication.definition.TemporaryTemplates;
-import io.evenkeel.replication.rules.Expiry;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
-import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.ReplicationReport;
+import io.evenkeel.replication.rules.RetentionRules;
 import io.evenkeel.replication.rules.RewindRules;
 import io.evenkeel.replication.rules.RewindStep;
 import io.evenkeel.replication.rules.Selection;
@@ -279,8 +279,8 @@ public final class Rewind {
     /** Returns whether the source has rebuilt this index, under the same name or under one of its aliases. */
     private boolean hasSuccessor(IndexMetadata old) throws ClusterException {
         for (var index : rules.forward().source().indices().values()) {
-            if (index.isOpen() && index.names().anyMatch(name -> old.names().anyMatch(name::equals))
-                    && Expiry.isComplete(clusters.source().count(index.name()), clusters.target().count(old.name()))) {
+            if (index.isOpen() && index.names().anyMatch(name -> old.names().anyMatch(name::equals)) && RetentionRules
+                    .isComplete(clusters.source().count(index.name()), clusters.target().count(old.name()))) {
                 return true;
             }
         }
@@ -366,7 +366,8 @@ public final class Rewind {
      * @param report replaces the last report in the target, which may no longer be true. It is usually {@link #saving}
      * @param proceed throws if the rewind must be aborted
      */
-    public void run(Report report, ConcurrencyLimits.Work proceed) throws ClusterException, InterruptedException {
+    public void run(ReplicationReport report, ConcurrencyLimits.Work proceed)
+            throws ClusterException, InterruptedException {
         clusters.store().writeReport(service, report.about(rules.forward().selection().expressions()));
         for (var each : uncopied.entrySet()) {
             if (!each.getKey().saveDocuments(proceed)) {
@@ -414,8 +415,9 @@ public final class Rewind {
      * Returns the report for a target whose unreplicated writes are being saved. That cluster cannot take over until
      * they are undone.
      */
-    public static Report saving(Instant now) {
-        return Report.waiting(now, ReplicationReading.State.REWINDING, "the unreplicated writes are being saved")
+    public static ReplicationReport saving(Instant now) {
+        return ReplicationReport
+                .waiting(now, ReplicationReading.State.REWINDING, "the unreplicated writes are being saved")
                 .with(ReplicatedData.unusable(Cause.NEEDS_REWIND, now));
     }
 

@@ -21,7 +21,7 @@ import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode.Effect;
-import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.ReplicationReport;
 import io.evenkeel.replication.rules.Selection;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,9 +41,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Replicates a service in one direction, from its active cluster to the other one. It first runs a {@link Reversal} if
- * the target needs one, and then a {@link Replicator}. Each call of {@link #advance} stores a {@link Report} in the
- * target. {@link ServiceReplication} replaces the instance whenever the traffic moves. Not thread-safe, except where
- * noted.
+ * the target needs one, and then a {@link Replicator}. Each call of {@link #advance} stores a {@link ReplicationReport}
+ * in the target. {@link ServiceReplication} replaces the instance whenever the traffic moves. Not thread-safe, except
+ * where noted.
  */
 final class Direction implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Direction.class);
@@ -135,7 +135,7 @@ final class Direction implements AutoCloseable {
         }
         var running = replicator;
         var known = Objects.requireNonNullElseGet(earlier,
-                () -> Report.waiting(clock.instant(), State.COPYING, "replication is starting"));
+                () -> ReplicationReport.waiting(clock.instant(), State.COPYING, "replication is starting"));
         store(running == null ? start(known) : report(running, known));
         if (running != null) {
             logNew(running.status().warnings());
@@ -163,7 +163,7 @@ final class Direction implements AutoCloseable {
      * unreachable, replication stops: the target may come back as a different cluster, which must not be synced until
      * an operator accepts it.
      */
-    private @Nullable Report readReport() throws ClusterException {
+    private @Nullable ReplicationReport readReport() throws ClusterException {
         try {
             var report = clusters.store().readReport(service.id());
             if (report != null && reportedAt != null && report.at().isBefore(reportedAt)) {
@@ -186,7 +186,7 @@ final class Direction implements AutoCloseable {
      * Returns whether replication must reverse although this instance is already replicating. That happens if the
      * traffic moved away and back while this process was stalled. The copies then look stopped.
      */
-    private boolean hasMissedTurn(Report earlier) {
+    private boolean hasMissedTurn(ReplicationReport earlier) {
         try {
             return replicator != null && earlier.hasStop() && readRewind().isTurning();
         } catch (ClusterException _) {
@@ -198,13 +198,13 @@ final class Direction implements AutoCloseable {
         return new Rewind(clusters, service.id(), service.selection(), this::log);
     }
 
-    private void store(Report report) throws ClusterException {
+    private void store(ReplicationReport report) throws ClusterException {
         var whole = inventory == null ? report.about(service.selection().expressions()) : inventory.complete(report);
         clusters.store().writeReport(service.id(), permit.announce(whole));
         reportedAt = report.at();
     }
 
-    private Report start(Report earlier) throws ClusterException, InterruptedException {
+    private ReplicationReport start(ReplicationReport earlier) throws ClusterException, InterruptedException {
         boolean isTurning = false;
         try {
             var rewind = readRewind();
@@ -224,8 +224,8 @@ final class Direction implements AutoCloseable {
      * After a verified switchover, the target may still be usable, so the last stored report applies. Otherwise the
      * target is unusable until it is rewound.
      */
-    private Report reportFailedReversal(ClusterException failed) throws ClusterException {
-        var report = Report.waiting(clock.instant(), isRefusal(failed) ? State.REFUSED : State.REWINDING,
+    private ReplicationReport reportFailedReversal(ClusterException failed) throws ClusterException {
+        var report = ReplicationReport.waiting(clock.instant(), isRefusal(failed) ? State.REFUSED : State.REWINDING,
                 failed.getMessage());
         if (move == null || !move.isVerified()) {
             return report.with(ReplicatedData.unusable(Cause.NEEDS_REWIND, clock.instant()));
@@ -237,7 +237,7 @@ final class Direction implements AutoCloseable {
     }
 
     /** Keeps the stops of the earlier report, because nothing shows that they have ended. The source may be dead. */
-    private Report reportFailedStart(Report earlier, ClusterException failed)
+    private ReplicationReport reportFailedStart(ReplicationReport earlier, ClusterException failed)
             throws ClusterException, InterruptedException {
         var problems = new ArrayList<Problem>();
         problems.add(new Problem(isRefusal(failed) ? State.REFUSED : State.COPYING, null, failed.getMessage()));
@@ -249,19 +249,19 @@ final class Direction implements AutoCloseable {
             forgetInventory();
             checked = Reversal.checkAlone(earlier, target, clock.instant());
         }
-        return new Report(clock.instant(), List.of(), ReportLimits.limit(problems, checked), earlier.hasCaughtUp(),
-                checked, earlier.memory());
+        return new ReplicationReport(clock.instant(), List.of(), ReportLimits.limit(problems, checked),
+                earlier.hasCaughtUp(), checked, earlier.memory());
     }
 
     private static boolean isRefusal(ClusterException failed) {
         return Failure.of(failed).effect() == Effect.REFUSE;
     }
 
-    private Report follow(Report earlier) throws ClusterException, InterruptedException {
+    private ReplicationReport follow(ReplicationReport earlier) throws ClusterException, InterruptedException {
         meter = new SyncMeter();
         var now = permit.rewind();
         if (!hasCaughtUp(earlier) && now.mode() == RewindPermit.Mode.STOPPED) {
-            return Report.waiting(clock.instant(), State.COPYING, String.valueOf(now.reason()))
+            return ReplicationReport.waiting(clock.instant(), State.COPYING, String.valueOf(now.reason()))
                     .with(Objects.requireNonNullElseGet(checkData(earlier),
                             () -> ReplicatedData.unusable(Cause.INITIAL_SYNC, clock.instant())));
         }
@@ -278,12 +278,12 @@ final class Direction implements AutoCloseable {
     }
 
     /** A wider pattern may need an initial sync, so the report on a narrower one does not count. */
-    private boolean hasCaughtUp(Report report) {
+    private boolean hasCaughtUp(ReplicationReport report) {
         return report.hasCaughtUp()
                 && service.selection().findBeyond(new Selection(report.selection(), Set.of())).isEmpty();
     }
 
-    private Report report(Replicator running, Report earlier) throws InterruptedException {
+    private ReplicationReport report(Replicator running, ReplicationReport earlier) throws InterruptedException {
         var checked = checkData(earlier);
         var status = running.status();
         var closed = requireNonNull(inventory).closedAndComplete();
@@ -304,15 +304,15 @@ final class Direction implements AutoCloseable {
             checked = ReplicatedData.unusable(Cause.NEEDS_REWIND, clock.instant());
         }
         var sync = meter.measure(status, clusters.target().counters().documents(), clock.instant());
-        return new Report(clock.instant(), List.of(), ReportLimits.limit(problems, checked), hasCaughtUp,
-                checked == null ? null : checked.withSync(sync.orElse(null)), Report.Memory.NONE);
+        return new ReplicationReport(clock.instant(), List.of(), ReportLimits.limit(problems, checked), hasCaughtUp,
+                checked == null ? null : checked.withSync(sync.orElse(null)), ReplicationReport.Memory.NONE);
     }
 
     /**
      * Determines what the target would lack in a failover. If the target cannot be checked, the last result is kept, so
      * the reported lag grows.
      */
-    private @Nullable ReplicatedData checkData(Report earlier) throws InterruptedException {
+    private @Nullable ReplicatedData checkData(ReplicationReport earlier) throws InterruptedException {
         if (inventory == null) {
             data = earlier.data();
             inventory = new TargetInventory(service.service().replicated(), earlier);

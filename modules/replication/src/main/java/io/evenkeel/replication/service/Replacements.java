@@ -9,7 +9,7 @@ import io.evenkeel.replication.rules.Catalog;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
-import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.ReplicationReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ final class Replacements {
     /** Both are keyed by the UUID of the source index. */
     private final Set<String> settled;
     private final Map<String, Filling> filling = new HashMap<>();
-    /** See {@link Report.Memory#sharedAliases}. */
+    /** See {@link ReplicationReport.Memory#sharedAliases}. */
     private final Map<String, Set<String>> sharedAliases;
     /** The indices to which each alias of the source pointed at the previous poll. */
     private Map<String, Set<String>> lastAliases = Map.of();
@@ -77,7 +77,7 @@ final class Replacements {
     private final List<Flaw> reported;
 
     /** @param earlier the last report of the previous writer */
-    Replacements(Report earlier) {
+    Replacements(ReplicationReport earlier) {
         settled = new HashSet<>(earlier.memory().settled());
         sharedAliases = new HashMap<>(earlier.memory().sharedAliases());
         reported = earlier.data() == null ? List.of() : earlier.data().flaws();

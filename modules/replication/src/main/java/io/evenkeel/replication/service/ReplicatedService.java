@@ -18,7 +18,7 @@ import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.definition.RetiredCopies;
-import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.ReplicationReport;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.StoredDirection;
 import java.time.Duration;
@@ -69,7 +69,7 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, R
             long unreplicated = new UnreplicatedStore(cluster(cluster)).count(id());
             var report = new StateStore(cluster(cluster).client()).readReport(id());
             if (report == null) {
-                report = Report.waiting(clock.instant(), ReplicationReading.State.COPYING,
+                report = ReplicationReport.waiting(clock.instant(), ReplicationReading.State.COPYING,
                         "replication has not begun to copy, which is normal while Evenkeel starts");
             }
             return report.toReading(id(), selection(), cluster, unreplicated, clock.instant());

@@ -19,7 +19,7 @@ import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.Fingerprint;
-import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.ReplicationReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -46,7 +46,7 @@ final class Reversal {
     /** Stores a report while a long step is running. */
     @FunctionalInterface
     interface Reports {
-        void store(Report report) throws ClusterException;
+        void store(ReplicationReport report) throws ClusterException;
     }
 
     /**
@@ -94,7 +94,7 @@ final class Reversal {
     }
 
     /** Runs the rewind if it may start now, and returns the report to store in the old cluster. */
-    Report advance(Rewind rewind, TargetCheck target) throws ClusterException, InterruptedException {
+    ReplicationReport advance(Rewind rewind, TargetCheck target) throws ClusterException, InterruptedException {
         noteWrites(rewind.readWrites());
         if (verified != null && (flaws == null || !rewind.clusterStates().equals(flawsFoundIn))) {
             var before = target.readFingerprints(Set.of());
@@ -113,7 +113,7 @@ final class Reversal {
         return wait.isPresent() ? wait.get() : rewind(rewind);
     }
 
-    private Optional<Report> findWait(RewindPermit now) {
+    private Optional<ReplicationReport> findWait(RewindPermit now) {
         if (!quietAt.hasPassed() && wasWritten) {
             return Optional.of(stillWritten());
         }
@@ -131,7 +131,7 @@ final class Reversal {
         return Optional.empty();
     }
 
-    private Report rewind(Rewind rewind) throws ClusterException, InterruptedException {
+    private ReplicationReport rewind(Rewind rewind) throws ClusterException, InterruptedException {
         boolean isProgress = !hasAttempted;
         hasAttempted = true;
         progress = null;
@@ -147,7 +147,7 @@ final class Reversal {
         progress = null;
         var saving = Rewind.saving(clock.instant());
         rewind.run(saving, () -> proceed(saving, isProgress));
-        return Report.waiting(clock.instant(), State.REWINDING, "the unreplicated writes are saved")
+        return ReplicationReport.waiting(clock.instant(), State.REWINDING, "the unreplicated writes are saved")
                 .with(saving.data());
     }
 
@@ -176,7 +176,7 @@ final class Reversal {
      * Runs between two pages of documents while a rewind counts or saves writes. It checks that the DECISION
      * application still permits the rewind, and periodically stores a report.
      */
-    private void proceed(Report step, boolean isProgress) throws ClusterException {
+    private void proceed(ReplicationReport step, boolean isProgress) throws ClusterException {
         requirePermit();
         if (nextReport.hasPassed()) {
             nextReport = Deadline.after(REPORT_EVERY);
@@ -203,18 +203,18 @@ final class Reversal {
         }
     }
 
-    private Report stillWritten() {
+    private ReplicationReport stillWritten() {
         return waiting(State.WRITTEN, "the inactive cluster still gets writes");
     }
 
-    private Report waiting(State state, String problem) {
+    private ReplicationReport waiting(State state, String problem) {
         var now = clock.instant();
-        var report = Report.waiting(now, state, problem);
+        var report = ReplicationReport.waiting(now, state, problem);
         if (verified == null || flaws == null) {
             return report.with(ReplicatedData.unusable(Cause.NEEDS_REWIND, now));
         }
         return report.with(new ReplicatedData(now, verified.lags(), flaws, null))
-                .with(Report.Memory.ofVerified(fingerprints));
+                .with(ReplicationReport.Memory.ofVerified(fingerprints));
     }
 
     /**
@@ -222,7 +222,8 @@ final class Reversal {
      *
      * @param stored the last report, whose fingerprints show what the cluster had when it was last known to be complete
      */
-    static @Nullable ReplicatedData checkAlone(Report stored, TargetCheck target, Instant now) throws ClusterException {
+    static @Nullable ReplicatedData checkAlone(ReplicationReport stored, TargetCheck target, Instant now)
+            throws ClusterException {
         var data = stored.data();
         if (data == null || stored.memory().verified().isEmpty()) {
             return data;

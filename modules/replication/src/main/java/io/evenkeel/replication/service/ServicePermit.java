@@ -11,7 +11,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
-import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.ReplicationReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -83,7 +83,7 @@ final class ServicePermit implements Permit {
      * Adds any pending temporary close of a copy to the report, so that the DECISION application withdraws the fallback
      * alias.
      */
-    Report announce(Report report) {
+    ReplicationReport announce(ReplicationReport report) {
         var data = report.data();
         var index = announced.stream().findFirst();
         if (data == null || index.isEmpty()) {

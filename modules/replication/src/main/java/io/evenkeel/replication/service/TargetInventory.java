@@ -10,7 +10,7 @@ import io.evenkeel.core.facts.ReplicationReading.Problem;
 import io.evenkeel.core.facts.ReplicationReading.State;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Position;
-import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.ReplicationReport;
 import io.evenkeel.replication.rules.Selection;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,12 +38,12 @@ final class TargetInventory {
 
     private final List<DirectIndex> entries;
     /** The last report of the previous writer. If there is none, it has no data. */
-    private final Report earlier;
+    private final ReplicationReport earlier;
     private final Map<String, TrackedIndex> indices = new HashMap<>();
     /** The lags that each stale alias had when it last pointed to the same indices in both clusters. */
     private Map<String, List<Lag>> staleAliases = Map.of();
     private final Replacements replacements;
-    /** See {@link Report.Memory}. */
+    /** See {@link ReplicationReport.Memory}. */
     private final Map<String, Flaw> differing;
     private final Set<String> closedInBoth;
     private final Set<String> closedAndComplete = new HashSet<>();
@@ -53,7 +53,7 @@ final class TargetInventory {
     private @Nullable Instant progressAt;
 
     /** @param earlier the last report of the writer that replicated in this direction before */
-    TargetInventory(List<DirectIndex> entries, Report earlier) {
+    TargetInventory(List<DirectIndex> entries, ReplicationReport earlier) {
         this.entries = entries;
         this.earlier = earlier;
         replacements = new Replacements(earlier);
@@ -77,10 +77,10 @@ final class TargetInventory {
     }
 
     /** Returns the report with the selection that its data covers, and with what the next writer needs. */
-    Report complete(Report report) {
-        var memory =
-                new Report.Memory(closedInBoth, lastPoll == null ? earlier.memory().sourceSeqNos() : lastPoll.seqNos(),
-                        differing, replacements.settled(), replacements.sharedAliases(), Map.of());
+    ReplicationReport complete(ReplicationReport report) {
+        var memory = new ReplicationReport.Memory(closedInBoth,
+                lastPoll == null ? earlier.memory().sourceSeqNos() : lastPoll.seqNos(), differing,
+                replacements.settled(), replacements.sharedAliases(), Map.of());
         return report.about(lastPoll == null && earlier.data() != null ? earlier.selection() : expressions())
                 .with(memory);
     }

@@ -12,7 +12,7 @@ import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.ReplicationException;
-import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.ReplicationReport;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -92,7 +92,7 @@ final class StoredJsonTest {
 
     @Test
     void aFlawWithAnUnknownCauseRemainsAFlaw() throws ReplicationException {
-        var report = read(document("report", "").replace("REJECTED", "ADDED"), Report.class);
+        var report = read(document("report", "").replace("REJECTED", "ADDED"), ReplicationReport.class);
 
         assertThat(report.data().flaws().getFirst().cause()).isEqualTo(ReplicatedData.Cause.UNKNOWN);
     }

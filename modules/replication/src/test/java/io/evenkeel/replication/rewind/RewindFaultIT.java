@@ -5,7 +5,6 @@ import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.rules.FailureCode;
@@ -52,9 +51,9 @@ final class RewindFaultIT extends ShopFixture {
 
         assertUndoneAndSaved();
 
-        replication.recover(Recovery.Mode.CREATE);
+        replication.recover(WriteRecovery.Mode.CREATE);
         replication.catchUp();
-        assertThat(replication.recover(Recovery.Mode.LIST)).isEqualTo("2:CONFLICT b:CONFLICT");
+        assertThat(replication.recover(WriteRecovery.Mode.LIST)).isEqualTo("2:CONFLICT b:CONFLICT");
         assertThat(shop.changes(STANDBY, DOCUMENTS)).isEqualTo("1=2 2=3 3=2 4= 5=3 6= 7=3 8= a=2 b=3 c=2 d=3");
         shop.assertEqual("@");
     }
@@ -88,9 +87,9 @@ final class RewindFaultIT extends ShopFixture {
         replication.rewind(true);
         replication.catchUp();
 
-        assertThat(replication.judge(Recovery.Mode.LIST)).hasSize(50);
-        replication.recover(Recovery.Mode.CREATE);
-        assertThat(replication.judge(Recovery.Mode.LIST)).singleElement()
+        assertThat(replication.judge(WriteRecovery.Mode.LIST)).hasSize(50);
+        replication.recover(WriteRecovery.Mode.CREATE);
+        assertThat(replication.judge(WriteRecovery.Mode.LIST)).singleElement()
                 .satisfies(left -> assertThat(left.write().id() + ": " + left.reason())
                         .startsWith("7: the active cluster has another"));
         assertThat(shop.documents(STANDBY, "@-today")).hasSize(50);
@@ -110,7 +109,7 @@ final class RewindFaultIT extends ShopFixture {
         replication.rewind();
         replication.catchUp();
 
-        assertThat(replication.judge(Recovery.Mode.LIST))
+        assertThat(replication.judge(WriteRecovery.Mode.LIST))
                 .extracting(judged -> (judged.write().index() + " " + judged.reason()).replace(shop.name, "@"))
                 .containsExactlyInAnyOrder(
                         "@-1 the old cluster had removed the alias @.live. The rewind has undone that",
@@ -132,7 +131,7 @@ final class RewindFaultIT extends ShopFixture {
 
         replication.rewind();
 
-        assertThat(replication.judge(Recovery.Mode.LIST))
+        assertThat(replication.judge(WriteRecovery.Mode.LIST))
                 .extracting(judged -> (judged.write().index() + " " + judged.reason()).replace(shop.name, "@"))
                 .containsExactlyInAnyOrder("@-1 the old cluster had added the alias @.live. The rewind has undone that",
                         "@-2 the old cluster had removed the alias @.live. The rewind has undone that");
@@ -179,14 +178,14 @@ final class RewindFaultIT extends ShopFixture {
         shop.call(PRIMARY, "POST", "/@-old/_open?wait_for_active_shards=1", "");
         replication.catchUp();
         shop.assertEqual("@-old");
-        assertThat(replication.recover(Recovery.Mode.LIST)).isEqualTo("1:PENDING");
+        assertThat(replication.recover(WriteRecovery.Mode.LIST)).isEqualTo("1:PENDING");
     }
 
     private void assertUndoneAndSaved() throws ClusterException, InterruptedException {
         replication.catchUp();
         assertThat(shop.changes(PRIMARY, DOCUMENTS)).isEqualTo(WRITTEN_TO_STANDBY);
         assertThat(shop.changes(STANDBY, DOCUMENTS)).isEqualTo(WRITTEN_TO_STANDBY);
-        assertThat(replication.recover(Recovery.Mode.LIST))
+        assertThat(replication.recover(WriteRecovery.Mode.LIST))
                 .isEqualTo("1:PENDING 2:CONFLICT 3:MISSING 4:PENDING a:MISSING b:CONFLICT");
     }
 
@@ -203,7 +202,7 @@ final class RewindFaultIT extends ShopFixture {
         replication.catchUp();
 
         assertThat(shop.changes(PRIMARY, DOCUMENTS)).isEqualTo("1=3 2=3 a=3 b=3");
-        assertThat(replication.recover(Recovery.Mode.LIST)).isEqualTo("1:PENDING b:PENDING");
+        assertThat(replication.recover(WriteRecovery.Mode.LIST)).isEqualTo("1:PENDING b:PENDING");
     }
 
     /**

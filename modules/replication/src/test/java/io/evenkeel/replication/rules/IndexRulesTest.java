@@ -95,12 +95,12 @@ final class IndexRulesTest {
         var registry = Registry.EMPTY.replaceLink("shop-2", null,
                 FollowedIndex.to("shop*", cluster("source"), SUCCESSOR).withCopy(SUCCESSOR));
 
-        assertThat(Expiry.findSuccessors(retired, cluster("target", SUCCESSOR), registry)).containsExactly("shop-2");
-        assertThat(
-                Expiry.findSuccessors(retired, cluster("target", SUCCESSOR, index("shop-3", "", 3, "shop")), registry))
-                .isEmpty();
-        assertThat(Expiry.findSuccessors(retired, cluster("target", SUCCESSOR), Registry.EMPTY)).isEmpty();
-        assertThat(Expiry.findSuccessors(new RetiredCopy("shop-1", "copy", CREATED, LINK, false, false),
+        assertThat(RetentionRules.findSuccessors(retired, cluster("target", SUCCESSOR), registry))
+                .containsExactly("shop-2");
+        assertThat(RetentionRules.findSuccessors(retired, cluster("target", SUCCESSOR, index("shop-3", "", 3, "shop")),
+                registry)).isEmpty();
+        assertThat(RetentionRules.findSuccessors(retired, cluster("target", SUCCESSOR), Registry.EMPTY)).isEmpty();
+        assertThat(RetentionRules.findSuccessors(new RetiredCopy("shop-1", "copy", CREATED, LINK, false, false),
                 cluster("target", SUCCESSOR), registry)).isEmpty();
     }
 
@@ -108,9 +108,9 @@ final class IndexRulesTest {
     void aCopyIsDueAfterADayOrWhenTheDiskRunsShort() {
         var retired = new RetiredCopy("shop-1", "copy", CREATED, LINK, true, false);
 
-        assertThat(Expiry.isDue(retired, CREATED.plus(Duration.ofHours(23)), 0.8)).isFalse();
-        assertThat(Expiry.isDue(retired, CREATED.plus(Duration.ofHours(24)), 0.8)).isTrue();
-        assertThat(Expiry.isDue(retired, CREATED, 0.9)).isTrue();
+        assertThat(RetentionRules.isDue(retired, CREATED.plus(Duration.ofHours(23)), 0.8)).isFalse();
+        assertThat(RetentionRules.isDue(retired, CREATED.plus(Duration.ofHours(24)), 0.8)).isTrue();
+        assertThat(RetentionRules.isDue(retired, CREATED, 0.9)).isTrue();
     }
 
     @ParameterizedTest

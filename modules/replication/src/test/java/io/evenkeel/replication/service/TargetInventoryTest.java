@@ -21,7 +21,7 @@ import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Registry;
-import io.evenkeel.replication.rules.Report;
+import io.evenkeel.replication.rules.ReplicationReport;
 import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.replication.rules.Selection;
 import java.time.Instant;
@@ -43,14 +43,15 @@ final class TargetInventoryTest {
     private static final IndexMetadata OPEN = index("source", true);
     private static final IndexMetadata CLOSED = index("source", false);
 
-    private static final Report NO_REPORT = Report.waiting(Instant.EPOCH, ReplicationReading.State.COPYING, "");
+    private static final ReplicationReport NO_REPORT =
+            ReplicationReport.waiting(Instant.EPOCH, ReplicationReading.State.COPYING, "");
 
     private String entry = "shop*";
     private TargetInventory inventory = inventory(NO_REPORT);
     private Registry registry = Registry.EMPTY;
     private ReplicatedData data;
 
-    private TargetInventory inventory(Report earlier) {
+    private TargetInventory inventory(ReplicationReport earlier) {
         return new TargetInventory(List.of(DirectIndex.replicated(entry, DecisionPolicy.MAX_LAG)), earlier);
     }
 

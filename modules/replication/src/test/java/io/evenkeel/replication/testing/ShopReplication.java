@@ -24,8 +24,8 @@ import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.definition.Permit;
-import io.evenkeel.replication.rewind.Recovery;
 import io.evenkeel.replication.rewind.Rewind;
+import io.evenkeel.replication.rewind.WriteRecovery;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Selection;
@@ -253,17 +253,17 @@ public final class ShopReplication {
     }
 
     /** Returns the writes that a rewind of the primary has saved, such as {@code 1:PENDING a:MISSING}. */
-    public String recover(Recovery.Mode mode) throws ClusterException, InterruptedException {
+    public String recover(WriteRecovery.Mode mode) throws ClusterException, InterruptedException {
         return judge(mode).stream()
                 .map(judged -> judged.write().id() + ":" + judged.state())
                 .sorted()
                 .collect(Collectors.joining(" "));
     }
 
-    public List<Recovery.Judged> judge(Recovery.Mode mode) throws ClusterException, InterruptedException {
-        var writes = new ArrayList<Recovery.Judged>();
+    public List<WriteRecovery.Judged> judge(WriteRecovery.Mode mode) throws ClusterException, InterruptedException {
+        var writes = new ArrayList<WriteRecovery.Judged>();
         try (var standby = connectAsSuperuser(STANDBY); var primary = connectAsSuperuser(PRIMARY)) {
-            new Recovery(new ServiceId(shop.name), selection(), new ReplicatedCluster(standby),
+            new WriteRecovery(new ServiceId(shop.name), selection(), new ReplicatedCluster(standby),
                     new ReplicatedCluster(primary), Progress.NONE).run(mode, writes::add);
         }
         return writes;

@@ -41,18 +41,18 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
      * @param kind {@code index}, {@code role} or {@code user}
      * @param details the privileges of a role, or why the outcome is SKIPPED or FAILED
      */
-    public record Item(String cluster, String kind, String name, Outcome outcome, List<String> details) {}
+    public record Item(String cluster, String kind, String name, PreparationResult outcome, List<String> details) {}
 
     /** A connection to a cluster with an administrator's credentials. */
     private record Session(ClusterClient client, Optional<SecurityApi> security) {}
 
     @FunctionalInterface
     private interface Action {
-        Outcome run(Session session) throws ClusterException;
+        PreparationResult run(Session session) throws ClusterException;
     }
 
     private record Step(String kind, String name, List<String> details, Action action) {
-        Item toItem(Cluster cluster, Outcome outcome, List<String> lines) {
+        Item toItem(Cluster cluster, PreparationResult outcome, List<String> lines) {
             return new Item(cluster.id().value(), kind, name, outcome, lines);
         }
     }
@@ -60,7 +60,8 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
     /** Lists everything that the configuration requires, without contacting any cluster. */
     public void list(Consumer<Item> out) {
         for (var cluster : clusters) {
-            steps(cluster, Map.of()).forEach(step -> out.accept(step.toItem(cluster, Outcome.NEEDED, step.details())));
+            steps(cluster, Map.of())
+                    .forEach(step -> out.accept(step.toItem(cluster, PreparationResult.NEEDED, step.details())));
         }
     }
 
@@ -103,24 +104,26 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
         for (var step : steps) {
             try {
                 out.accept(isGone
-                        ? step.toItem(cluster, Outcome.SKIPPED, List.of("the cluster does not respond"))
+                        ? step.toItem(cluster, PreparationResult.SKIPPED, List.of("the cluster does not respond"))
                         : run(step, cluster, session));
             } catch (ClusterException failed) {
                 isGone = failed.getCause() instanceof IOException;
-                out.accept(step.toItem(cluster, Outcome.FAILED, List.of(failed.getMessage())));
+                out.accept(step.toItem(cluster, PreparationResult.FAILED, List.of(failed.getMessage())));
             }
         }
     }
 
     private static Item run(Step step, Cluster cluster, Session session) throws ClusterException {
         if (!step.kind().equals("index") && session.security().isEmpty()) {
-            return step.toItem(cluster, Outcome.SKIPPED, List.of("the cluster has no API for users and roles"));
+            return step.toItem(cluster, PreparationResult.SKIPPED,
+                    List.of("the cluster has no API for users and roles"));
         }
         try {
             var outcome = step.action().run(session);
-            return step.toItem(cluster, outcome, outcome == Outcome.SKIPPED ? step.details() : List.of());
+            return step.toItem(cluster, outcome, outcome == PreparationResult.SKIPPED ? step.details() : List.of());
         } catch (IllegalStateException unreadableSecret) {
-            return step.toItem(cluster, Outcome.FAILED, List.of(String.valueOf(unreadableSecret.getMessage())));
+            return step.toItem(cluster, PreparationResult.FAILED,
+                    List.of(String.valueOf(unreadableSecret.getMessage())));
         }
     }
 
@@ -144,12 +147,12 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
         return steps;
     }
 
-    private static Outcome assign(SecurityApi api, String user, ClusterRole role) throws ClusterException {
+    private static PreparationResult assign(SecurityApi api, String user, ClusterRole role) throws ClusterException {
         if (!api.hasUser(user)) {
             throw REFUSED.exception("the cluster has no internal user " + user + ". Create it, or give it "
                     + role.roleName() + " yourself");
         }
-        return api.assign(user, role.roleName()) ? Outcome.EXTENDED : Outcome.EXISTS;
+        return api.assign(user, role.roleName()) ? PreparationResult.EXTENDED : PreparationResult.EXISTS;
     }
 
     private static Step canary(String name) {
@@ -158,7 +161,7 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
                 throw REFUSED.exception("canaryIndex names one of your indices, and it does not exist");
             }
             var outcome = ensureIndex(session.client(), name, "0-all");
-            if (outcome == Outcome.CREATED) {
+            if (outcome == PreparationResult.CREATED) {
                 session.client().send("PUT", "/" + name + "/_doc/1?refresh=true", "{\"canary\": true}").orThrow();
             }
             return outcome;
@@ -170,9 +173,10 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
         return answer.status() != 404 && !answer.orThrow().isMissingNode();
     }
 
-    private static Outcome ensureIndex(ClusterClient client, String name, String wanted) throws ClusterException {
+    private static PreparationResult ensureIndex(ClusterClient client, String name, String wanted)
+            throws ClusterException {
         if (exists(client, name)) {
-            return Outcome.EXISTS;
+            return PreparationResult.EXISTS;
         }
         AutoExpand
                 .create(wanted,
@@ -181,7 +185,7 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
                                         "{\"settings\": {\"number_of_shards\": 1, \"auto_expand_replicas\": \"%s\"}}"
                                                 .formatted(replicas)))
                 .orThrow();
-        return Outcome.CREATED;
+        return PreparationResult.CREATED;
     }
 
     private static Step auth(ClusterNeeds needs, ClusterRole role, Map<ClusterId, Session> sessions) {
@@ -204,11 +208,11 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
         if (auth instanceof SigV4Credentials || needs.cluster().clientCertificate().isPresent()) {
             return new Step("user", role.setting(),
                     List.of("map its IAM role or its certificate to " + role.roleName() + " yourself"),
-                    _ -> Outcome.SKIPPED);
+                    _ -> PreparationResult.SKIPPED);
         }
         if (needs.isOptional(role)) {
             return new Step("user", role.setting(), List.of("is not set. Only restores and repairs need it"),
-                    _ -> Outcome.SKIPPED);
+                    _ -> PreparationResult.SKIPPED);
         }
         String advice = "is not in the configuration. Set it, with a password or an API key in a file";
         return new Step("user", role.setting(), List.of(advice), _ -> {

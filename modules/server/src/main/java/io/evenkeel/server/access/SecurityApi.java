@@ -58,14 +58,14 @@ abstract sealed class SecurityApi permits ElasticsearchSecurity, OpenSearchSecur
     }
 
     /** Creates the role, or adds the privileges that it lacks. */
-    Outcome ensureRole(String name, Privileges wanted) throws ClusterException {
+    PreparationResult ensureRole(String name, Privileges wanted) throws ClusterException {
         var found = find(roles, name);
         var role = found.orElseGet(JsonNodeFactory.instance::objectNode);
         if (!format.extend(role, translate(wanted))) {
-            return Outcome.EXISTS;
+            return PreparationResult.EXISTS;
         }
         put(roles, name, role);
-        return found.isPresent() ? Outcome.EXTENDED : Outcome.CREATED;
+        return found.isPresent() ? PreparationResult.EXTENDED : PreparationResult.CREATED;
     }
 
     /** Returns the roles of these credentials, or empty if the cluster rejects them. */

@@ -35,11 +35,13 @@ record UserSetup(SecurityApi api, ClusterCredentials auth, String role) {
         return Optional.ofNullable(secret.file()).filter(file -> Files.notExists(file, LinkOption.NOFOLLOW_LINKS));
     }
 
-    Outcome ensureUser(String user) throws ClusterException {
+    PreparationResult ensureUser(String user) throws ClusterException {
         var missing = missingFile(auth.secret());
         var roles = missing.isPresent() ? Optional.<List<String>>empty() : api.findRolesOf(auth);
         if (roles.isPresent()) {
-            return !roles.get().contains(role) && api.assign(user, role) ? Outcome.EXTENDED : Outcome.EXISTS;
+            return !roles.get().contains(role) && api.assign(user, role)
+                    ? PreparationResult.EXTENDED
+                    : PreparationResult.EXISTS;
         }
         if (api.hasUser(user)) {
             throw withoutPassword(user);
@@ -53,7 +55,7 @@ record UserSetup(SecurityApi api, ClusterCredentials auth, String role) {
             throw REFUSED.exception("the cluster has created " + user
                     + ", but rejects its credentials. The user name must not " + "contain a colon");
         }
-        return Outcome.CREATED;
+        return PreparationResult.CREATED;
     }
 
     ClusterException withoutPassword(String user) {
@@ -61,7 +63,7 @@ record UserSetup(SecurityApi api, ClusterCredentials auth, String role) {
                 + ". Put the correct password there, or delete the user. The user may also be disabled");
     }
 
-    Outcome ensureKey(Privileges wanted) throws ClusterException {
+    PreparationResult ensureKey(Privileges wanted) throws ClusterException {
         if (!(api instanceof ElasticsearchSecurity keys)) {
             throw REFUSED.exception("OpenSearch has no API keys. Set user and password instead");
         }
@@ -69,7 +71,7 @@ record UserSetup(SecurityApi api, ClusterCredentials auth, String role) {
         if (missing.isPresent()) {
             SecretFile.write(missing.get(), () -> keys.createKey(role, wanted));
             keys.requirePrivileges(auth, wanted);
-            return Outcome.CREATED;
+            return PreparationResult.CREATED;
         }
         if (api.findRolesOf(auth).isEmpty()) {
             throw REFUSED.exception(
@@ -78,7 +80,7 @@ record UserSetup(SecurityApi api, ClusterCredentials auth, String role) {
         }
         boolean hasChanged = keys.extendKey(auth.secret().value(), role, wanted);
         keys.requirePrivileges(auth, wanted);
-        return hasChanged ? Outcome.EXTENDED : Outcome.EXISTS;
+        return hasChanged ? PreparationResult.EXTENDED : PreparationResult.EXISTS;
     }
 
     private static String newPassword() {

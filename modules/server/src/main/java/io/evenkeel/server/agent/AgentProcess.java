@@ -15,7 +15,7 @@ import io.evenkeel.server.process.AccessWatch;
 import io.evenkeel.server.process.AgentSetup;
 import io.evenkeel.server.process.AwsScalingGroups;
 import io.evenkeel.server.process.MetricsEndpoint;
-import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.process.ProcessReadiness;
 import io.evenkeel.server.process.Schemas;
 import io.evenkeel.server.process.ShutdownSignal;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -41,12 +41,12 @@ public final class AgentProcess {
      */
     public static void run(EvenkeelConfig config, Vantage own, @Nullable HealthEndpointSettings healthEndpoint,
             ShutdownSignal signal) throws InterruptedException {
-        run(config, own, healthEndpoint, signal, new Readiness());
+        run(config, own, healthEndpoint, signal, new ProcessReadiness());
     }
 
     /** Like the other {@code run}, but the caller can see when the agent has started. */
     public static void run(EvenkeelConfig config, Vantage own, @Nullable HealthEndpointSettings healthEndpoint,
-            ShutdownSignal signal, Readiness readiness) throws InterruptedException {
+            ShutdownSignal signal, ProcessReadiness readiness) throws InterruptedException {
         var topics = new Topics(config.kafka().topicPrefix());
         var kafka = new KafkaSettings(config.kafka().clientSettings());
         var used = List.of(topics.targets(), topics.probeResults(), topics.dataComparisons(), topics.clusterFacts());
@@ -80,7 +80,7 @@ public final class AgentProcess {
 
     /** Waits for the topics, without a time limit. */
     private static void awaitTopics(KafkaSettings kafka, List<TopicSpec<?>> used, EvenkeelConfig config,
-            Readiness readiness) throws InterruptedException {
+            ProcessReadiness readiness) throws InterruptedException {
         try (var admin = Admin.create(kafka.admin("evenkeel-agent-bootstrap"))) {
             TopicBootstrap.ensure(admin, used, (short) config.kafka().replicationFactor(), TopicBootstrap.NO_LIMIT,
                     line -> readiness.set("topics", line));
@@ -88,7 +88,8 @@ public final class AgentProcess {
         readiness.clear("topics");
     }
 
-    private static Optional<MetricsEndpoint> metrics(EvenkeelConfig config, AgentReport report, Readiness readiness) {
+    private static Optional<MetricsEndpoint> metrics(EvenkeelConfig config, AgentReport report,
+            ProcessReadiness readiness) {
         var settings = config.agent().metrics();
         if (!settings.enabled()) {
             return Optional.empty();

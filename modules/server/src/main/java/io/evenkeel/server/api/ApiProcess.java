@@ -10,17 +10,17 @@ import io.evenkeel.dashboard.api.Tokens;
 import io.evenkeel.drills.report.IncidentReports;
 import io.evenkeel.drills.report.ReportPage;
 import io.evenkeel.events.Topics;
-import io.evenkeel.events.kafka.CompressionLibraries;
-import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.acl.RequiredAcls;
 import io.evenkeel.events.acl.Role;
+import io.evenkeel.events.kafka.CompressionLibraries;
+import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.server.config.Api;
 import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AccessWatch;
 import io.evenkeel.server.process.AdminSessions;
-import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.process.ProcessReadiness;
 import io.evenkeel.server.process.ShutdownSignal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +52,7 @@ public final class ApiProcess {
         var kafka = new KafkaSettings(config.kafka().clientSettings());
 
         CompressionLibraries.load();
-        var readiness = new Readiness();
+        var readiness = new ProcessReadiness();
         // Report ready without waiting for Kafka, because each API response states which data is unknown.
         readiness.started();
         try (var session = AdminSessions.open(config, READ_TIMEOUT);

@@ -250,7 +250,10 @@ final class ConfigReader {
                 }
             }
         }
-        var ignored = cluster.texts("ignoreDefinitions").stream().map(text -> checked(cluster, "ignoreDefinitions", text, PerClusterSettings::checkIgnored, text)).toList();
+        var ignored = cluster.texts("ignoreDefinitions")
+                .stream()
+                .map(text -> checked(cluster, "ignoreDefinitions", text, PerClusterSettings::checkIgnored, text))
+                .toList();
         return new PerClusterSettings(entries, ignored);
     }
 

@@ -2,7 +2,7 @@ package io.evenkeel.server.config;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.drills.Fault;
+import io.evenkeel.drills.DrillFault;
 import io.evenkeel.server.config.EvenkeelConfig.Cluster;
 import io.evenkeel.server.config.EvenkeelConfig.Service;
 import java.net.URI;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param staleDnsWindow the applications' client setting of the same name
  * @param simulatedAws the endpoint of the simulated AWS, which only the lab sets
  */
-public record Drills(Set<ClusterId> clusters, SortedMap<String, Fault> faults, Optional<ClusterCredentials> auth,
+public record Drills(Set<ClusterId> clusters, SortedMap<String, DrillFault> faults, Optional<ClusterCredentials> auth,
         Duration staleDnsWindow, Optional<URI> simulatedAws) {
 
     static Drills read(Section section, List<Cluster> known, List<Service> services, DefaultUsers users) {
@@ -37,11 +37,11 @@ public record Drills(Set<ClusterId> clusters, SortedMap<String, Fault> faults, O
         if (clusters.size() < Set.copyOf(names).size()) {
             section.reportError("clusters", "must list ids of clusters in this file, was " + names);
         }
-        var faults = new TreeMap<>(Fault.BUILT_IN);
+        var faults = new TreeMap<>(DrillFault.BUILT_IN);
         section.sectionMap("faults").forEach((name, fault) -> {
             var scope = DrillRun.Scope
                     .valueOf(fault.choice("scope", "node", "node", "cluster", "region").toUpperCase(Locale.ROOT));
-            if (faults.put(name, new Fault.Shell(scope, fault.text("run"), fault.text("undo"))) != null) {
+            if (faults.put(name, new DrillFault.Shell(scope, fault.text("run"), fault.text("undo"))) != null) {
                 section.section("faults").reportError(name, "is built in. Choose another name");
             }
         });

@@ -21,7 +21,7 @@ import io.evenkeel.events.signing.Signer;
 import io.evenkeel.probe.ProbePace;
 import io.evenkeel.probe.http.ClientCertificate;
 import io.evenkeel.probe.http.Credentials;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -115,7 +115,7 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
     }
 
     /** Returns this cluster's copy of each queued index, which is an index that applications write to through Kafka. */
-    public List<IndexCopy> copiesIn(ClusterId cluster) {
+    public List<QueuedCopy> copiesIn(ClusterId cluster) {
         return writes.indices()
                 .stream()
                 .flatMap(index -> index.copies().stream())

@@ -7,8 +7,8 @@ import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.events.Topics;
-import io.evenkeel.replication.rules.Expiry;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.replication.rules.RetentionRules;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.QueuedIndex;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,7 +111,7 @@ final class IndicesReader {
                         + ", because a switch would block the writer; was '" + index.name() + "'"));
         index.copies()
                 .stream()
-                .map(IndexCopy::id)
+                .map(QueuedCopy::id)
                 .distinct()
                 .filter(copy -> !copies.add(copy))
                 .findFirst()
@@ -149,8 +149,8 @@ final class IndicesReader {
                         + ", whose aliasesOnly would otherwise apply to it; was '" + index.name() + "'"));
         if (entry.has("keepDeleted")) {
             keepDeleted.computeIfAbsent(service, _ -> new HashMap<>())
-                    .put(index.pattern().inclusion(), entry.duration("keepDeleted", Expiry.LONGEST_RETENTION,
-                            Expiry.SHORTEST_RETENTION, Expiry.LONGEST_RETENTION));
+                    .put(index.pattern().inclusion(), entry.duration("keepDeleted", RetentionRules.LONGEST_RETENTION,
+                            RetentionRules.SHORTEST_RETENTION, RetentionRules.LONGEST_RETENTION));
         }
         replicated.put(entry, new Replicated(index, service, clusters));
         return index;

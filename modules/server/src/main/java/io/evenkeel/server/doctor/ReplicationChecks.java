@@ -65,9 +65,6 @@ record ReplicationChecks(EvenkeelConfig config) {
                         found.command()));
             }
             uncopied.notCompared().forEach(what -> findings.add(Finding.skipped("not compared: " + what)));
-        } catch (ClusterException failed) {
-            // The group "clusters" reports a cluster that does not respond.
-            findings.add(Finding.skipped("not compared: " + failed.getMessage()));
         }
         return findings;
     }

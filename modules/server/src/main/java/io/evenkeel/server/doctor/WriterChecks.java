@@ -11,7 +11,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.definition.IndexGroup;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.writer.WriterSetup;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.WriteFailure;
 import io.evenkeel.writer.apply.CopyStatus;
 import io.evenkeel.writer.checkpoint.Inspector;
@@ -50,7 +50,7 @@ record WriterChecks(EvenkeelConfig config, KafkaAccess kafka) {
         return groups;
     }
 
-    private List<Finding> inspect(IndexCopy copy) throws InterruptedException {
+    private List<Finding> inspect(QueuedCopy copy) throws InterruptedException {
         var settings = WriterSetup.forWriter(config);
         try (var clients = kafka.openWriter(settings)) {
             if (!clients.exists(settings.topics().writeCheckpoints())) {
@@ -70,7 +70,7 @@ record WriterChecks(EvenkeelConfig config, KafkaAccess kafka) {
         }
     }
 
-    private static Finding checkMapping(WriterClients clients, IndexCopy copy) throws ClusterException {
+    private static Finding checkMapping(WriterClients clients, QueuedCopy copy) throws ClusterException {
         boolean isDynamic = false;
         for (var index : IndexGroup.read(clients.cluster(copy.cluster()), copy.index().name()).values()) {
             isDynamic |= IndexGroup.isDynamic(index.readMapping());
@@ -80,7 +80,7 @@ record WriterChecks(EvenkeelConfig config, KafkaAccess kafka) {
                 "map all fields, and set \"dynamic\": \"strict\" or false in both clusters").when(isDynamic);
     }
 
-    private static Optional<Finding> findProblem(IndexCopy copy, KnownQueue known) {
+    private static Optional<Finding> findProblem(QueuedCopy copy, KnownQueue known) {
         String verify = CommandLine.of(new Remedy.Compare(copy.index().service(), copy.index().name()));
         var limit = Collections.min(List.of(copy.index().maxLag(), CopyStatus.STALL_PAGES_AFTER));
         return known.lag()
@@ -94,7 +94,7 @@ record WriterChecks(EvenkeelConfig config, KafkaAccess kafka) {
                         .map(problem -> Finding.warning(problem, verify)));
     }
 
-    private static Finding noWriter(IndexCopy copy) {
+    private static Finding noWriter(QueuedCopy copy) {
         return Finding.failed("no writer applies " + copy.index().topic(), "evenkeel writer --config FILE");
     }
 
@@ -115,7 +115,7 @@ record WriterChecks(EvenkeelConfig config, KafkaAccess kafka) {
     }
 
     private List<Finding> deadLetters() throws InterruptedException {
-        Map<IndexCopy, Long> counts;
+        Map<QueuedCopy, Long> counts;
         try (var clients = kafka.openWriter(WriterSetup.forWriter(config))) {
             counts = new RejectedWrites(clients).countSince(Instant.now().minus(Duration.ofDays(1)));
         }

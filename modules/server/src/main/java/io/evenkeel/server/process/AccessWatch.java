@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Monitors a process's access to Kafka, and reports problems to {@link Readiness}.
+ * Monitors a process's access to Kafka, and reports problems to {@link ProcessReadiness}.
  *
  * <p>
  * Every 15 s it checks that Kafka responds. It checks the ACLs at startup, and after Kafka has denied a request from
@@ -38,7 +38,7 @@ public final class AccessWatch implements AutoCloseable {
     private final List<AclGrant> needed;
     private final Collection<String> topics;
     private final Collection<String> groups;
-    private final Readiness readiness;
+    private final ProcessReadiness readiness;
     private Consumer<String> changed = _ -> {};
     private @Nullable String known;
     private volatile @Nullable Admin admin;
@@ -57,7 +57,7 @@ public final class AccessWatch implements AutoCloseable {
      * @param groups the consumer groups that this process uses
      */
     public AccessWatch(KafkaSettings kafka, List<AclGrant> needed, Collection<String> topics, Collection<String> groups,
-            Readiness readiness) {
+            ProcessReadiness readiness) {
         this.kafka = kafka;
         this.needed = List.copyOf(needed);
         this.topics = List.copyOf(topics);

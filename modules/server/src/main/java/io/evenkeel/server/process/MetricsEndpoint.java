@@ -38,7 +38,7 @@ public final class MetricsEndpoint implements AutoCloseable {
      * a host.
      */
     public static Optional<MetricsEndpoint> open(EvenkeelConfig.Metrics settings, PrometheusMeterRegistry registry,
-            Readiness readiness) {
+            ProcessReadiness readiness) {
         MetricsEndpoint endpoint;
         try {
             endpoint = start(settings.host(), settings.port(), registry, readiness);
@@ -59,8 +59,8 @@ public final class MetricsEndpoint implements AutoCloseable {
     }
 
     /** Starts listening, or throws if the address cannot be used. */
-    public static MetricsEndpoint start(String host, int port, PrometheusMeterRegistry registry, Readiness readiness)
-            throws IOException {
+    public static MetricsEndpoint start(String host, int port, PrometheusMeterRegistry registry,
+            ProcessReadiness readiness) throws IOException {
         var metrics = new RequestCoalescer<>(() -> Response.of(200, TEXT, registry.scrape(TEXT)));
         boolean isLocal = InetAddress.getByName(host).isLoopbackAddress();
         return new MetricsEndpoint(WebServer.start(Port.METRICS, host, port, null,
@@ -74,7 +74,7 @@ public final class MetricsEndpoint implements AutoCloseable {
         return server.port();
     }
 
-    private static Response answer(Request request, RequestCoalescer<Response> metrics, Readiness readiness) {
+    private static Response answer(Request request, RequestCoalescer<Response> metrics, ProcessReadiness readiness) {
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             return Response.text(405, "Method Not Allowed").with(Map.of("Allow", "GET, HEAD"));
         }

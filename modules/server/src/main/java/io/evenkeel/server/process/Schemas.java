@@ -25,7 +25,7 @@ public final class Schemas {
      * is down, it uses the schema ids that an earlier process has saved.
      */
     public static void await(EvenkeelConfig config, EventSerdes serdes, Topics topics, Collection<TopicSpec<?>> used,
-            Readiness readiness) throws InterruptedException {
+            ProcessReadiness readiness) throws InterruptedException {
         boolean register = Boolean.parseBoolean(config.registry().settings().get("auto.register.schemas"));
         var registration = new SchemaRegistration(serdes.registry(), topics, register);
         registration.ensure(used, line -> readiness.set(PART, line));

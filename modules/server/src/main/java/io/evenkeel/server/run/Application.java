@@ -2,7 +2,7 @@ package io.evenkeel.server.run;
 
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
-import io.evenkeel.topology.Sources;
+import io.evenkeel.topology.SourceTopics;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.streams.Topology;
@@ -18,6 +18,6 @@ record Application(String name, Topology topology) {
         var steady = Stream.concat(topics.ticks().stream(), Stream.of(topics.healthProgress()))
                 .map(TopicSpec::name)
                 .toList();
-        return Sources.of(topology, topics).stream().filter(topic -> steady.contains(topic.name())).toList();
+        return SourceTopics.of(topology, topics).stream().filter(topic -> steady.contains(topic.name())).toList();
     }
 }

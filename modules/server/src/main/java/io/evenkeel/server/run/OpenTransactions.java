@@ -29,15 +29,15 @@ record OpenTransactions(List<TopicSpec<?>> topics, TopicWatch watch) implements 
     }
 
     @Override
-    public StallDetector.Sample sample() throws InterruptedException {
+    public StallRules.Sample sample() throws InterruptedException {
         // Read the end offsets first, so that a record written between the two reads does not look like an open
         // transaction.
         var ends = watch.ends(topics);
-        var positions = new HashMap<String, StallDetector.Position>();
+        var positions = new HashMap<String, StallRules.Position>();
         watch.stableEnds(topics)
                 .forEach((partition, stable) -> positions.put(partition.toString(),
-                        new StallDetector.Position(stable, stable < ends.getOrDefault(partition, 0L), true)));
-        return new StallDetector.Sample(positions, Map.of());
+                        new StallRules.Position(stable, stable < ends.getOrDefault(partition, 0L), true)));
+        return new StallRules.Sample(positions, Map.of());
     }
 
     @Override

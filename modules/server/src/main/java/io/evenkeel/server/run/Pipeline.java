@@ -39,7 +39,7 @@ import io.evenkeel.server.process.AdminSessions;
 import io.evenkeel.server.process.AgentSetup;
 import io.evenkeel.server.process.AwsScalingGroups;
 import io.evenkeel.server.process.MetricsEndpoint;
-import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.process.ProcessReadiness;
 import io.evenkeel.server.process.Schemas;
 import io.evenkeel.server.process.ShutdownSignal;
 import io.evenkeel.server.writer.WriterSetup;
@@ -81,8 +81,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>
  * It starts the components in dependency order, and stops them in reverse order. During startup it waits for Kafka and
- * the schema registry without a time limit, and reports the reason through {@link Readiness}. An instance is started
- * only once: if topics or schemas are replaced, {@link #run} closes it and creates a new one.
+ * the schema registry without a time limit, and reports the reason through {@link ProcessReadiness}. An instance is
+ * started only once: if topics or schemas are replaced, {@link #run} closes it and creates a new one.
  */
 public final class Pipeline implements AutoCloseable {
 
@@ -101,12 +101,12 @@ public final class Pipeline implements AutoCloseable {
     private final AdmissionProcessor.Checks checks;
     private final List<ClusterSettings> clusters;
     private final TargetCache targets = new TargetCache();
-    private final Readiness readiness = new Readiness();
+    private final ProcessReadiness readiness = new ProcessReadiness();
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final TopologyMeters meters = new TopologyMeters(registry);
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
-    private volatile @Nullable Watchdog watchdog;
+    private volatile @Nullable PeriodicChecks periodicChecks;
     private final String instance = ProcessHandle.current().pid() + "-" + UUID.randomUUID();
 
     /**
@@ -180,7 +180,7 @@ public final class Pipeline implements AutoCloseable {
         var marks = started(setup.markKeepers(states, signals, targets));
         var rules = startRules();
         states.follow(kafka, topics, serdes, "evenkeel-services-" + instance);
-        discoverTargets(groups, rules.watchdog());
+        discoverTargets(groups, rules.periodicChecks());
         var replication = started(new ReplicationWatch(config, reading -> {
             var _ = rules.publisher().send(topics.decisionInputs(), reading);
         }));
@@ -192,7 +192,7 @@ public final class Pipeline implements AutoCloseable {
         if (!rehearsals.isEmpty()) {
             started(marks.reporter(reading -> {
                 var _ = rules.publisher().send(topics.decisionInputs(), reading);
-            }, rules.watchdog()::report)).start();
+            }, rules.periodicChecks()::report)).start();
             started(new RestartingWorker("traffic-checks",
                     () -> new RoutingCheckLoop(kafka, topics, rules.publisher(), serdes.deserializer(), rehearsals)))
                     .start();
@@ -203,13 +203,13 @@ public final class Pipeline implements AutoCloseable {
     /** Starts discovery, evaluation, decisions and alerting, but no component that could execute an action. */
     public void startWithoutActions() throws InterruptedException {
         var rules = startRules();
-        discoverTargets(started(AwsScalingGroups.of(config)), rules.watchdog());
+        discoverTargets(started(AwsScalingGroups.of(config)), rules.periodicChecks());
         finishStart(rules);
     }
 
     /** The objects created along with HEALTH, DECISION and ALERT that the other components need. */
     private record Rules(AccessWatch access, EventPublisher publisher, PolicyTable policies, FilePolicy own,
-            Watchdog watchdog) {}
+            PeriodicChecks periodicChecks) {}
 
     private Rules startRules() throws InterruptedException {
         CompressionLibraries.load();
@@ -217,10 +217,11 @@ public final class Pipeline implements AutoCloseable {
         createTopics();
         Schemas.await(config, serdes, topics, topics.all(), readiness);
         var publisher = started(new EventPublisher(kafka, "evenkeel-run-" + instance, serdes.serializer()));
-        // Start the supervisor before reading any topic. An open transaction would block the read, and the supervisor
-        // alerts on open transactions.
+        // Open the ApplicationStarter before reading any topic. An open transaction would block the read, and it alerts
+        // on open transactions.
         var session = started(AdminSessions.open(config));
-        var supervisor = started(new Supervisor(config, file, publisher, session, readiness, startWatch, this::exit));
+        var starter =
+                started(new ApplicationStarter(config, file, publisher, session, readiness, startWatch, this::exit));
         if (startWatch != null) {
             var lastInput = new AtomicReference<Optional<Instant>>(Optional.empty());
             startWatch.awaitPipeline(() -> findLag(session.fleet(), lastInput));
@@ -231,19 +232,19 @@ public final class Pipeline implements AutoCloseable {
         var policies =
                 started(PolicyTable.start(kafka, "evenkeel-policies-" + instance, topics, serdes, config.policies()));
         var own = policies(publisher, session, policies);
-        var watchdog =
-                started(new Watchdog(config, publisher, session, serdes.registry(), Host.name(), checks.refusals()));
-        this.watchdog = watchdog;
-        awaitRead(Changelogs.decision(topics), () -> watchdog.restore(policies.initial()));
-        supervisor.pageIfLeftBehind();
-        supervisor.run(started(new TickWriter(publisher, topics.ticks(), "run-" + instance, policies::newest)));
+        var periodicChecks = started(
+                new PeriodicChecks(config, publisher, session, serdes.registry(), Host.name(), checks.refusals()));
+        this.periodicChecks = periodicChecks;
+        awaitRead(Changelogs.decision(topics), () -> periodicChecks.restore(policies.initial()));
+        starter.pageIfLeftBehind();
+        starter.run(started(new TickWriter(publisher, topics.ticks(), "run-" + instance, policies::newest)));
         started(() -> Utils.delete(streamsDirectory().toFile()));
         applications(policies, own).forEach(
-                application -> started(supervisor.run(application, () -> runner(application, supervisor, watchdog))));
+                application -> started(starter.run(application, () -> runner(application, starter, periodicChecks))));
         if (config.metrics().enabled()) {
             started(new ProtectionMeters(registry, () -> Protection.read(session.fleet()))).start();
         }
-        return new Rules(access, publisher, policies, own, watchdog);
+        return new Rules(access, publisher, policies, own, periodicChecks);
     }
 
     /**
@@ -268,7 +269,7 @@ public final class Pipeline implements AutoCloseable {
         startChannels();
         rules.own().watch();
         readiness.check("policy", rules.own()::problem);
-        rules.watchdog().start();
+        rules.periodicChecks().start();
         rules.access().report(grants -> {
             var _ = rules.publisher().send(topics.problems(), RunProblems.acls(Host.name(), grants));
         });
@@ -369,7 +370,7 @@ public final class Pipeline implements AutoCloseable {
                 groups.stream().map(name -> topics.prefix() + name).toList(), readiness)).start();
     }
 
-    private StreamsRunner runner(Application application, Supervisor supervisor, Watchdog topicCheck) {
+    private StreamsRunner runner(Application application, ApplicationStarter starter, PeriodicChecks topicCheck) {
         var settings = new StreamsSettings(topics.prefix() + application.name(), streamsDirectory().toString(),
                 config.kafka().replicationFactor(), config.kafka().clientSettings(), topics.deadLetters(), meters);
         if (config.standalone().isPresent()) {
@@ -377,7 +378,7 @@ public final class Pipeline implements AutoCloseable {
         }
         var runner = new StreamsRunner(application.topology(), settings, error -> {
             if (!topicCheck.findsOutdated()) {
-                supervisor.end(application.name(), error.toString());
+                starter.end(application.name(), error.toString());
             }
         });
         return config.metrics().enabled() ? runner.measuredBy(registry) : runner;
@@ -414,10 +415,10 @@ public final class Pipeline implements AutoCloseable {
      * Starts node discovery after reading the known nodes from the {@code targets} topic, because pre-flight checks
      * need their addresses.
      */
-    private void discoverTargets(AwsScalingGroups groups, Watchdog watchdog) throws InterruptedException {
+    private void discoverTargets(AwsScalingGroups groups, PeriodicChecks periodicChecks) throws InterruptedException {
         var topic = started(new TargetTopic(kafka, serdes, topics, "evenkeel-targets-" + instance, targets));
         awaitRead(topics.targets(), () -> topic.awaitCaughtUp(KAFKA_WITHIN));
-        started(new Discovery(clusters, config.discoveryInterval(), groups, targets, topic, watchdog::report,
+        started(new Discovery(clusters, config.discoveryInterval(), groups, targets, topic, periodicChecks::report,
                 InstantSource.system())).start();
     }
 
@@ -426,7 +427,7 @@ public final class Pipeline implements AutoCloseable {
      * running. A new pipeline then restores what was lost.
      */
     private boolean mustRestart() {
-        var watching = watchdog;
+        var watching = periodicChecks;
         return serdes.registry().wasRebuilt() || (watching != null && watching.isOutdated());
     }
 

@@ -87,7 +87,7 @@ public final class ProtectionMeters implements AutoCloseable {
     /** Updates the gauges, and returns whether the state could be read. */
     public boolean refresh() {
         var next = new HashMap<Series, Number>();
-        boolean isRead = Watchdog.attempt(() -> {
+        boolean isRead = PeriodicChecks.attempt(() -> {
             var now = reader.get();
             if (!now.age().isOld()) {
                 collect(now, (name, value, tags) -> next.put(new Series(name, Tags.of(tags)), value));

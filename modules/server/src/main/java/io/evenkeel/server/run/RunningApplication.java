@@ -46,19 +46,19 @@ final class RunningApplication implements WatchedPart, AutoCloseable {
     }
 
     @Override
-    public StallDetector.Sample sample() throws InterruptedException {
+    public StallRules.Sample sample() throws InterruptedException {
 
         var ends = watch.stableEnds(inputs);
         var committed = watch.committed(runner.group());
         var owns = runner.ownership();
-        var positions = new HashMap<String, StallDetector.Position>();
+        var positions = new HashMap<String, StallRules.Position>();
         ends.forEach((partition, end) -> {
             long offset = committed.getOrDefault(partition, 0L);
             // Allow one unread offset, which may be the marker of the last transaction.
             positions.put(partition.toString(),
-                    new StallDetector.Position(offset, end > offset + 1, owns.test(partition)));
+                    new StallRules.Position(offset, end > offset + 1, owns.test(partition)));
         });
-        return new StallDetector.Sample(positions, runner.restoring());
+        return new StallRules.Sample(positions, runner.restoring());
     }
 
     @Override

@@ -23,13 +23,13 @@ record RunningTicks(TickWriter writer, List<TopicSpec<?>> topics, TopicWatch wat
     }
 
     @Override
-    public StallDetector.Sample sample() throws InterruptedException {
-        var positions = new HashMap<String, StallDetector.Position>();
+    public StallRules.Sample sample() throws InterruptedException {
+        var positions = new HashMap<String, StallRules.Position>();
         watch.stableEnds(topics)
                 .keySet()
                 .forEach(partition -> positions.put(partition.toString(),
-                        new StallDetector.Position(writer.newestOffset(partition), true, true)));
-        return new StallDetector.Sample(positions, Map.of());
+                        new StallRules.Position(writer.newestOffset(partition), true, true)));
+        return new StallRules.Sample(positions, Map.of());
     }
 
     @Override

@@ -3,8 +3,8 @@ package io.evenkeel.server.run;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.events.Host;
-import io.evenkeel.server.process.Readiness;
-import io.evenkeel.server.run.StallDetector.Verdict;
+import io.evenkeel.server.process.ProcessReadiness;
+import io.evenkeel.server.run.StallRules.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,12 +49,12 @@ final class StallWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StallWatch.class);
 
-    private record Watched(WatchedPart part, StallDetector detector, BooleanSupplier isStarting) {}
+    private record Watched(WatchedPart part, StallRules detector, BooleanSupplier isStarting) {}
 
     private final Supplier<List<ProblemReported>> openStalls;
     private final Consumer<ProblemReported> publisher;
     private final DirectPager pager;
-    private final Readiness readiness;
+    private final ProcessReadiness readiness;
     private final Runnable exit;
     private final UnaryOperator<ProblemReported> wording;
     private final List<Watched> watched = new CopyOnWriteArrayList<>();
@@ -72,7 +72,7 @@ final class StallWatch implements AutoCloseable {
      * @param wording adapts the report of a stalled part to the kind of installation
      */
     StallWatch(Supplier<List<ProblemReported>> openStalls, Consumer<ProblemReported> publisher, DirectPager pager,
-            Readiness readiness, Runnable exit, UnaryOperator<ProblemReported> wording) {
+            ProcessReadiness readiness, Runnable exit, UnaryOperator<ProblemReported> wording) {
         this.openStalls = openStalls;
         this.publisher = publisher;
         this.pager = pager;
@@ -87,7 +87,7 @@ final class StallWatch implements AutoCloseable {
 
     /** @param isStarting while it is true, a stall is not reported, because {@link StartWatch} pages instead */
     void add(WatchedPart part, Duration limit, BooleanSupplier isStarting) {
-        watched.add(new Watched(part, new StallDetector(limit), isStarting));
+        watched.add(new Watched(part, new StallRules(limit), isStarting));
     }
 
     void start() {
@@ -99,11 +99,11 @@ final class StallWatch implements AutoCloseable {
     /** Samples all components. It sends all pages before the first restart, which may take a long time. */
     void check(Duration now) {
         var shared = new HashMap<String, ProblemReported>();
-        Watchdog.attempt(() -> openStalls.get().forEach(problem -> shared.put(problem.source(), problem)));
+        PeriodicChecks.attempt(() -> openStalls.get().forEach(problem -> shared.put(problem.source(), problem)));
         var due = new ArrayList<WatchedPart>();
         for (var each : watched) {
             var part = each.part();
-            Watchdog.attempt(() -> {
+            PeriodicChecks.attempt(() -> {
                 switch (each.detector().observe(part.sample(), now)) {
                     case Verdict.Moving _ -> resolve(part.name(), shared);
                     case Verdict.Undecided _ -> {

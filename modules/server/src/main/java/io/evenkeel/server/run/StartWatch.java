@@ -86,8 +86,8 @@ public final class StartWatch implements AutoCloseable {
         return watch;
     }
 
-    private void repeat(Watchdog.Check task) {
-        var _ = threads.scheduleWithFixedDelay(() -> Watchdog.attempt(task), EVERY.toMillis(), EVERY.toMillis(),
+    private void repeat(PeriodicChecks.Check task) {
+        var _ = threads.scheduleWithFixedDelay(() -> PeriodicChecks.attempt(task), EVERY.toMillis(), EVERY.toMillis(),
                 TimeUnit.MILLISECONDS);
     }
 

@@ -14,7 +14,7 @@ interface WatchedPart {
      *
      * @throws org.apache.kafka.common.KafkaException during a Kafka outage, which explains a lack of progress
      */
-    StallDetector.Sample sample() throws InterruptedException;
+    StallRules.Sample sample() throws InterruptedException;
 
     ProblemReported stalled(List<String> partitions);
 

@@ -1,7 +1,7 @@
 package io.evenkeel.server.standalone;
 
 import io.evenkeel.admin.AdminSession;
-import io.evenkeel.admin.Recovery;
+import io.evenkeel.admin.StateRecovery;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.channels.secret.Secrets;
 import io.evenkeel.core.alert.RunProblems;
@@ -22,7 +22,7 @@ import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AdminSessions;
 import io.evenkeel.server.process.AgentSetup;
 import io.evenkeel.server.process.EmbeddedServers;
-import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.process.ProcessReadiness;
 import io.evenkeel.server.process.ShutdownSignal;
 import io.evenkeel.server.run.DirectPager;
 import io.evenkeel.server.run.Pipeline;
@@ -131,7 +131,7 @@ public final class StandaloneProcess {
                 if (directory.isEmpty() || hasLostOrders(config, session.recovery(publisher))) {
                     initialize(config, session, publisher);
                 }
-                var agent = new Readiness();
+                var agent = new ProcessReadiness();
                 start.await(() -> agent.findStartWait().map(_ -> "The probes have not started yet"));
                 start.await(() -> Optional.of("The direction of replication has not been checked yet")
                         .filter(_ -> !isDirectionChecked));
@@ -180,7 +180,7 @@ public final class StandaloneProcess {
      * Returns whether the broker has lost the overrides. With replication, the first start publishes a hold, so an
      * empty topic of overrides means that data was lost.
      */
-    private static boolean hasLostOrders(EvenkeelConfig config, Recovery recovery) {
+    private static boolean hasLostOrders(EvenkeelConfig config, StateRecovery recovery) {
         return !WriterSetup.replicated(config).isEmpty() && recovery.isOverridesTopicEmpty();
     }
 

@@ -31,7 +31,7 @@ public record ClusterPair(DirectComparison.Names names, ClusterClient primary, C
 
     /** Returns the pipelines, stored scripts and synonym sets that the standby lacks or has differently. */
     public UncopiedDefinitions findUncopied(Function<ClusterId, PerClusterSettings> own) {
- return UncopiedDefinitions.read(primary, own.apply(names.primary()), standby, own.apply(names.standby()));
+        return UncopiedDefinitions.read(primary, own.apply(names.primary()), standby, own.apply(names.standby()));
     }
 
     @Override

@@ -5,7 +5,7 @@ import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.cluster.Counters;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.server.process.MetricsEndpoint;
-import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.process.ProcessReadiness;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -52,7 +52,7 @@ public record ReplicationMeters(String service, String cluster, Counters counter
     public MetricsEndpoint serve(String host, int port) throws IOException {
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         bindTo(registry);
-        var readiness = Readiness.ofStartedProcess();
+        var readiness = ProcessReadiness.ofStartedProcess();
         readiness.check("replication",
                 () -> status.get()
                         .flatMap(found -> found.polledAt() == null
@@ -77,8 +77,7 @@ public record ReplicationMeters(String service, String cluster, Counters counter
 
     private void gauge(MeterRegistry registry, String name, String description,
             Function<ReplicationStatus, Double> value, String... tags) {
-        Gauge.builder("evenkeel.replication." + name,
-                () -> status.get().map(value).orElse(Double.NaN))
+        Gauge.builder("evenkeel.replication." + name, () -> status.get().map(value).orElse(Double.NaN))
                 .description(description)
                 .tags(tags)
                 .tags("service", service, "cluster", cluster)

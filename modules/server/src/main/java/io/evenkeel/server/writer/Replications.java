@@ -9,7 +9,7 @@ import io.evenkeel.replication.service.Ownership;
 import io.evenkeel.replication.service.ReplicatedService;
 import io.evenkeel.replication.service.ServiceReplication;
 import io.evenkeel.server.config.EvenkeelConfig;
-import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.process.ProcessReadiness;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.verify.BackgroundComparison;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -57,7 +57,7 @@ final class Replications implements AutoCloseable {
     }
 
     /** Starts replication immediately. */
-    Replications(EvenkeelConfig config, WriterSettings settings, Readiness readiness, MeterRegistry registry) {
+    Replications(EvenkeelConfig config, WriterSettings settings, ProcessReadiness readiness, MeterRegistry registry) {
         serdes = new EventSerdes(config.registry().settings());
         var services = WriterSetup.replicated(config)
                 .stream()

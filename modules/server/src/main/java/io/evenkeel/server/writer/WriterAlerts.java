@@ -7,7 +7,7 @@ import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaFailures;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.server.config.EvenkeelConfig;
-import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.process.ProcessReadiness;
 import io.evenkeel.server.process.Schemas;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.apply.CopyStatus;
@@ -32,13 +32,13 @@ final class WriterAlerts implements AutoCloseable {
     private final WriterSettings settings;
     private final List<CopyStatus> copies;
     private final Replications replications;
-    private final Readiness readiness;
+    private final ProcessReadiness readiness;
     private final Map<String, Alert.Status> published = new HashMap<>();
     private final Thread thread;
     private volatile boolean closed;
 
     WriterAlerts(EvenkeelConfig config, WriterSettings settings, List<CopyStatus> copies, Replications replications,
-            Readiness readiness) {
+            ProcessReadiness readiness) {
         this.config = config;
         this.settings = settings;
         this.copies = copies;

@@ -9,9 +9,9 @@ import io.evenkeel.events.kafka.TopicMismatchException;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AccessWatch;
 import io.evenkeel.server.process.MetricsEndpoint;
-import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.process.ProcessReadiness;
 import io.evenkeel.server.process.ShutdownSignal;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.apply.CopyStatus;
 import io.evenkeel.writer.apply.QueueWriter;
@@ -42,11 +42,11 @@ public final class WriterProcess {
         if (!replicated.isEmpty()) {
             topics.add(settings.topics().serviceStates());
         }
-        var groups = Stream.concat(settings.copies().stream().map(IndexCopy::group),
+        var groups = Stream.concat(settings.copies().stream().map(QueuedCopy::group),
                 Stream.of(settings.topics().replicationGroup()).filter(_ -> !replicated.isEmpty())).toList();
         var copies = settings.copies().stream().map(copy -> new CopyStatus(copy, InstantSource.system())).toList();
         CompressionLibraries.load();
-        var readiness = new Readiness();
+        var readiness = new ProcessReadiness();
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         copies.forEach(status -> WriterMeters.register(registry, status));
         copies.forEach(status -> readiness.check(status.copy().id(), status::whyNotReady));
@@ -67,7 +67,7 @@ public final class WriterProcess {
     }
 
     private static @Nullable MetricsEndpoint serveMetrics(EvenkeelConfig config, PrometheusMeterRegistry registry,
-            Readiness readiness) {
+            ProcessReadiness readiness) {
         if (!config.writes().metrics().enabled()) {
             return null;
         }
@@ -75,14 +75,14 @@ public final class WriterProcess {
     }
 
     private static AccessWatch watchAccess(WriterSettings settings, List<TopicSpec<?>> topics, List<String> groups,
-            Readiness readiness) {
+            ProcessReadiness readiness) {
         return new AccessWatch(settings.kafka(), RequiredAcls.of(Role.WRITER, settings.topics()),
                 topics.stream().map(TopicSpec::name).toList(), groups, readiness).start();
     }
 
     /** Waits for the topics, without a time limit. */
     private static void awaitTopics(WriterSettings settings, List<TopicSpec<?>> topics, short replicas,
-            Readiness readiness) throws InterruptedException {
+            ProcessReadiness readiness) throws InterruptedException {
         try (var admin = Admin.create(settings.kafka().admin("evenkeel-writer-bootstrap"))) {
             for (var topic : topics) {
                 try {

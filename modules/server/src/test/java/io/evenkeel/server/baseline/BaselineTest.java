@@ -134,7 +134,7 @@ final class BaselineTest {
                 .add("checkpoint", CheckpointRecord.class)
                 .add("tick", Tick.PolicyPointer.class)
                 .add("policy", Class.forName("io.evenkeel.topology.policy.PolicyJson$Content"))
-                .add("position", Class.forName("io.evenkeel.topology.position.Position"));
+                .add("position", Class.forName("io.evenkeel.topology.position.InputPosition"));
         new TreeMap<>(StoredJson.TYPES).forEach((name, type) -> types.add("replication/" + name, type));
         return types.members();
     }

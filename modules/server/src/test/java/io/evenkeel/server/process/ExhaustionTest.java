@@ -77,11 +77,10 @@ class ExhaustionTest {
                 yield new Served(health, health.port(), "/health/ready", "not ready");
             }
             case METRICS -> {
-                var metrics =
-                        MetricsEndpoint
-                                .open(new EvenkeelConfig.Metrics(true, "127.0.0.1", 0),
-                                        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), new Readiness())
-                                .orElseThrow();
+                var metrics = MetricsEndpoint
+                        .open(new EvenkeelConfig.Metrics(true, "127.0.0.1", 0),
+                                new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), new ProcessReadiness())
+                        .orElseThrow();
                 yield new Served(metrics, metrics.port(), "/ready", "start: in progress");
             }
             case REGISTRY -> {

@@ -1,6 +1,5 @@
 package io.evenkeel.server.process;
 
-import java.net.Socket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +9,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class MetricsEndpointTest {
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final Readiness readiness = new Readiness();
+    private final ProcessReadiness readiness = new ProcessReadiness();
 
     private static EvenkeelConfig.Metrics on(int port) {
         return new EvenkeelConfig.Metrics(true, "127.0.0.1", port);

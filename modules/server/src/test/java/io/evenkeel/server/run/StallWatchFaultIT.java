@@ -19,7 +19,7 @@ import io.evenkeel.events.registry.SchemaRegistration;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.process.AdminSessions;
-import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.process.ProcessReadiness;
 import io.evenkeel.testkit.kafka.SharedKafka;
 import io.evenkeel.topology.alert.AlertTopology;
 import io.evenkeel.topology.metrics.TopologyMeters;
@@ -69,7 +69,7 @@ final class StallWatchFaultIT {
     private final KafkaSettings kafka = new KafkaSettings(Map.of("bootstrap.servers", SharedKafka.bootstrapServers()));
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final List<Notification> pages = new CopyOnWriteArrayList<>();
-    private final Readiness readiness = new Readiness();
+    private final ProcessReadiness readiness = new ProcessReadiness();
     private final AtomicBoolean exited = new AtomicBoolean();
     private final AtomicInteger starts = new AtomicInteger();
     /** Runs on the stream thread, for each record. */

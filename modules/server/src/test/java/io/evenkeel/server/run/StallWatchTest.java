@@ -8,7 +8,7 @@ import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.delivery.Receipt;
 import io.evenkeel.core.notification.NotificationPolicy;
-import io.evenkeel.server.process.Readiness;
+import io.evenkeel.server.process.ProcessReadiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ final class StallWatchTest {
     private volatile boolean pagerAnswers = true;
 
     private final class Process implements WatchedPart {
-        final Readiness readiness = new Readiness();
+        final ProcessReadiness readiness = new ProcessReadiness();
         final StallWatch watch;
         final String name;
         final boolean isOwner;
@@ -62,12 +62,11 @@ final class StallWatchTest {
         }
 
         @Override
-        public StallDetector.Sample sample() {
+        public StallRules.Sample sample() {
             if (!kafkaAnswers) {
                 throw new TimeoutException("no answer");
             }
-            return new StallDetector.Sample(Map.of("input-0", new StallDetector.Position(offset, true, isOwner)),
-                    Map.of());
+            return new StallRules.Sample(Map.of("input-0", new StallRules.Position(offset, true, isOwner)), Map.of());
         }
 
         @Override

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Resumes each input at its stored {@link Position}, and drops records that were already processed. If the log has lost
- * records, it reports a problem, which fires RecordsLost.
+ * Resumes each input at its stored {@link InputPosition}, and drops records that were already processed. If the log has
+ * lost records, it reports a problem, which fires RecordsLost.
  *
  * <pre>
  * the log                                 the task resumes              alert
@@ -48,7 +48,7 @@ final class PositionProcessor extends ContextualProcessor<byte[], byte[], Object
      * The corrected positions, by topic, for partitions that were recreated or truncated. They are stored when the next
      * record is processed, because only a record leads to a commit.
      */
-    private final Map<String, Position> replacements = new HashMap<>();
+    private final Map<String, InputPosition> replacements = new HashMap<>();
 
     private final Map<String, Long> lastOffsets = new HashMap<>();
     private KeyValueStore<String, byte[]> store;
@@ -91,7 +91,7 @@ final class PositionProcessor extends ContextualProcessor<byte[], byte[], Object
         replacements.clear();
         var position = stored(source.topic());
         if (position == null) {
-            position = new Position(logs.topicId(source.topic()), 0, appendedAt);
+            position = new InputPosition(logs.topicId(source.topic()), 0, appendedAt);
         } else if (position.covers(source.offset(), appendedAt)) {
             return;
         } else if (source.offset() < position.next()) {
@@ -122,7 +122,7 @@ final class PositionProcessor extends ContextualProcessor<byte[], byte[], Object
      * lost. Returns the offset at which to resume each partition that has a stored position.
      */
     private Map<TopicPartition, Long> compareWithLogs(List<String> compared) {
-        var positions = new HashMap<TopicPartition, Position>();
+        var positions = new HashMap<TopicPartition, InputPosition>();
         var newest = new HashMap<TopicPartition, Instant>();
         for (String topic : compared) {
             var position = stored(topic);
@@ -137,7 +137,7 @@ final class PositionProcessor extends ContextualProcessor<byte[], byte[], Object
             offsets.put(partition, position.resumeAt(log));
             if (position.isVoidIn(log)) {
                 replacements.put(partition.topic(),
-                        new Position(log.topicId(), position.resumeAt(log), position.newest()));
+                        new InputPosition(log.topicId(), position.resumeAt(log), position.newest()));
             }
         });
         return offsets;
@@ -155,12 +155,12 @@ final class PositionProcessor extends ContextualProcessor<byte[], byte[], Object
         return new TopicPartition(topic, context().taskId().partition());
     }
 
-    private @Nullable Position stored(String topic) {
+    private @Nullable InputPosition stored(String topic) {
         byte[] bytes = store.get(KEY + topic);
-        return bytes == null ? null : StateJson.read(Position.class, bytes);
+        return bytes == null ? null : StateJson.read(InputPosition.class, bytes);
     }
 
-    private void save(String topic, Position position) {
+    private void save(String topic, InputPosition position) {
         store.put(KEY + topic, StateJson.write(position));
     }
 }

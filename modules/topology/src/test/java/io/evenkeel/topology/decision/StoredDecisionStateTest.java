@@ -27,7 +27,7 @@ import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.operation.OperationCause;
-import io.evenkeel.core.decision.operation.Progress;
+import io.evenkeel.core.decision.operation.StepProgress;
 import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.DryRuns;
@@ -96,15 +96,15 @@ class StoredDecisionStateTest {
     private static final List<Operation> OPERATIONS = List.of(
             new Operation.Replacement("req-1", new OperationCause.ByFault("inc-1", "all gates passed", "fault-1", 3),
                     new Command.ReplaceInstance(new NodeId(CLUSTER, "d1"), "group", "i-1", GateName.CAPACITY),
-                    Progress.start(OperationStep.JOINING, T0, T0.plusSeconds(900)).overdue(), 2,
+                    StepProgress.start(OperationStep.JOINING, T0, T0.plusSeconds(900)).overdue(), 2,
                     new TreeSet<>(List.of("d2")), "node-id"),
             new Operation.Switch("req-2",
                     new OperationCause.ByOrder("inc-2", "ordered",
                             new Mandate(Author.verified("ann"), T0, List.of(GateName.HOLD))),
-                    MOVE, Progress.start(OperationStep.AWAITING_CLIENTS, T0, T0.plusSeconds(300)), true, false),
+                    MOVE, StepProgress.start(OperationStep.AWAITING_CLIENTS, T0, T0.plusSeconds(300)), true, false),
             new Operation.Cleanup("req-3", new OperationCause.Observed("inc-2", "blocked"),
                     new Command.ClusterTask(Command.ClusterTask.Kind.UNBLOCK_WRITES, MOVE),
-                    Progress.start(OperationStep.UNBLOCKING, T0, T0).requested(null).retriedAt(T0, "no answer")));
+                    StepProgress.start(OperationStep.UNBLOCKING, T0, T0).requested(null).retriedAt(T0, "no answer")));
 
     /** A value for every table that is stored. */
     private static Map<String, Object> values() {

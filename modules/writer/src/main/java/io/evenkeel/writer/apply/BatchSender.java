@@ -2,7 +2,7 @@ package io.evenkeel.writer.apply;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.WriteOutcome;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.bulk.BulkTarget;
 import io.evenkeel.writer.bulk.RecordFormat;
 import io.evenkeel.writer.checkpoint.CheckpointRules;
@@ -36,7 +36,7 @@ final class BatchSender {
 
     private final WriterClients clients;
     private final CopyStatus status;
-    private final IndexCopy copy;
+    private final QueuedCopy copy;
     private final RecordFormat format;
     private int limit = BulkTarget.MAX_WRITES;
     private @Nullable Inspection checkedForRouting;
@@ -54,11 +54,11 @@ final class BatchSender {
      * Sends the first pending records as one batch. The finished records may be committed, because each of them is
      * either in the index or a dead letter.
      */
-    Batch.Result send(List<ConsumerRecord<byte[], byte[]>> pending, Inspection inspection, GroupMember member)
+    WriteBatch.Result send(List<ConsumerRecord<byte[], byte[]>> pending, Inspection inspection, GroupMember member)
             throws ClusterException, InterruptedException {
         var channel = new Channel(new BulkTarget(clients.index(copy), inspection.index().name(), false), member);
         int size = Math.min(limit, pending.size());
-        var batch = new Batch(format, pending.subList(0, size));
+        var batch = new WriteBatch(format, pending.subList(0, size));
         int afterSuccess = Math.min(BulkTarget.MAX_WRITES, limit + limit / 4 + 1);
         // Halve the batch size in advance, and raise it again below if the request succeeds. Even an idle node responds
         // to a large batch, or to its items, with 429.
@@ -96,7 +96,7 @@ final class BatchSender {
      * Finds out which rejected records are themselves at fault, by checking that the index accepts a known good control
      * record. It marks those as rejected in the batch, and returns the outcomes of the other records.
      */
-    private List<WriteOutcome> testRefused(Batch batch, List<WriteOutcome> outcomes, Channel channel)
+    private List<WriteOutcome> testRefused(WriteBatch batch, List<WriteOutcome> outcomes, Channel channel)
             throws ClusterException, InterruptedException {
         if (outcomes.stream().allMatch(WriteOutcome::isTaken)) {
             return outcomes;

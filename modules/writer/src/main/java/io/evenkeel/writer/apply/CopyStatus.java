@@ -1,9 +1,9 @@
 package io.evenkeel.writer.apply;
 
 import io.evenkeel.core.alert.AlertName;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.WriteFailure;
-import io.evenkeel.writer.checkpoint.Position;
+import io.evenkeel.writer.checkpoint.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -33,7 +33,7 @@ public final class CopyStatus {
     /** How long the alert for dead letters fires. It is short, because a firing alert hides further dead letters. */
     private static final Duration REJECTION_ALERT_FOR = Duration.ofMinutes(10);
 
-    private final IndexCopy copy;
+    private final QueuedCopy copy;
     private final InstantSource clock;
     private final Map<AlertName, Optional<String>> alerts = new EnumMap<>(AlertName.class);
     private @Nullable WriteFailure obstacle;
@@ -46,14 +46,14 @@ public final class CopyStatus {
     private long applied;
     private long rejected;
 
-    public CopyStatus(IndexCopy copy, InstantSource clock) {
+    public CopyStatus(QueuedCopy copy, InstantSource clock) {
         this.copy = copy;
         this.clock = clock;
         workedAt = clock.instant();
         noRejectionSince = workedAt;
     }
 
-    public IndexCopy copy() {
+    public QueuedCopy copy() {
         return copy;
     }
 
@@ -61,12 +61,12 @@ public final class CopyStatus {
         lag = OptionalLong.of(records);
     }
 
-    synchronized void count(Batch.Result result) {
+    synchronized void count(WriteBatch.Result result) {
         applied += result.finished() - result.rejections().size();
         rejected += result.rejections().size();
         if (!result.rejections().isEmpty()) {
             var first = result.rejections().getFirst();
-            String example = Position.of(first.record()) + ": " + first.reason();
+            String example = RecordPosition.of(first.record()) + ": " + first.reason();
             LOG.atWarn()
                     .addKeyValue("index", copy.id())
                     .addKeyValue("count", result.rejections().size())

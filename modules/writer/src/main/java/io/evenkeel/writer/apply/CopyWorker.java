@@ -3,7 +3,7 @@ package io.evenkeel.writer.apply;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.WriteFailure;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.checkpoint.Checkpoint;
@@ -37,7 +37,7 @@ final class CopyWorker {
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
 
     private final WriterSettings settings;
-    private final IndexCopy copy;
+    private final QueuedCopy copy;
     private final CopyStatus status;
     private final CheckpointLog checkpoints;
     private final Inspector inspector;

@@ -1,7 +1,7 @@
 package io.evenkeel.writer.apply;
 
 import io.evenkeel.elasticsearch.bulk.WriteOutcome;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.bulk.RecordFormat;
 import io.evenkeel.writer.checkpoint.CheckpointRules;
 import io.evenkeel.writer.checkpoint.TopicState;
@@ -15,7 +15,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * Detects documents whose stored version did not come from a queued write, for example because another program wrote to
  * the index. Such a version would make the index silently ignore a queued write as outdated.
  */
-record ForeignVersions(WriterClients clients, IndexCopy copy, TopicState topic) {
+record ForeignVersions(WriterClients clients, QueuedCopy copy, TopicState topic) {
 
     private record Stored(String id, long version) {}
 

@@ -4,7 +4,7 @@ import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.events.TopicContents;
 import io.evenkeel.events.kafka.KafkaClients;
 import io.evenkeel.events.kafka.KafkaSettings;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.bulk.BulkTarget;
 import io.evenkeel.writer.checkpoint.Checkpoint;
 import io.evenkeel.writer.checkpoint.TopicScan;
@@ -44,7 +44,7 @@ final class GroupMember implements ConsumerRebalanceListener, AutoCloseable {
     private Deadline ownership = Deadline.after(Duration.ZERO);
     private boolean hasJoined;
 
-    GroupMember(KafkaSettings kafka, IndexCopy copy, Checkpoint start) {
+    GroupMember(KafkaSettings kafka, QueuedCopy copy, Checkpoint start) {
         this.start = start;
         var properties = kafka.consumer(copy.group(), copy.group());
         properties.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");

@@ -9,7 +9,7 @@ import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicReader;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.QueuedIndex;
 import java.io.IOException;
 import java.time.Duration;
@@ -112,7 +112,7 @@ public final class CheckpointLog implements AutoCloseable {
     }
 
     /** Reads the checkpoint topic to its end, and returns the last checkpoint of a copy. */
-    public Optional<Checkpoint> last(IndexCopy copy) throws InterruptedException {
+    public Optional<Checkpoint> last(QueuedCopy copy) throws InterruptedException {
         awaitEnd(reader());
         return Optional.ofNullable(latest.get(copy.id()));
     }
@@ -121,12 +121,12 @@ public final class CheckpointLog implements AutoCloseable {
      * Returns when the newest checkpoint generation of a copy began, such as at its last restore. Like the next four
      * methods, it uses the records that have been read so far, and does not wait for Kafka.
      */
-    public Optional<Instant> startedAt(IndexCopy copy) {
+    public Optional<Instant> startedAt(QueuedCopy copy) {
         return Optional.ofNullable(starts.get(copy.id()));
     }
 
     /** Returns the checkpoint of a new index that has caught up and is ready for an alias swap. */
-    Optional<Checkpoint> prepared(IndexCopy copy) {
+    Optional<Checkpoint> prepared(QueuedCopy copy) {
         return Optional.ofNullable(latest.get(copy.id() + PREPARED));
     }
 
@@ -156,7 +156,7 @@ public final class CheckpointLog implements AutoCloseable {
     }
 
     /** Returns all checkpoints of a copy that Kafka still retains, by append time. */
-    public NavigableMap<Instant, Checkpoint> history(IndexCopy copy) throws InterruptedException {
+    public NavigableMap<Instant, Checkpoint> history(QueuedCopy copy) throws InterruptedException {
         var history = new ConcurrentSkipListMap<Instant, Checkpoint>();
         try (var all = follow(entry -> {
             if (entry.key().equals(copy.id()) && entry.value() instanceof Checkpoint checkpoint) {
@@ -172,7 +172,7 @@ public final class CheckpointLog implements AutoCloseable {
      * Returns whether a checkpoint with a later generation or epoch has been read for this copy. Does not wait for
      * Kafka.
      */
-    public boolean isSuperseded(IndexCopy copy, Checkpoint checkpoint) {
+    public boolean isSuperseded(QueuedCopy copy, Checkpoint checkpoint) {
         return latest.getOrDefault(copy.id(), checkpoint).supersedes(checkpoint);
     }
 
@@ -183,7 +183,7 @@ public final class CheckpointLog implements AutoCloseable {
     }
 
     /** Publishes a checkpoint, and waits until Kafka has acknowledged it. */
-    public void publish(IndexCopy copy, Checkpoint checkpoint) throws InterruptedException {
+    public void publish(QueuedCopy copy, Checkpoint checkpoint) throws InterruptedException {
         send(copy.id(), checkpoint);
     }
 
@@ -192,7 +192,7 @@ public final class CheckpointLog implements AutoCloseable {
     }
 
     /** Publishes a checkpoint that the writer adopts as soon as the alias points to the checkpoint's index. */
-    public void prepare(IndexCopy copy, Checkpoint checkpoint) throws InterruptedException {
+    public void prepare(QueuedCopy copy, Checkpoint checkpoint) throws InterruptedException {
         send(copy.id() + PREPARED, checkpoint);
     }
 

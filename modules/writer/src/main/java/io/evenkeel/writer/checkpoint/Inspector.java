@@ -1,7 +1,7 @@
 package io.evenkeel.writer.checkpoint;
 
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.WriteFailure;
 import io.evenkeel.writer.index.IndexState;
 import io.evenkeel.writer.index.TargetIndex;
@@ -13,9 +13,9 @@ import java.util.function.LongConsumer;
  *
  * @param lagListener receives the lag in records, even if the cluster is down
  */
-public record Inspector(WriterClients clients, IndexCopy copy, LongConsumer lagListener) {
+public record Inspector(WriterClients clients, QueuedCopy copy, LongConsumer lagListener) {
 
-    public Inspector(WriterClients clients, IndexCopy copy) {
+    public Inspector(WriterClients clients, QueuedCopy copy) {
         this(clients, copy, _ -> {});
     }
 

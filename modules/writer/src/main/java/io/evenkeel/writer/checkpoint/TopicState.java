@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TopicState(String id, List<Long> starts, Map<Integer, OffsetAndMetadata> committed, List<Long> ends) {
 
-    static TopicState read(Admin admin, IndexCopy copy) throws InterruptedException {
+    static TopicState read(Admin admin, QueuedCopy copy) throws InterruptedException {
         String name = copy.index().topic().name();
         var topic = requireNonNull(KafkaFailures.await(admin.describeTopics(List.of(name)).allTopicNames()).get(name));
         var partitions = IntStream.range(0, topic.partitions().size())

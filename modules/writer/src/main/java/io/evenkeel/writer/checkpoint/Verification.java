@@ -3,7 +3,7 @@ package io.evenkeel.writer.checkpoint;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.elasticsearch.compare.IndexResult;
 import io.evenkeel.elasticsearch.index.DocumentId;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -66,7 +66,7 @@ public record Verification(Instant startedAt, long fullPasses, Instant sampledAt
     }
 
     /** Returns the result for a copy, or empty if the copy has started a new generation since. */
-    public Optional<Copy> about(IndexCopy copy, Checkpoint current) {
+    public Optional<Copy> about(QueuedCopy copy, Checkpoint current) {
         return Optional.ofNullable(copies.get(copy.cluster().value()))
                 .filter(own -> own.generation() == current.generation());
     }

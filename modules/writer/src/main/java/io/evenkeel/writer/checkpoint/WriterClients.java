@@ -8,7 +8,7 @@ import io.evenkeel.elasticsearch.index.IndexClient;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.kafka.KafkaClients;
 import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.WriterSettings;
 import java.time.Duration;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ public final class WriterClients implements AutoCloseable {
         return requireNonNull(clusters.get(id), id.value());
     }
 
-    public IndexClient index(IndexCopy copy) {
+    public IndexClient index(QueuedCopy copy) {
         return new IndexClient(cluster(copy.cluster()), copy.index().name(), copy.index().appends());
     }
 
@@ -55,13 +55,13 @@ public final class WriterClients implements AutoCloseable {
     }
 
     /** Returns the next offset that the copy must apply in each partition. Works even while its cluster is down. */
-    public List<Long> readApplied(IndexCopy copy) throws InterruptedException {
+    public List<Long> readApplied(QueuedCopy copy) throws InterruptedException {
         var last = checkpoints.last(copy).orElse(null);
         return readTopic(copy).reached(last);
     }
 
     /** Whether a process consumes the topic for this copy. */
-    public boolean hasConsumer(IndexCopy copy) throws InterruptedException {
+    public boolean hasConsumer(QueuedCopy copy) throws InterruptedException {
         try {
             return KafkaFailures.await(admin.describeConsumerGroups(List.of(copy.group())).all())
                     .values()
@@ -76,7 +76,7 @@ public final class WriterClients implements AutoCloseable {
         return KafkaFailures.await(admin.listTopics().names()).contains(topic.name());
     }
 
-    public TopicState readTopic(IndexCopy copy) throws InterruptedException {
+    public TopicState readTopic(QueuedCopy copy) throws InterruptedException {
         return TopicState.read(admin, copy);
     }
 

@@ -10,7 +10,7 @@ import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.WriteFailure;
 import io.evenkeel.writer.WriterSettings;
@@ -56,7 +56,7 @@ public final class QueueReader implements QueueProbe {
     private final WriterSettings settings;
     private final WriterClients clients;
     private final Rejections rejections;
-    private final Map<IndexCopy, Goal> goals = new ConcurrentHashMap<>();
+    private final Map<QueuedCopy, Goal> goals = new ConcurrentHashMap<>();
     private final Map<QueuedIndex, Deadline> writerMissed = new ConcurrentHashMap<>();
 
     public QueueReader(WriterClients clients) {
@@ -69,7 +69,7 @@ public final class QueueReader implements QueueProbe {
      * Reads the backlog and the last comparison result of one copy. A failure is returned as the problem of the
      * reading. The backlog is known even while the cluster is down.
      */
-    public QueueReading read(IndexCopy copy) throws InterruptedException {
+    public QueueReading read(QueuedCopy copy) throws InterruptedException {
         long began = System.nanoTime();
         WriteFailure obstacle = null;
         QueueReading.Backlog backlog = null;
@@ -131,7 +131,7 @@ public final class QueueReader implements QueueProbe {
         return missed.hasPassed() ? about.noWriter() : about.noLag();
     }
 
-    private Inspection inspect(IndexCopy copy) throws ClusterException, InterruptedException {
+    private Inspection inspect(QueuedCopy copy) throws ClusterException, InterruptedException {
         return new Inspector(clients, copy).inspectData();
     }
 
@@ -140,7 +140,7 @@ public final class QueueReader implements QueueProbe {
      *
      * @throws ClusterException if the writer has not compared this copy yet
      */
-    private QueueReading.Comparison readComparison(IndexCopy copy, Inspection inspection)
+    private QueueReading.Comparison readComparison(QueuedCopy copy, Inspection inspection)
             throws ClusterException, InterruptedException {
         if (!inspection.index().hasAllShards()) {
             throw WriteFailure.Kind.UNAVAILABLE.exception("one of its older indices lacks a primary shard");
@@ -162,7 +162,7 @@ public final class QueueReader implements QueueProbe {
                 found.startedAt(), clients.checkpoints().equalAt(copy.index()).orElse(null));
     }
 
-    private QueueReading.Backlog readBacklog(IndexCopy copy) throws InterruptedException {
+    private QueueReading.Backlog readBacklog(QueuedCopy copy) throws InterruptedException {
         var applied = clients.readApplied(copy);
         var ends = clients.readTopic(copy).ends();
         var own = new HashMap<Integer, Instant>();
@@ -178,7 +178,7 @@ public final class QueueReader implements QueueProbe {
         return new QueueReading.Backlog(writes, oldest, isLong ? readSharedLag(copy, own, ends).toSeconds() : 0);
     }
 
-    private Duration readSharedLag(IndexCopy copy, Map<Integer, Instant> own, List<Long> ends)
+    private Duration readSharedLag(QueuedCopy copy, Map<Integer, Instant> own, List<Long> ends)
             throws InterruptedException {
         var applied = clients.readApplied(copy.peer());
         var next = new HashMap<Integer, Instant>();
@@ -217,7 +217,7 @@ public final class QueueReader implements QueueProbe {
      *
      * @param times receives the append time of each such record
      */
-    private List<Long> findUnapplied(IndexCopy copy, List<Long> commits, List<Long> ends, Map<Integer, Instant> times)
+    private List<Long> findUnapplied(QueuedCopy copy, List<Long> commits, List<Long> ends, Map<Integer, Instant> times)
             throws InterruptedException {
         TopicScan.Visitor<RuntimeException> first = record -> {
             times.put(record.partition(), Instant.ofEpochMilli(record.timestamp()));
@@ -274,7 +274,7 @@ public final class QueueReader implements QueueProbe {
         }
     }
 
-    private CallResult readApplied(IndexCopy copy, long serviceVersion) throws ClusterException, InterruptedException {
+    private CallResult readApplied(QueuedCopy copy, long serviceVersion) throws ClusterException, InterruptedException {
         var inspection = inspect(copy);
         var topic = inspection.topic();
         var ends = goals.merge(copy, new Goal(serviceVersion, topic.ends()),
@@ -289,14 +289,14 @@ public final class QueueReader implements QueueProbe {
                 .orElseGet(() -> new CallResult.Done(copy.id() + " has all writes from before the switch"));
     }
 
-    private List<IndexCopy> targets(Command.FailOver move) {
+    private List<QueuedCopy> targets(Command.FailOver move) {
         return settings.copies()
                 .stream()
                 .filter(copy -> copy.index().service().equals(move.service()) && copy.cluster().equals(move.to()))
                 .toList();
     }
 
-    private static String describe(IndexCopy copy, WriteFailure obstacle) {
+    private static String describe(QueuedCopy copy, WriteFailure obstacle) {
         return copy.id() + (obstacle.kind() == WriteFailure.Kind.NEEDS_RESTORE ? " needs restore: " : ": ")
                 + obstacle.text();
     }

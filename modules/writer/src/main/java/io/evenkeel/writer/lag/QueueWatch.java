@@ -4,7 +4,7 @@ import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.facts.QueueProbe;
 import io.evenkeel.events.kafka.EventPublisher;
 import io.evenkeel.events.kafka.KafkaFailures;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.restore.SnapshotAges;
@@ -64,7 +64,7 @@ public final class QueueWatch implements AutoCloseable {
         return reader;
     }
 
-    private void read(IndexCopy copy) throws InterruptedException, ExecutionException {
+    private void read(QueuedCopy copy) throws InterruptedException, ExecutionException {
         var reading = reader.read(copy);
         var _ = publisher.send(settings.topics().decisionInputs(), reading);
         if (copy.isPrimary()) {

@@ -1,7 +1,7 @@
 package io.evenkeel.writer.lag;
 
-import io.evenkeel.writer.IndexCopy;
-import io.evenkeel.writer.checkpoint.Position;
+import io.evenkeel.writer.QueuedCopy;
+import io.evenkeel.writer.checkpoint.RecordPosition;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.rejected.RejectedWrites;
 import java.time.Instant;
@@ -25,7 +25,7 @@ final class Rejections {
     private final WriterClients clients;
     private final RejectedWrites topic;
     /** For each copy, when each of its dead letters was last stored, by the position of the original record. */
-    private final Map<IndexCopy, SequencedMap<Position, Instant>> letters = new HashMap<>();
+    private final Map<QueuedCopy, SequencedMap<RecordPosition, Instant>> letters = new HashMap<>();
     private List<Long> offsets;
 
     Rejections(WriterClients clients) {
@@ -40,7 +40,7 @@ final class Rejections {
      *
      * @param compared the offsets below which the last comparison already covers the records
      */
-    synchronized long countOneSided(IndexCopy copy, List<Long> compared) throws InterruptedException {
+    synchronized long countOneSided(QueuedCopy copy, List<Long> compared) throws InterruptedException {
         offsets = topic.read(offsets, this::remember);
         if (lettersOf(copy).isEmpty()) {
             return 0;
@@ -59,7 +59,7 @@ final class Rejections {
                 .count();
     }
 
-    private SequencedMap<Position, Instant> lettersOf(IndexCopy copy) {
+    private SequencedMap<RecordPosition, Instant> lettersOf(QueuedCopy copy) {
         return letters.computeIfAbsent(copy, _ -> new LinkedHashMap<>());
     }
 

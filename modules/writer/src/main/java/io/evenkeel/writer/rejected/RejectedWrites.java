@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.UndecodableEventException.Reason;
 import io.evenkeel.events.kafka.DeadLetters;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.bulk.RecordFormat;
-import io.evenkeel.writer.checkpoint.Position;
+import io.evenkeel.writer.checkpoint.RecordPosition;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import java.time.Instant;
 import java.util.Arrays;
@@ -37,7 +37,7 @@ public record RejectedWrites(WriterClients clients) {
      *
      * @param position the position of the original record
      */
-    public record Letter(IndexCopy copy, String id, Position position, String reason, boolean isMalformed,
+    public record Letter(QueuedCopy copy, String id, RecordPosition position, String reason, boolean isMalformed,
             Instant storedAt) {}
 
     @FunctionalInterface
@@ -46,7 +46,7 @@ public record RejectedWrites(WriterClients clients) {
     }
 
     /** Stores the rejected records as dead letters, and waits until Kafka has acknowledged them. */
-    public void store(IndexCopy copy, List<Rejection> rejections) throws InterruptedException {
+    public void store(QueuedCopy copy, List<Rejection> rejections) throws InterruptedException {
         try {
             clients.sender().send(rejections.stream().map(rejection -> whole(copy, rejection)).toList());
         } catch (RecordTooLargeException _) {
@@ -56,7 +56,7 @@ public record RejectedWrites(WriterClients clients) {
         }
     }
 
-    private void storeAlone(IndexCopy copy, Rejection rejection) throws InterruptedException {
+    private void storeAlone(QueuedCopy copy, Rejection rejection) throws InterruptedException {
         try {
             clients.sender().send(List.of(whole(copy, rejection)));
         } catch (RecordTooLargeException _) {
@@ -71,14 +71,14 @@ public record RejectedWrites(WriterClients clients) {
         return key == null ? new byte[0] : Arrays.copyOf(key, Math.min(key.length, KEPT_KEY_BYTES));
     }
 
-    private ProducerRecord<byte[], byte[]> whole(IndexCopy copy, Rejection rejection) {
+    private ProducerRecord<byte[], byte[]> whole(QueuedCopy copy, Rejection rejection) {
         var record = rejection.record();
         var letter = new ProducerRecord<>(topic().name(), null, record.key(), record.value(), record.headers());
         describe(letter, copy, rejection);
         return letter;
     }
 
-    private static void describe(ProducerRecord<byte[], byte[]> letter, IndexCopy copy, Rejection rejection) {
+    private static void describe(ProducerRecord<byte[], byte[]> letter, QueuedCopy copy, Rejection rejection) {
         var record = rejection.record();
         var reason =
                 new RecordFormat(copy.index()).whyMalformed(record).isPresent() ? Reason.BAD_BODY : Reason.REJECTED;
@@ -116,7 +116,7 @@ public record RejectedWrites(WriterClients clients) {
     }
 
     /** Parses a dead letter. Returns an empty list if it belongs to none of these copies. */
-    private static List<Letter> parse(List<IndexCopy> copies, ConsumerRecord<byte[], byte[]> letter) {
+    private static List<Letter> parse(List<QueuedCopy> copies, ConsumerRecord<byte[], byte[]> letter) {
         String cluster = header(letter, CLUSTER);
         String topic = header(letter, DeadLetters.TOPIC);
         return copies.stream()
@@ -126,8 +126,8 @@ public record RejectedWrites(WriterClients clients) {
     }
 
     /** How many dead letters each copy has had since this time. Copies without any are left out. */
-    public Map<IndexCopy, Long> countSince(Instant time) throws InterruptedException {
-        var counts = new LinkedHashMap<IndexCopy, Long>();
+    public Map<QueuedCopy, Long> countSince(Instant time) throws InterruptedException {
+        var counts = new LinkedHashMap<QueuedCopy, Long>();
         read(origin(), letter -> {
             if (letter.storedAt().isAfter(time)) {
                 counts.merge(letter.copy(), 1L, Long::sum);
@@ -136,8 +136,8 @@ public record RejectedWrites(WriterClients clients) {
         return counts;
     }
 
-    private static Letter parse(IndexCopy copy, ConsumerRecord<byte[], byte[]> letter) {
-        var position = new Position(Integer.parseInt(header(letter, DeadLetters.PARTITION)),
+    private static Letter parse(QueuedCopy copy, ConsumerRecord<byte[], byte[]> letter) {
+        var position = new RecordPosition(Integer.parseInt(header(letter, DeadLetters.PARTITION)),
                 Long.parseLong(header(letter, DeadLetters.OFFSET)),
                 Long.parseLong(header(letter, DeadLetters.TIMESTAMP)));
         var original = new ConsumerRecord<>(copy.index().topic().name(), position.partition(), position.offset(),

@@ -13,7 +13,7 @@ import io.evenkeel.elasticsearch.compare.IndexPair;
 import io.evenkeel.elasticsearch.index.Digester;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.IndexClient;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.WriteFailure;
 import io.evenkeel.writer.bulk.BulkTarget;
 import io.evenkeel.writer.bulk.RecordFormat;
@@ -64,7 +64,7 @@ public final class AliasSwap {
             long withoutChanges) {}
 
     private final WriterClients clients;
-    private final IndexCopy copy;
+    private final QueuedCopy copy;
     private final TopicLookup topic;
     private final Inspection live;
     private final IndexClient next;
@@ -78,7 +78,7 @@ public final class AliasSwap {
     private List<Long> offsets;
 
     /** Validates and plans the swap, without changing anything. */
-    public AliasSwap(WriterClients clients, IndexCopy copy, String index, Progress progress)
+    public AliasSwap(WriterClients clients, QueuedCopy copy, String index, Progress progress)
             throws ClusterException, InterruptedException {
         this.clients = clients;
         this.copy = copy;

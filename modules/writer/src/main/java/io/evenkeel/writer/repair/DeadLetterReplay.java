@@ -5,7 +5,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.compare.FullPass;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.StoredDocument;
-import io.evenkeel.writer.checkpoint.Position;
+import io.evenkeel.writer.checkpoint.RecordPosition;
 import io.evenkeel.writer.rejected.RejectedWrites;
 import io.evenkeel.writer.rejected.RejectedWrites.Letter;
 import io.evenkeel.writer.verify.InspectedCopy;
@@ -50,7 +50,7 @@ public final class DeadLetterReplay {
      */
     public record Result(Map<State, Long> counts, List<Entry> letters, RepairCounts applied) {}
 
-    private record Key(ClusterId cluster, Position position) {}
+    private record Key(ClusterId cluster, RecordPosition position) {}
 
     private final Verifier verifier;
     private final boolean applies;
@@ -88,7 +88,7 @@ public final class DeadLetterReplay {
         var found = verifier.topic().findLast(chunk.values().stream().map(Letter::id).collect(Collectors.toSet()));
         var entries = new ArrayList<>(listed);
         var targets = new HashMap<String, List<InspectedCopy>>();
-        var records = new HashSet<Position>();
+        var records = new HashSet<RecordPosition>();
         for (var copy : verifier.copies()) {
             copy.index().refresh();
             var stored = verifier.reader(copy).get(found.records().keySet().stream().map(DocumentId::of).toList());

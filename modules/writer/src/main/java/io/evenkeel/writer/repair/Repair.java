@@ -9,12 +9,12 @@ import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.compare.Difference;
 import io.evenkeel.elasticsearch.compare.FullPass;
 import io.evenkeel.elasticsearch.compare.IndexResult;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.WriteFailure;
-import io.evenkeel.writer.checkpoint.Position;
+import io.evenkeel.writer.checkpoint.RecordPosition;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.repair.RepairRules.Step;
-import io.evenkeel.writer.verify.Finding;
+import io.evenkeel.writer.verify.ExplainedDifference;
 import io.evenkeel.writer.verify.InspectedCopy;
 import io.evenkeel.writer.verify.Verifier;
 import java.time.Duration;
@@ -59,7 +59,7 @@ public final class Repair {
      */
     public record Outcome(IndexResult result, List<PlanLine> plan, RepairCounts repaired) {}
 
-    private record Key(Step step, IndexCopy target) {}
+    private record Key(Step step, QueuedCopy target) {}
 
     private final Verifier verifier;
     private final @Nullable Source source;
@@ -83,11 +83,11 @@ public final class Repair {
         var index = verifier.topic().index();
         Rewriter.requireWritable(verifier.topic().clients(), index);
         if (source != null) {
-            requireCurrent(verifier.topic().clients(), new IndexCopy(index, source.cluster()));
+            requireCurrent(verifier.topic().clients(), new QueuedCopy(index, source.cluster()));
         }
     }
 
-    private static void requireCurrent(WriterClients clients, IndexCopy source)
+    private static void requireCurrent(WriterClients clients, QueuedCopy source)
             throws ClusterException, InterruptedException {
         var topic = clients.readTopic(source);
         var deadline = Deadline.after(SOURCE_CATCHES_UP_WITHIN);
@@ -113,13 +113,13 @@ public final class Repair {
         return new Outcome(remaining, describe(1), tally);
     }
 
-    private record Decided(Finding finding, InspectedCopy target, Step step) {}
+    private record Decided(ExplainedDifference finding, InspectedCopy target, Step step) {}
 
     /**
      * Chooses the repair step for each differing document in each copy, and counts it in the plan. Returns the steps
      * that write or delete a document.
      */
-    private List<Decided> decide(List<Finding> findings) throws InterruptedException {
+    private List<Decided> decide(List<ExplainedDifference> findings) throws InterruptedException {
         var rules = new RepairRules(verifier.topic().index(), source, deletes, verifier.topic().readTopic().starts());
         var decided = new ArrayList<Decided>();
         for (var finding : findings) {
@@ -159,7 +159,7 @@ public final class Repair {
         verifier.readApplied();
         var fromTopic = new HashMap<String, List<InspectedCopy>>();
         var fromSource = new HashMap<String, List<InspectedCopy>>();
-        var records = new HashSet<Position>();
+        var records = new HashSet<RecordPosition>();
         var surplus = new HashSet<String>();
         for (var decided : decide(findings.list())) {
             String id = decided.finding().difference().id().id();

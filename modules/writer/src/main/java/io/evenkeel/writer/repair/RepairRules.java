@@ -2,11 +2,11 @@ package io.evenkeel.writer.repair;
 
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.StoredDocument;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.bulk.RecordFormat;
 import io.evenkeel.writer.repair.Repair.Source;
-import io.evenkeel.writer.verify.Finding;
+import io.evenkeel.writer.verify.ExplainedDifference;
 import io.evenkeel.writer.verify.InspectedCopy;
 import io.evenkeel.writer.verify.LastRecord;
 import java.util.List;
@@ -56,7 +56,7 @@ record RepairRules(QueuedIndex index, @Nullable Source source, boolean deletes, 
             this.text = text;
         }
 
-        String describe(String documents, IndexCopy target) {
+        String describe(String documents, QueuedCopy target) {
             return text.formatted(documents, target.cluster(), target.peer().cluster());
         }
 
@@ -66,7 +66,7 @@ record RepairRules(QueuedIndex index, @Nullable Source source, boolean deletes, 
     }
 
     /** Returns the step for the target copy, or empty if there is nothing to do or to report. */
-    Optional<Step> decide(Finding finding, InspectedCopy target, InspectedCopy other) {
+    Optional<Step> decide(ExplainedDifference finding, InspectedCopy target, InspectedCopy other) {
         var own = target.sideOf(finding.difference());
         if (finding.difference().id().routing() != null) {
             return Optional.of(Step.LEAVE_ROUTED).filter(_ -> own != null);
@@ -78,7 +78,7 @@ record RepairRules(QueuedIndex index, @Nullable Source source, boolean deletes, 
         return truth == null ? beyondTopic(finding, target, other) : byTopic(finding, truth, target, other);
     }
 
-    private Optional<Step> beyondTopic(Finding finding, InspectedCopy target, InspectedCopy other) {
+    private Optional<Step> beyondTopic(ExplainedDifference finding, InspectedCopy target, InspectedCopy other) {
         if (source == null) {
             return Optional.of(Step.LEAVE_WITHOUT_SOURCE).filter(_ -> target.copy().isPrimary());
         }
@@ -107,7 +107,8 @@ record RepairRules(QueuedIndex index, @Nullable Source source, boolean deletes, 
                 && stored.version() < index.version(start);
     }
 
-    private Optional<Step> byTopic(Finding finding, LastRecord truth, InspectedCopy target, InspectedCopy other) {
+    private Optional<Step> byTopic(ExplainedDifference finding, LastRecord truth, InspectedCopy target,
+            InspectedCopy other) {
         if (isNamed(target)) {
             return Optional.of(Step.LEAVE_IN_SOURCE)
                     .filter(_ -> finding.countsAgainst(target) && !isChanged(finding, truth, target));
@@ -136,7 +137,7 @@ record RepairRules(QueuedIndex index, @Nullable Source source, boolean deletes, 
     }
 
     /** Returns whether the copy applied the record, but something else has changed the document since. */
-    private boolean isChanged(Finding finding, LastRecord truth, InspectedCopy copy) {
+    private boolean isChanged(ExplainedDifference finding, LastRecord truth, InspectedCopy copy) {
         var stored = copy.sideOf(finding.difference());
         return stored != null && finding.countsAgainst(copy) && !finding.rejectedBy().contains(copy.cluster())
                 && (index.appends() || stored.version() >= index.version(truth.position().offset()));

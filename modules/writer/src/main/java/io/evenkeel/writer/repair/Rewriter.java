@@ -9,7 +9,7 @@ import io.evenkeel.writer.WriteFailure;
 import io.evenkeel.writer.bulk.BulkTarget;
 import io.evenkeel.writer.bulk.RecordFormat;
 import io.evenkeel.writer.checkpoint.CheckpointRules;
-import io.evenkeel.writer.checkpoint.Position;
+import io.evenkeel.writer.checkpoint.RecordPosition;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import io.evenkeel.writer.verify.InspectedCopy;
 import io.evenkeel.writer.verify.Verifier;
@@ -75,13 +75,13 @@ final class Rewriter {
     }
 
     /** Applies these records again. */
-    RepairCounts fromTopic(Set<Position> records) throws ClusterException, InterruptedException {
+    RepairCounts fromTopic(Set<RecordPosition> records) throws ClusterException, InterruptedException {
 
         var from = new ArrayList<>(ends);
         records.forEach(
                 record -> from.set(record.partition(), Math.min(from.get(record.partition()), record.offset())));
         verifier.topic().readFrom(from, (id, record) -> {
-            if (records.contains(Position.of(record))) {
+            if (records.contains(RecordPosition.of(record))) {
                 if (new RecordFormat(index).isMisplaced(id, record.partition())) {
                     misplaced.add(id);
                 }

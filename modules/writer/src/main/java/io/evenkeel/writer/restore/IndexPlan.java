@@ -1,6 +1,6 @@
 package io.evenkeel.writer.restore;
 
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ public sealed interface IndexPlan {
     record Keep(String index, String description) implements IndexPlan {}
 
     /** A queued index that is intact, but may still be replaying. */
-    record CatchUp(String index, String description, IndexCopy copy) implements IndexPlan {}
+    record CatchUp(String index, String description, QueuedCopy copy) implements IndexPlan {}
 
     /** An index that is not queued. It has no Kafka topic to replay, so it is restored from the snapshot alone. */
     record SnapshotOnly(String index, String description, Source source) implements IndexPlan {}
@@ -30,7 +30,7 @@ public sealed interface IndexPlan {
      *
      * @param source the snapshot, or null if the existing index is kept and only the topic is replayed
      */
-    record Rebuild(String index, String description, IndexCopy copy, @Nullable Source source, String topicId,
+    record Rebuild(String index, String description, QueuedCopy copy, @Nullable Source source, String topicId,
             List<Long> offsets) implements IndexPlan {}
 
     /**

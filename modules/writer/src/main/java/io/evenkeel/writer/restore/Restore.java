@@ -5,7 +5,7 @@ import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.Progress;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.WriteFailure;
 import io.evenkeel.writer.WriteFailureException;
 import io.evenkeel.writer.WriterSettings;
@@ -98,7 +98,7 @@ public final class Restore implements AutoCloseable {
      * Waits until the replay reaches the end offsets that the topic has now. Waiting for a lag of 0 would never end
      * under load.
      */
-    private void awaitReplay(IndexCopy copy, Progress progress) throws ClusterException, InterruptedException {
+    private void awaitReplay(QueuedCopy copy, Progress progress) throws ClusterException, InterruptedException {
         var inspector = new Inspector(clients, copy);
         var first = inspector.inspect();
         var stalled = Deadline.after(STALLED_AFTER);
@@ -122,7 +122,7 @@ public final class Restore implements AutoCloseable {
         }
     }
 
-    private Outcome catchUp(IndexCopy copy, Progress progress) throws ClusterException, InterruptedException {
+    private Outcome catchUp(QueuedCopy copy, Progress progress) throws ClusterException, InterruptedException {
         awaitReplay(copy, progress);
         try {
             var found = new Verifier(clients, copy.index(), progress).sample();

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.checkpoint.Checkpoint;
 import io.evenkeel.writer.checkpoint.CheckpointRules;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreRequest request, Instant now) {
 
     List<IndexPlan> plan() throws ClusterException, InterruptedException {
-        var queued = new LinkedHashMap<String, IndexCopy>();
+        var queued = new LinkedHashMap<String, QueuedCopy>();
         settings.copies()
                 .stream()
                 .filter(copy -> copy.cluster().equals(request.cluster()))
@@ -66,7 +66,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
      * Lists the indices whose writes are queued in Kafka, and those of the newest snapshot, except hidden and system
      * indices (leading dot).
      */
-    private List<String> allIndices(Collection<IndexCopy> queued, List<Snapshot> snapshots)
+    private List<String> allIndices(Collection<QueuedCopy> queued, List<Snapshot> snapshots)
             throws InterruptedException {
         var names = new TreeSet<>(snapshots.isEmpty() ? List.<String>of() : snapshots.getFirst().indices());
         names.removeIf(name -> name.startsWith("."));
@@ -81,7 +81,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
         return List.copyOf(names);
     }
 
-    private IndexPlan replayOnly(IndexCopy copy) throws ClusterException, InterruptedException {
+    private IndexPlan replayOnly(QueuedCopy copy) throws ClusterException, InterruptedException {
         String index = copy.index().name();
         var existing = new TargetIndex(clients.index(copy)).read();
         if (existing.isEmpty()) {
@@ -116,7 +116,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
                 new IndexPlan.Source(repository.name(), snapshot, index));
     }
 
-    private IndexPlan rebuild(IndexCopy copy, SnapshotRepository repository, List<Snapshot> snapshots)
+    private IndexPlan rebuild(QueuedCopy copy, SnapshotRepository repository, List<Snapshot> snapshots)
             throws ClusterException, InterruptedException {
         String index = copy.index().name();
         var topic = readTopic(copy);
@@ -145,7 +145,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
     }
 
     /** Chooses the best snapshot. Among equally good snapshots the first wins, which is the newest. */
-    private Map.Entry<Snapshot, ReplayStart> chooseStart(IndexCopy copy, List<Snapshot> snapshots, TopicState topic)
+    private Map.Entry<Snapshot, ReplayStart> chooseStart(QueuedCopy copy, List<Snapshot> snapshots, TopicState topic)
             throws InterruptedException {
         var named = copy.index().copies().stream().filter(each -> each.cluster().equals(request.takenBy())).toList();
         var sources = new ArrayList<NavigableMap<Instant, Checkpoint>>();
@@ -173,7 +173,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
                 .toList();
     }
 
-    private IndexPlan keep(IndexCopy copy, String existing) throws InterruptedException {
+    private IndexPlan keep(QueuedCopy copy, String existing) throws InterruptedException {
         try {
             long lag = new Inspector(clients, copy).inspect().lag();
             return new IndexPlan.CatchUp(copy.index().name(),
@@ -190,7 +190,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
         }
     }
 
-    private TopicState readTopic(IndexCopy copy) throws ClusterException, InterruptedException {
+    private TopicState readTopic(QueuedCopy copy) throws ClusterException, InterruptedException {
         var last = clients.checkpoints().last(copy).orElse(null);
         var topic = clients.readTopic(copy);
         CheckpointRules.requireOrdered(copy.index(), last, topic);

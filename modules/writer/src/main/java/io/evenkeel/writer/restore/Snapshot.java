@@ -1,7 +1,7 @@
 package io.evenkeel.writer.restore;
 
 import io.evenkeel.elasticsearch.index.Rollover;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.checkpoint.Checkpoint;
 import io.evenkeel.writer.checkpoint.CheckpointLog;
 import java.time.Instant;
@@ -21,7 +21,7 @@ public record Snapshot(String name, String uuid, Instant startedAt, Instant ende
      * Returns the names under which a snapshot of either cluster may list a queued index. {@code logs-*} stands for the
      * rollover indices of {@code logs}.
      */
-    static List<String> namesOf(IndexCopy copy, CheckpointLog checkpoints) throws InterruptedException {
+    static List<String> namesOf(QueuedCopy copy, CheckpointLog checkpoints) throws InterruptedException {
         var names = new ArrayList<String>();
         for (var each : List.of(copy.peer(), copy)) {
             checkpoints.last(each)

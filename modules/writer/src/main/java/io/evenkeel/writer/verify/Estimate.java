@@ -17,8 +17,9 @@ record Estimate(long differing, List<Long> wrong, List<Long> lacking) {
 
     static final Estimate NONE = new Estimate(0, List.of(0L, 0L), List.of(0L, 0L));
 
-    static Estimate of(List<InspectedCopy> copies, List<Finding> findings, ToDoubleFunction<Finding> weight) {
-        ToLongFunction<Predicate<Finding>> count =
+    static Estimate of(List<InspectedCopy> copies, List<ExplainedDifference> findings,
+            ToDoubleFunction<ExplainedDifference> weight) {
+        ToLongFunction<Predicate<ExplainedDifference>> count =
                 kind -> Math.round(findings.stream().filter(kind).mapToDouble(weight).sum());
         return new Estimate(count.applyAsLong(_ -> true),
                 copies.stream().map(copy -> count.applyAsLong(finding -> finding.countsAgainst(copy))).toList(),
@@ -26,7 +27,7 @@ record Estimate(long differing, List<Long> wrong, List<Long> lacking) {
     }
 
     /** Scales the findings so that together they represent this total number of differences. */
-    static Estimate scaled(List<InspectedCopy> copies, List<Finding> findings, long total) {
+    static Estimate scaled(List<InspectedCopy> copies, List<ExplainedDifference> findings, long total) {
         return of(copies, findings, _ -> (double) total / findings.size());
     }
 
@@ -36,7 +37,7 @@ record Estimate(long differing, List<Long> wrong, List<Long> lacking) {
      *
      * @param surplus how many more documents the primary has. Negative if the standby has more
      */
-    static Estimate ofSurplus(List<InspectedCopy> copies, List<Finding> findings, long surplus) {
+    static Estimate ofSurplus(List<InspectedCopy> copies, List<ExplainedDifference> findings, long surplus) {
         long gap = Math.abs(surplus);
         var alike = findings.stream()
                 .filter(finding -> finding.difference().surplusLeft() == Long.signum(surplus))

@@ -8,7 +8,7 @@ import io.evenkeel.elasticsearch.compare.Difference;
 import io.evenkeel.elasticsearch.index.IndexClient;
 import io.evenkeel.elasticsearch.index.Storage;
 import io.evenkeel.elasticsearch.index.StoredDocument;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.WriteFailure;
 import io.evenkeel.writer.WriteFailureException;
@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * A queued index in one cluster that has passed inspection, and so needs no restore. It holds the checkpoint and the
  * index settings from the start of a comparison or repair.
  */
-public record InspectedCopy(IndexCopy copy, IndexClient index, Inspection inspection, Storage storage) {
+public record InspectedCopy(QueuedCopy copy, IndexClient index, Inspection inspection, Storage storage) {
 
     /**
      * Inspects a copy.
      *
      * @throws ClusterException if the copy cannot be read or needs a restore. The message names the copy
      */
-    public static InspectedCopy read(WriterClients clients, IndexCopy copy)
+    public static InspectedCopy read(WriterClients clients, QueuedCopy copy)
             throws ClusterException, InterruptedException {
         try {
             var index = clients.index(copy);

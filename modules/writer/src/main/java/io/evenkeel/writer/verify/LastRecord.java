@@ -1,7 +1,7 @@
 package io.evenkeel.writer.verify;
 
 import io.evenkeel.elasticsearch.index.ContentDigest;
-import io.evenkeel.writer.checkpoint.Position;
+import io.evenkeel.writer.checkpoint.RecordPosition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param content the digest of the record's value, or null if the record deletes the document
  */
-public record LastRecord(Position position, @Nullable ContentDigest content) {
+public record LastRecord(RecordPosition position, @Nullable ContentDigest content) {
 
     public boolean deletes() {
         return content == null;

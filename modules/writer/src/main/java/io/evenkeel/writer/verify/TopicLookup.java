@@ -5,7 +5,7 @@ import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.elasticsearch.index.Digester;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.bulk.RecordFormat;
-import io.evenkeel.writer.checkpoint.Position;
+import io.evenkeel.writer.checkpoint.RecordPosition;
 import io.evenkeel.writer.checkpoint.TopicState;
 import io.evenkeel.writer.checkpoint.WriterClients;
 import java.util.HashMap;
@@ -70,7 +70,7 @@ public record TopicLookup(WriterClients clients, QueuedIndex index, Digester dig
             oldest.putIfAbsent(record.partition(), record.timestamp());
             if (ids.test(id) && format.whyMalformed(record).isEmpty() && follows(id, record, last.get(id))) {
                 var content = record.value() == null ? null : digester.digest(record.value());
-                last.put(id, new LastRecord(Position.of(record), content));
+                last.put(id, new LastRecord(RecordPosition.of(record), content));
             }
         });
         last.entrySet().removeIf(entry -> {

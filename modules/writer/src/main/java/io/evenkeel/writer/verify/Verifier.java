@@ -39,7 +39,7 @@ public final class Verifier {
      *
      * @param ends the offsets up to which the topic was searched for later records of these documents
      */
-    public record Findings(List<Finding> list, List<Long> ends) {}
+    public record Findings(List<ExplainedDifference> list, List<Long> ends) {}
 
     /**
      * The result of comparing every document.
@@ -47,7 +47,7 @@ public final class Verifier {
      * @param findings all differences, or a random subset if there are many
      * @param weight the number of differences that each finding represents
      */
-    public record FullResult(IndexResult result, List<Finding> findings, double weight) {}
+    public record FullResult(IndexResult result, List<ExplainedDifference> findings, double weight) {}
 
     private final WriterClients clients;
     private final QueuedIndex index;
@@ -137,17 +137,17 @@ public final class Verifier {
      * {@code sampleEvery}.
      */
     public IndexResult follow(Duration sampleEvery) throws ClusterException, InterruptedException {
-        return new Round(this).follow(sampleEvery);
+        return new ComparisonRound(this).follow(sampleEvery);
     }
 
     /** Compares every document. */
     public FullResult compareAll() throws ClusterException, InterruptedException {
-        return new Round(this).compareAll(differences -> differences);
+        return new ComparisonRound(this).compareAll(differences -> differences);
     }
 
     /** Compares every document, and passes each chunk of differences to a repair. Returns the remaining differences. */
     public FullResult compareAll(FullPass.Sink repair) throws ClusterException, InterruptedException {
-        return new Round(this).compareAll(differences -> {
+        return new ComparisonRound(this).compareAll(differences -> {
             repair.accept(differences);
             return findAgain(Difference.ids(differences));
         });
@@ -172,7 +172,7 @@ public final class Verifier {
      * Like {@link #consultTopic}, but scans only the newest records. It reads the dead letters only if there are enough
      * differences to affect a failover.
      */
-    List<Finding> consultRecent(List<Difference> differences, long documents)
+    List<ExplainedDifference> consultRecent(List<Difference> differences, long documents)
             throws ClusterException, InterruptedException {
         var ids = idsOf(differences);
         boolean areMany = Difference.count(differences) > Tolerance.of(documents) / 2;
@@ -185,10 +185,11 @@ public final class Verifier {
         return differences.stream().map(difference -> difference.id().id()).collect(Collectors.toSet());
     }
 
-    private List<Finding> explain(List<Difference> differences, TopicLookup.Found found,
+    private List<ExplainedDifference> explain(List<Difference> differences, TopicLookup.Found found,
             Map<String, Set<ClusterId>> rejections) {
         return differences.stream()
-                .map(each -> new Finding(each, each.id().routing() == null ? found.records().get(each.id().id()) : null,
+                .map(each -> new ExplainedDifference(each,
+                        each.id().routing() == null ? found.records().get(each.id().id()) : null,
                         rejections.getOrDefault(each.id().id(), Set.of())))
                 .filter(finding -> finding.truth() == null || finding.truth().position().precedes(recheck.offsets()))
                 .toList();

@@ -49,7 +49,7 @@ final class CopyStatusTest {
     @Test
     void aDeadLetterAlertsForTenMinutes() {
         var record = new ConsumerRecord<>("writes", 0, 7, new byte[0], new byte[0]);
-        status.count(new Batch(new RecordFormat(PRODUCTS), List.of(record)).evaluate(List.of()));
+        status.count(new WriteBatch(new RecordFormat(PRODUCTS), List.of(record)).evaluate(List.of()));
         status.clearFailure();
         assertThat(status.alerts().get(AlertName.WRITES_REJECTED)).get().asString().contains("offset 7");
 

@@ -24,7 +24,7 @@ import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicBootstrap;
 import io.evenkeel.testkit.elasticsearch.NodeCredentials;
 import io.evenkeel.testkit.kafka.SharedKafka;
-import io.evenkeel.writer.IndexCopy;
+import io.evenkeel.writer.QueuedCopy;
 import io.evenkeel.writer.QueuedIndex;
 import io.evenkeel.writer.WriterSettings;
 import io.evenkeel.writer.apply.CopyStatus;
@@ -162,8 +162,8 @@ public final class TestIndex implements AutoCloseable {
         return new ClusterAccess(List.of(url), RequestCredentials.of(NodeCredentials.HEADER), NodeCredentials::tls);
     }
 
-    public IndexCopy copy(ClusterId cluster) {
-        return new IndexCopy(settings().indices().getFirst(), cluster);
+    public QueuedCopy copy(ClusterId cluster) {
+        return new QueuedCopy(settings().indices().getFirst(), cluster);
     }
 
     /** Of all indices whose names start with that of this one. The repository has that name too. */

@@ -24,9 +24,9 @@ public sealed interface Operation {
     /** The change that the operation carries out. */
     Command command();
 
-    Progress progress();
+    StepProgress progress();
 
-    Operation with(Progress next);
+    Operation with(StepProgress next);
 
     /** Returns the command that the current step requests, or empty if the step only observes. */
     Optional<Command> stepCommand();
@@ -52,7 +52,7 @@ public sealed interface Operation {
      *     operator has resumed
      * @param drainedNodeId the node's id in Elasticsearch, if its shards are moved away first; otherwise null
      */
-    record Replacement(String id, OperationCause cause, Command.ReplaceInstance command, Progress progress,
+    record Replacement(String id, OperationCause cause, Command.ReplaceInstance command, StepProgress progress,
             int dataNodes, SortedSet<String> excused, @Nullable String drainedNodeId) implements Operation {
 
         public Replacement {
@@ -64,7 +64,7 @@ public sealed interface Operation {
         }
 
         @Override
-        public Replacement with(Progress next) {
+        public Replacement with(StepProgress next) {
             return new Replacement(id, cause, command, next, dataNodes, excused, drainedNodeId);
         }
 
@@ -85,11 +85,11 @@ public sealed interface Operation {
      * @param blocksWrites whether it blocks writes on the old cluster, and waits until the new cluster has them all
      * @param awaitsQueues whether it waits until the new cluster has the queued writes from before the switch
      */
-    record Switch(String id, OperationCause cause, Command.FailOver command, Progress progress, boolean blocksWrites,
-            boolean awaitsQueues) implements Operation {
+    record Switch(String id, OperationCause cause, Command.FailOver command, StepProgress progress,
+            boolean blocksWrites, boolean awaitsQueues) implements Operation {
 
         @Override
-        public Switch with(Progress next) {
+        public Switch with(StepProgress next) {
             return new Switch(id, cause, command, next, blocksWrites, awaitsQueues);
         }
 
@@ -111,10 +111,10 @@ public sealed interface Operation {
     }
 
     /** Removes a write block or an allocation exclusion that Evenkeel has set. It retries until it succeeds. */
-    record Cleanup(String id, OperationCause cause, ClusterTask command, Progress progress) implements Operation {
+    record Cleanup(String id, OperationCause cause, ClusterTask command, StepProgress progress) implements Operation {
 
         @Override
-        public Cleanup with(Progress next) {
+        public Cleanup with(StepProgress next) {
             return new Cleanup(id, cause, command, next);
         }
 
