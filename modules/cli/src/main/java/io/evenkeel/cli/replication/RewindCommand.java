@@ -39,6 +39,7 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:done, or the plan can be carried out",
                 " 1:a hold or a write block stops it, or a request failed", " 2:wrong command line or configuration"},
+        customSynopsis = {"evenkeel rewind [OPTIONS] SERVICE", "       evenkeel rewind recover [OPTIONS] SERVICE"},
         footer = """
                 evenkeel rewind search
                 evenkeel rewind search --yes
