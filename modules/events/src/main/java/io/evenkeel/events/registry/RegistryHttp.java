@@ -36,7 +36,7 @@ final class RegistryHttp implements AutoCloseable {
 
     RegistryHttp(RegistrySettings settings) {
         this.settings = settings;
-        this.client = RegistryTls.backed(settings,
+        this.client = RegistryTls.backed(settings.tls(),
                 tls -> HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .sslContext(tls)
