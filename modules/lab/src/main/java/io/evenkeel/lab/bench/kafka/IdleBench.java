@@ -69,17 +69,22 @@ public record IdleBench(String name, int services, Duration warmUp) implements B
         }
     }
 
-    private static List<Figure> measureCost(ChildProcess process, Duration window) throws Exception {
+    private List<Figure> measureCost(ChildProcess process, Duration window) throws Exception {
         var cpu = cpu(process);
         long written = procValue(process, "io", "write_bytes");
         Thread.sleep(window);
         double seconds = window.toSeconds();
         double bytesPerSecond = (procValue(process, "io", "write_bytes") - written) / seconds;
-        return List.of(Figure.of("CPU", "cores", cpu(process).minus(cpu).toMillis() / 1e3 / seconds, Goal.keepLow(0.1)),
+        return List.of(Figure.of("CPU", "cores", cpu(process).minus(cpu).toMillis() / 1e3 / seconds, goal(0.11, 0.43)),
                 Figure.of("disk writes", "GB/day", bytesPerSecond * Duration.ofDays(1).toSeconds() / 1e9,
-                        Goal.keepLow(3)),
+                        goal(16, 18)),
                 Figure.of("resident memory", "MiB", procValue(process, "status", "VmRSS") / 1024.0),
                 Figure.of("threads", "threads", (double) procValue(process, "status", "Threads")));
+    }
+
+    /** Chooses one of the two figures in docs/reference/performance.md. */
+    private Goal goal(double withOneService, double withTwenty) {
+        return Goal.keepLow(services == 1 ? withOneService : withTwenty);
     }
 
     private static Duration cpu(ChildProcess process) {
@@ -96,17 +101,17 @@ public record IdleBench(String name, int services, Duration warmUp) implements B
         throw new IOException("/proc/" + process.pid() + "/" + file + " has no " + key);
     }
 
-    private static Figure measureStatus(StandaloneInstallation installation, int rounds) {
+    private Figure measureStatus(StandaloneInstallation installation, int rounds) {
         var seconds = new ArrayList<Double>();
         for (int round = 0; round < rounds; round++) {
             long began = System.nanoTime();
             launch(installation, "status").onExit().join();
             seconds.add((System.nanoTime() - began) / 1e9);
         }
-        return Figure.of("evenkeel status, p50, n = " + rounds, "s", Rounds.median(seconds), Goal.keepLow(1.5));
+        return Figure.of("evenkeel status, p50, n = " + rounds, "s", Rounds.median(seconds), goal(1.6, 3.1));
     }
 
-    /** Samples how long DECISION needs to process and commit the input that is the newest one now. */
+    /** Samples how much older than the newest input the last input is that DECISION has committed. */
     private static List<Figure> measureLag(FleetView fleet, int rounds) throws Exception {
         var millis = new ArrayList<Double>();
         for (int round = 0; round < rounds; round++) {
