@@ -9,7 +9,7 @@ tmp=$(mktemp -d)
 chmod 755 "$tmp"
 export EVENKEEL_JAVA_OPTS=-Djava.io.tmpdir=$tmp EVENKEEL_LAB_LOGS=$PWD/modules/lab/target/lab-reports
 processes() { grep -lsaFf - /proc/[0-9]*/cmdline <<<"$tmp" || true; }
-folders() { find "$tmp" -mindepth 1 -maxdepth 1 -type d -name 'evenkeel-lab-*'; }
+directories() { find "$tmp" -mindepth 1 -maxdepth 1 -type d -name 'evenkeel-lab-*'; }
 
 finish() {
   if [ $? != 0 ]; then
@@ -67,11 +67,11 @@ check 'AWS CLI: event buses' evenkeel aws --region us-west-2 events list-event-b
 check 'the lab has its processes' yes awk 'END { print (NR >= 12 ? "yes" : NR) }' <(processes)
 # shellcheck disable=SC2046
 check 'Elasticsearch is among them' cmdline grep -lsa org.elasticsearch $(processes) /dev/null
-check 'the lab has one folder' '^1$' grep -c . <(folders)
+check 'the lab has one directory' '^1$' grep -c . <(directories)
 kill -9 "$(./evenkeel lab status | sed -n 's/^the lab is running, pid //p')"
 for _ in {1..15}; do
   sleep 1
-  left=$(processes && folders)
+  left=$(processes && directories)
   [ -n "$left" ] || break
 done
 check 'nothing is left 15 s after kill -9' '^left: $' echo "left: ${left//$'\n'/ }"

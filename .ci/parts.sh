@@ -159,13 +159,13 @@ applications() {
 }
 
 libraries() {
-  local folder=$HOME/.cache/evenkeel/libraries sources=modules/client/src/test/libraries
+  local directory=$HOME/.cache/evenkeel/libraries sources=modules/client/src/test/libraries
   need npm npm && need go golang-go && need gcc gcc && need python3-config python3-dev && install_missing &&
-    python3 -m venv "$folder/python" && python3 -m venv "$folder/haystack" &&
-    "$folder/python/bin/pip" install -q -e modules/client-python -r $sources/requirements.txt &&
-    "$folder/haystack/bin/pip" install -q -r $sources/requirements-haystack.txt &&
-    npm install --silent --prefix "$folder" @elastic/elasticsearch@8.19.1 &&
-    cp -r $sources/go "$folder" && go build -C "$folder/go" -mod=mod &&
+    python3 -m venv "$directory/python" && python3 -m venv "$directory/haystack" &&
+    "$directory/python/bin/pip" install -q -e modules/client-python -r $sources/requirements.txt &&
+    "$directory/haystack/bin/pip" install -q -r $sources/requirements-haystack.txt &&
+    npm install --silent --prefix "$directory" @elastic/elasticsearch@8.19.1 &&
+    cp -r $sources/go "$directory" && go build -C "$directory/go" -mod=mod &&
     tagged libraries && on_whole_opensearch tagged libraries
 }
 
@@ -179,9 +179,9 @@ fuzz() {
 }
 
 upgrade() {
-  local folder
-  folder=$(.ci/baseline --check) || return
-  tagged upgrade "-Dbaseline.lib=$folder/modules/cli/target/dist/lib"
+  local directory
+  directory=$(.ci/baseline --check) || return
+  tagged upgrade "-Dbaseline.lib=$directory/modules/cli/target/dist/lib"
 }
 
 soak() {

@@ -3,7 +3,7 @@
 #   deploy/verify.sh [packages] [image] [compose] [testcontainers]    without arguments, it tries all parts
 # All parts need Debian or Ubuntu, a JDK 25 and Maven. A release must pass the first one, which calls sudo where it needs root.
 # Run the others as root. They first check their tools, and say what to set up. Compose and Testcontainers use the image.
-# If images cannot be pulled, verify/stand-ins.sh makes replacements. EVENKEEL_VERIFY_FOLDER keeps files between runs.
+# If images cannot be pulled, verify/stand-ins.sh makes replacements. EVENKEEL_VERIFY_DIRECTORY keeps files between runs.
 # Exit codes: 0 passed, 1 failed, 2 not root or an unknown part, 3 a tool is missing or does not work.
 # shellcheck disable=SC2317 # Functions are called by point.
 set -euo pipefail
@@ -21,7 +21,7 @@ need_debootstrap
 need pip3 python3-pip
 need systemd-nspawn systemd-container
 install_missing
-work=${EVENKEEL_VERIFY_FOLDER:-$HOME/.cache/evenkeel/verify}
+work=${EVENKEEL_VERIFY_DIRECTORY:-$HOME/.cache/evenkeel/verify}
 target=target/release
 failed=0
 mkdir -p "$work"
@@ -160,7 +160,7 @@ require() { # what is wrong and what to do, command...
 has_compose() { [ "$(podman-compose version | sed -n 's/^podman-compose version:* //p' | { echo 1.6 && cat; } | sort -V | head -1)" = 1.6 ]; }
 # With the host's own programs, because no image may be there yet.
 starts_container() {
-  mkdir -p "$work/empty/usr" && for folder in bin lib lib64; do ln -sfn "usr/$folder" "$work/empty/$folder"; done
+  mkdir -p "$work/empty/usr" && for directory in bin lib lib64; do ln -sfn "usr/$directory" "$work/empty/$directory"; done
   timeout 1m podman run --rm -v /usr:/usr:ro --rootfs "$@" "$work/empty" /usr/bin/true
 }
 check_tools() {

@@ -28,7 +28,7 @@ jobs:
             .release-check
             modules/*/target/*-reports
 
-  # The build runs the code of others, so it has no right to publish or to sign.
+  # The build runs the code of others, so it has no permission to publish or to sign.
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 30

@@ -22,7 +22,7 @@ services:
     primary: primary
     standby: standby
     dns: {strategy: health-check, healthCheckId: 72ad814a-ceb0-3a85-9908-9fcdcc5e9dd4, checkRecords: false}
-    indices: [{name: products, filledBy: queue, partitions: 3}]
+    indices: [{name: products, syncedBy: queue, partitions: 3}]
 writer:
   metrics: {host: 0.0.0.0}
 decision: {armed: true, replaceAfter: 5s, failOverAfter: 5s, standbyHealthyFor: 5s}

@@ -138,7 +138,7 @@ core.register_action("note-request", { "http-req" }, function(txn)
     txn:set_var("txn.is_metadata", kind == "metadata")
     -- A bare document can contain arbitrary field names.
     txn:set_var("txn.kind", (txn.sf:method() == "HEAD" or path:find("/_source/")) and "metadata" or kind)
-    txn:set_var("txn.own_login", txn.f:req_fhdr_cnt("authorization") > 0)
+    txn:set_var("txn.own_credentials", txn.f:req_fhdr_cnt("authorization") > 0)
     txn:set_var("txn.has_timeout", txn.sf:urlp("timeout") ~= ""
         or txn.sf:req_body():find('"timeout\\?"%s*:%s*\\?"%d') ~= nil)
 end)

@@ -3,7 +3,7 @@
 -- All times are in seconds.
 
 -- Including the 1 s between two checks, no search falls back more than 5 s after the fallback alias is removed.
-local MARK_EXPIRES_AFTER = 3.5
+local ALIAS_EXPIRES_AFTER = 3.5
 -- A cluster that was unreachable may return with an outdated fallback alias. Evenkeel removes the alias within 10 s of
 -- reaching that cluster.
 local LOST_AFTER, DISTRUSTED_FOR = 10, 30
@@ -116,15 +116,15 @@ end
 
 -- HAProxy counts a new server as up before its first check, so only a check result proves that the fallback alias
 -- exists.
-local function read_mark(cluster)
-    local answered, marked, quick, slow, failed = false, false, false, false, false
+local function read_alias(cluster)
+    local answered, has_alias, quick, slow, failed = false, false, false, false, false
     for _, server in pairs(servers(cluster.name .. "-fallback")) do
         local stats = server:get_stats()
         local result = stats.check_status
         if is_slow(stats) then
             slow = true
         elseif result == "L7OK" or result == "L7RSP" or result == "L7STS" and stats.check_code < 500 then
-            answered, marked = true, marked or result == "L7OK"
+            answered, has_alias = true, has_alias or result == "L7OK"
             quick = quick or stats.check_duration < SLOW_CHECK * 1000 or stats.check_code == 401
         else
             failed = failed or result:find("^L") ~= nil
@@ -132,21 +132,21 @@ local function read_mark(cluster)
     end
     if answered then
         note_contact(cluster)
-        if quick or cluster.checked and now() - cluster.checked > MARK_EXPIRES_AFTER then
+        if quick or cluster.checked and now() - cluster.checked > ALIAS_EXPIRES_AFTER then
             cluster.slow_from = now()
         end
-        cluster.checked, cluster.marked = now(), marked
+        cluster.checked, cluster.has_alias = now(), has_alias
     end
     cluster.was_away = not answered and (cluster.was_away or failed and not slow)
 end
 
 local function is_readable(cluster)
-    return cluster.marked and now() - cluster.checked < (cluster.was_away and MARK_EXPIRES_AFTER or PATIENCE)
+    return cluster.has_alias and now() - cluster.checked < (cluster.was_away and ALIAS_EXPIRES_AFTER or PATIENCE)
         and now() >= cluster.trusted_from
 end
 
 local function is_far(cluster)
-    return cluster.checked and now() - cluster.checked < MARK_EXPIRES_AFTER
+    return cluster.checked and now() - cluster.checked < ALIAS_EXPIRES_AFTER
         and cluster.checked - cluster.slow_from > FAR_AFTER
 end
 
@@ -205,7 +205,7 @@ local function notice_pause()
     if os.time() - last_awake > PAUSED_AFTER then
         resumed = now()
         for _, cluster in pairs(clusters) do
-            cluster.contact, cluster.trusted_from, cluster.marked, cluster.was_away = os.time(), now(), false, false
+            cluster.contact, cluster.trusted_from, cluster.has_alias, cluster.was_away = os.time(), now(), false, false
         end
     end
     last_awake = os.time()
@@ -222,7 +222,7 @@ local function await_facts()
 end
 
 -- Only a search that has failed waits for a first check that is slow.
-local function await_mark()
+local function await_alias()
     local since = math.max(started, resumed)
     while other() and (other().checked or -math.huge) < since and now() - since < SLOW_FIRST_CHECK_WITHIN do
         core.msleep(20)
@@ -234,7 +234,7 @@ core.register_init(function()
     for _, name in ipairs(HAS_STANDBY and { "primary", "standby" } or { "primary" }) do
         local prefix = "SEARCH_" .. name:upper()
         clusters[name] = {
-            name = name, host = os.getenv(prefix .. "_TLS_NAME"), login = os.getenv(prefix .. "_LOGIN"),
+            name = name, host = os.getenv(prefix .. "_TLS_NAME"), authorization = os.getenv(prefix .. "_AUTHORIZATION"),
             seen = {}, up = {}, passed = {}, written = {},
             contact = os.time(), trusted_from = started, slow_from = -math.huge,
         }
@@ -252,7 +252,7 @@ core.register_task(function()
             for _, cluster in pairs(clusters) do
                 read_probes(cluster)
                 if now() - resumed > NEW_CHECK_WITHIN then
-                    read_mark(cluster)
+                    read_alias(cluster)
                 end
             end
             follow(servers("service"))
@@ -273,7 +273,7 @@ end)
 core.register_action("find-clusters", { "http-req" }, function(txn)
     await_facts()
     if txn.sf:so_name() == "second" then
-        await_mark()
+        await_alias()
     end
     if active then
         txn:set_var("txn.active", active.name)
@@ -326,10 +326,10 @@ core.register_action("note-write", { "http-res" }, function(txn)
 end)
 
 -- The argument is the variable that names the cluster. A request's own credentials take precedence.
-core.register_action("set-host-and-login", { "http-req" }, function(txn, variable)
+core.register_action("set-host-and-authorization", { "http-req" }, function(txn, variable)
     local cluster = clusters[txn:get_var(variable)] or { host = os.getenv("SEARCH_HOST") }
     txn.http:req_set_header("Host", cluster.host .. ":" .. os.getenv("SEARCH_PORT"))
-    if cluster.login and txn.f:req_fhdr_cnt("authorization") == 0 then
-        txn.http:req_set_header("Authorization", cluster.login)
+    if cluster.authorization and txn.f:req_fhdr_cnt("authorization") == 0 then
+        txn.http:req_set_header("Authorization", cluster.authorization)
     end
 end, 1)

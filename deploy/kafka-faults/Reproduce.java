@@ -31,7 +31,7 @@ public final class Reproduce {
     private static final int COMMITS = Integer.getInteger("commits", 20_000);
     private static final int RESTARTS = Integer.getInteger("restarts", 3);
 
-    private final Path folder = Files.createTempDirectory("kafka-faults");
+    private final Path directory = Files.createTempDirectory("kafka-faults");
     private final Map<Integer, Process> brokers = new HashMap<>();
     private final List<String> settings;
 
@@ -42,7 +42,7 @@ public final class Reproduce {
     public static void main(String[] args) throws Exception {
         var test = new Reproduce(List.of(args).subList(1, args.length));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> test.brokers.values().forEach(Process::destroyForcibly)));
-        System.out.println("the logs are in " + test.folder);
+        System.out.println("the logs are in " + test.directory);
         test.start(1);
         boolean correct = switch (args[0]) {
             case "leaderless" -> test.commitWithoutLeader();
@@ -123,8 +123,8 @@ public final class Reproduce {
 
     /** Node 1 is the controller too. Kafka's defaults apply, except for what one broker needs and the arguments. */
     private void start(int id) throws Exception {
-        var data = folder.resolve("data-" + id).toString();
-        var file = folder.resolve(id + ".properties");
+        var data = directory.resolve("data-" + id).toString();
+        var file = directory.resolve(id + ".properties");
         if (!Files.exists(file)) {
             var lines = new ArrayList<>(List.of("node.id=" + id, "log.dirs=" + data,
                     "process.roles=broker" + (id == 1 ? ",controller" : ""),
@@ -141,7 +141,7 @@ public final class Reproduce {
         brokers.put(id,
                 new ProcessBuilder(java, "-Xmx512m", "-cp", System.getProperty("java.class.path"), "kafka.Kafka", file.toString())
                         .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve(id + ".log").toFile()))
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve(id + ".log").toFile()))
                         .start());
     }
 

@@ -79,7 +79,7 @@ tests:
   - name: an index that does not follow is reported, even if its state changes
     interval: 1m
     input_series:
-      - {series: 'evenkeel_replication_indices{service="broken", state="FILLING", instance="a"}', values: '1x6 0x8'}
+      - {series: 'evenkeel_replication_indices{service="broken", state="SYNCING", instance="a"}', values: '1x6 0x8'}
       - {series: 'evenkeel_replication_indices{service="broken", state="WAITING", instance="a"}', values: '0x6 1x8'}
       - {series: 'evenkeel_replication_indices{service="healthy", state="FOLLOWING", instance="a"}', values: '2x15'}
       - {series: 'evenkeel_replication_indices{service="healthy", state="STOPPED", instance="a"}', values: '0x15'}

@@ -58,7 +58,7 @@ groups:
       - alert: EvenkeelIndexNotFollowing
         expr: >
           sum by (service, cluster) (max by (service, cluster, state) (
-            evenkeel_replication_indices{state=~"FILLING|INCOMPLETE|WAITING|REFUSED|STOPPED"} > 0))
+            evenkeel_replication_indices{state=~"SYNCING|INCOMPLETE|WAITING|REFUSED|STOPPED"} > 0))
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -67,7 +67,7 @@ groups:
       - alert: EvenkeelReplicationBehind
         expr: >
           max by (service, cluster) (evenkeel_replication_write_lag_seconds > 120)
-          unless on (service, cluster) evenkeel_replication_indices{state=~"FILLING|INCOMPLETE|WAITING|REFUSED|STOPPED"} > 0
+          unless on (service, cluster) evenkeel_replication_indices{state=~"SYNCING|INCOMPLETE|WAITING|REFUSED|STOPPED"} > 0
         for: 10m
         labels: {severity: warning}
         annotations:

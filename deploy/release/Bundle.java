@@ -31,14 +31,14 @@ final class Bundle {
 
     public static void main(String[] arguments) throws IOException {
         var jars = Path.of(arguments[0]);
-        var folder = Path.of(arguments[1]);
+        var directory = Path.of(arguments[1]);
         // An archive is compressed as a whole, which saves a quarter if its files are not. An image is not compressed.
         boolean compress = switch (arguments[2]) {
             case "archive" -> false;
             case "image" -> true;
             default -> throw new IllegalArgumentException("archive or image expected, got " + arguments[2]);
         };
-        var lib = Files.createDirectories(folder.resolve("lib"));
+        var lib = Files.createDirectories(directory.resolve("lib"));
         List<Path> all;
         try (var found = Files.list(jars)) {
             all = found.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
@@ -47,7 +47,7 @@ final class Bundle {
             copy(jar, lib.resolve(jar.getFileName()), compress);
         }
         var options = new ArrayList<>(List.of("--add-modules", MODULES, "--strip-java-debug-attributes",
-                "--no-header-files", "--no-man-pages", "--output", folder.resolve("runtime").toString(),
+                "--no-header-files", "--no-man-pages", "--output", directory.resolve("runtime").toString(),
                 // Its classes differ from one run to the next.
                 "--disable-plugin", "generate-jli-classes"));
         if (compress) {

@@ -9,15 +9,15 @@ SOURCE_DATE_EPOCH=$(date -d "$2" +%s)
 export SOURCE_DATE_EPOCH
 umask 022
 name="evenkeel-$version"
-folder="target/$name"
+directory="target/$name"
 
-rm -rf "$folder" target/debian target/*.deb
-mv target/bundle "$folder"
-install -m 755 ../../evenkeel "$folder/evenkeel"
-install -m 644 ../../LICENSE ../../CHANGELOG.md ../../README.md evenkeel.yaml "$folder/"
-cp -r ../../docs "$folder/"
-mkdir -p "$folder/systemd"
-install -m 644 systemd/*.service "$folder/systemd/"
+rm -rf "$directory" target/debian target/*.deb
+mv target/bundle "$directory"
+install -m 755 ../../evenkeel "$directory/evenkeel"
+install -m 644 ../../LICENSE ../../CHANGELOG.md ../../README.md evenkeel.yaml "$directory/"
+cp -r ../../docs "$directory/"
+mkdir -p "$directory/systemd"
+install -m 644 systemd/*.service "$directory/systemd/"
 
 tar -C target --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner --mode=u+rw,go+r,go-w \
   -I 'gzip -9n' -cf "target/$name.tar.gz" "$name"
@@ -28,7 +28,7 @@ if command -v dpkg-deb >/dev/null; then
   arch=$(dpkg --print-architecture)
   root=target/debian
   mkdir -p "$root"/{DEBIAN,etc/default,etc/evenkeel,lib/systemd/system,usr/bin,usr/lib,usr/share/doc/evenkeel}
-  cp -r "$folder" "$root/usr/lib/evenkeel"
+  cp -r "$directory" "$root/usr/lib/evenkeel"
   rm -r "$root"/usr/lib/evenkeel/{systemd,LICENSE,CHANGELOG.md,README.md,evenkeel.yaml,docs}
   install -m 644 systemd/*.service "$root/lib/systemd/system/"
   install -m 755 debian/evenkeel "$root/usr/bin/evenkeel"

@@ -52,7 +52,7 @@ VARIABLES
   # That file exists only on the machines.
   sed -i.bak '/"caCertificate"/d' evenkeel.yaml
   expect_traffic_on primary
-  quietly python3 "$here/tests/rights.py" "$here/../../modules"
+  quietly python3 "$here/tests/permissions.py" "$here/../../modules"
   passed "the roles allow exactly the calls in the source ($(paste -sd ' ' "$log"))"
 }
 

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>evenkeel-admin</artifactId>
   <name>Evenkeel admin</name>
-  <description>The read model and the orders that commands and the API share</description>
+  <description>The read model and the operator actions that commands and the API share</description>
   <properties>
     <test.jar.skip>false</test.jar.skip>
   </properties>

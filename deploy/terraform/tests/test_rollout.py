@@ -35,7 +35,7 @@ class RolloutTest(unittest.TestCase):
         if words[:2] == ("systemctl", "disable"):
             self.enabled -= set(words[2:])
         if words[:2] == ("systemctl", "restart"):
-            self.started.append(self.files[process.FOLDER / "evenkeel.yaml"])
+            self.started.append(self.files[process.DIRECTORY / "evenkeel.yaml"])
 
     def answer(self, unit, _url):
         if self.started[-1] == "bad" or unit == self.broken:

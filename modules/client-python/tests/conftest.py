@@ -91,6 +91,6 @@ def connect(request, service, loop):
 
 @pytest.fixture
 def connect_both(service, connect):
-    """A client that knows both clusters. The standby has the mark."""
-    service.standby.mark = "200"
+    """A client that knows both clusters. The standby has the fallback alias."""
+    service.standby.alias = "200"
     return partial(connect, service="search", clusters=service.clusters)

@@ -45,9 +45,9 @@ class FaultServer(ThreadingHTTPServer):
         self.connections = set()
         self.release = threading.Event()
         self.is_holding = False
-        self.tls = self.login = None
-        self.mark = "404"
-        self.mark_checks = self.probes = 0
+        self.tls = self.authorization = None
+        self.alias = "404"
+        self.alias_checks = self.probes = 0
         self.play("200")
         threading.Thread(target=self.serve_forever, args=[0.005], daemon=True).start()
 
@@ -63,18 +63,18 @@ class FaultServer(ThreadingHTTPServer):
         self.requests = []
 
     def next_step(self, path, headers, client, body):
-        is_mark, is_probe = path == "/evenkeel-readable-search/_count", path == "/evenkeel-canary/_count"
-        self.mark_checks += is_mark
+        is_alias, is_probe = path == "/evenkeel-readable-search/_count", path == "/evenkeel-canary/_count"
+        self.alias_checks += is_alias
         self.probes += is_probe
-        if not (is_mark or is_probe):
+        if not (is_alias or is_probe):
             self.headers, self.client, self.body = headers, client, body
             self.requests.append(path)
-        if self.login not in (None, headers["authorization"]):
+        if self.authorization not in (None, headers["authorization"]):
             return "401"
         if self.steps == ["frozen"]:
             return "frozen"
-        if is_mark or is_probe:
-            return self.mark if is_mark else self.probe
+        if is_alias or is_probe:
+            return self.alias if is_alias else self.probe
         return self.steps[min(len(self.requests), len(self.steps)) - 1]
 
     def close(self):

@@ -1,4 +1,4 @@
-"""Which cluster a call reaches, and with which login."""
+"""Which cluster a call reaches, and with which credentials."""
 
 import gc
 import pickle
@@ -15,8 +15,8 @@ import evenkeel_client
 from evenkeel_client import Cluster, ClusterSwitchedError, NotSentError, StaleAnswers, source_of
 
 
-def test_each_cluster_gets_its_own_login_unless_the_call_has_one(service, connect_both):
-    service.standby.login = "ApiKey standby"
+def test_each_cluster_gets_its_own_credentials_unless_the_call_has_some(service, connect_both):
+    service.standby.authorization = "ApiKey standby"
     clusters = service.clusters | {"standby": Cluster(service.clusters["standby"], api_key="standby")}
     client = connect_both(clusters=clusters, api_key="shared")
     service.primary.play("200 503")
@@ -113,7 +113,7 @@ def test_a_write_that_waits_for_its_connection_is_not_sent_when_the_client_close
     assert service.primary.requests == ["/_search"]
 
 
-def test_neither_an_error_nor_a_repr_shows_a_login():
+def test_neither_an_error_nor_a_repr_shows_credentials():
     assert "secret" not in repr(Cluster("https://user:secret@a:1"))
     with pytest.raises(ValueError, match="line break") as error:
         evenkeel_client.connect("http://a:1", api_key="secret\n")
@@ -158,7 +158,7 @@ def test_a_client_that_is_closed_or_garbage_leaves_no_connection(service):
 
 
 @pytest.mark.parametrize("setting", ["service", "probe_index"])
-def test_a_pattern_is_refused_because_it_would_count_as_a_mark_on_any_cluster(setting):
+def test_a_pattern_is_refused_because_it_would_count_as_a_fallback_alias_on_any_cluster(setting):
     with pytest.raises(ValueError, match=setting):
         evenkeel_client.connect("http://a:1", **{setting: "*"})
 

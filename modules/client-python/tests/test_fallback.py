@@ -1,4 +1,4 @@
-"""What the probe and the mark do to calls. The table in fallback.csv has the single calls."""
+"""What the probe and the fallback alias do to calls. The table in fallback.csv has the single calls."""
 
 from contextlib import closing
 
@@ -24,7 +24,7 @@ METADATA = [
 @pytest.fixture(autouse=True)
 def fast_checks(monkeypatch):
     monkeypatch.setattr("evenkeel_client._probe.PROBE_INTERVAL", 0.02)
-    monkeypatch.setattr("evenkeel_client._probe.MARK_INTERVAL", 0.1)
+    monkeypatch.setattr("evenkeel_client._probe.ALIAS_INTERVAL", 0.1)
     monkeypatch.setattr("evenkeel_client._rules.health._PROBE_AFTER", 0.02)
 
 
@@ -85,7 +85,7 @@ def test_metadata_requests_return_after_one_success_and_still_fall_back(service,
     assert hanging.result(LIMIT)["from"] == STANDBY
 
 
-def test_calls_leave_an_address_that_is_down_for_another_one_without_a_mark(service, connect):
+def test_calls_leave_an_address_that_is_down_for_another_one_without_a_fallback_alias(service, connect):
     with closing(FaultServer(DEAD, service.port)) as second:
         service.primary.play("hang")
         client = connect()
@@ -100,9 +100,9 @@ def test_calls_leave_an_address_that_is_down_for_another_one_without_a_mark(serv
         assert len(second.requests) == 21
 
 
-@pytest.mark.parametrize("mark, other", [("404", "200"), ("200", "partial")])
-def test_a_search_without_an_alternative_outlasts_a_pause(service, connect_both, mark, other):
-    service.standby.mark = mark
+@pytest.mark.parametrize("alias, other", [("404", "200"), ("200", "partial")])
+def test_a_search_without_an_alternative_outlasts_a_pause(service, connect_both, alias, other):
+    service.standby.alias = alias
     service.standby.play(other)
     service.primary.play("held", probe="reset")
     call = connect_both().send("POST /_search")
@@ -141,7 +141,7 @@ def test_the_cache_answers_without_waiting_while_all_is_down(service, connect, c
 
 
 @pytest.mark.parametrize("answer, warnings", [("404", 0), ("403", 1)])
-def test_searches_stop_falling_back_when_the_mark_is_gone(service, connect_both, caplog, answer, warnings):
+def test_searches_stop_falling_back_when_the_fallback_alias_is_gone(service, connect_both, caplog, answer, warnings):
     def is_available():
         return REGISTRY.get_sample_value("evenkeel_client_fallback_available", {"host": service.host})
 
@@ -150,8 +150,8 @@ def test_searches_stop_falling_back_when_the_mark_is_gone(service, connect_both,
     assert client.search()["from"] == STANDBY
     wait_until(lambda: is_available() == 1)
 
-    service.standby.mark, before = answer, service.standby.mark_checks
-    wait_until(lambda: is_available() == 0 and service.standby.mark_checks >= before + 3)
+    service.standby.alias, before = answer, service.standby.alias_checks
+    wait_until(lambda: is_available() == 0 and service.standby.alias_checks >= before + 3)
 
     with pytest.raises(ApiError):
         client.search()
@@ -159,7 +159,7 @@ def test_searches_stop_falling_back_when_the_mark_is_gone(service, connect_both,
 
 
 def test_searches_fall_back_to_the_primary_after_a_switch(service, connect_both):
-    service.primary.mark = "200"
+    service.primary.alias = "200"
     client = connect_both()
     client.search()
     service.resolve_to(STANDBY)
@@ -194,13 +194,13 @@ def test_a_scroll_or_a_point_in_time_says_why_it_fails(service, connect_both, fa
 
 
 def test_a_standby_that_is_too_slow_for_its_checks_still_gets_searches(service, connect_both, monkeypatch):
-    monkeypatch.setattr("evenkeel_client._probe.MARK_TIMEOUT", 0.05)
-    monkeypatch.setattr("evenkeel_client._rules.mark._VALID_FOR", 0)
+    monkeypatch.setattr("evenkeel_client._probe.ALIAS_TIMEOUT", 0.05)
+    monkeypatch.setattr("evenkeel_client._rules.fallback_alias._VALID_FOR", 0)
     service.primary.play("503")
     client = connect_both()
     wait_until(lambda: client.send("POST /_search").exception(LIMIT) is None)
 
-    service.standby.mark = service.standby.probe = "hang"
+    service.standby.alias = service.standby.probe = "hang"
     service.primary.play("frozen")
     await_probes(service.standby, 3)
 

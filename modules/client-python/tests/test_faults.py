@@ -63,13 +63,13 @@ def test_follows_the_table(service, connect, fault, sent, received, retries, res
 
 
 @every_client
-@pytest.mark.parametrize("active, other, mark, sent, moved, result", table("fallback.csv"))
-def test_follows_the_table_of_fallbacks(service, connect, active, other, mark, sent, moved, result):
+@pytest.mark.parametrize("active, other, alias, sent, moved, result", table("fallback.csv"))
+def test_follows_the_table_of_fallbacks(service, connect, active, other, alias, sent, moved, result):
     if active == "dead":
         service.addresses = service.hosts["primary.test"] = [DEAD]
     service.primary.play(active)
     service.standby.play(other)
-    service.standby.mark = mark
+    service.standby.alias = alias
     client = connect(service="search", clusters=service.clusters)
 
     call = client.send(sent, request_timeout=1 if result == "timeout" else LIMIT)

@@ -52,7 +52,7 @@ writes.delete("products", "1").result()
 @pytest.fixture
 def variables(service, monkeypatch):
     """Those of the recipes."""
-    service.standby.mark = "200"
+    service.standby.alias = "200"
 
     def export(scheme):
         for name, host in {"": service.host, "_PRIMARY": "primary.test", "_STANDBY": "standby.test"}.items():
@@ -64,10 +64,10 @@ def variables(service, monkeypatch):
 
 
 class Gunicorn(subprocess.Popen):
-    def __init__(self, folder, options):
+    def __init__(self, directory, options):
         with socket.create_server(("127.0.0.1", 0)) as listener:
             command = f"-m gunicorn --no-control-socket --bind fd://{listener.fileno()} {options} pages:app"
-            super().__init__([sys.executable, *command.split()], cwd=folder, pass_fds=[listener.fileno()])
+            super().__init__([sys.executable, *command.split()], cwd=directory, pass_fds=[listener.fileno()])
             self.url = f"http://127.0.0.1:{listener.getsockname()[1]}"
 
     def send(self, method, path):
@@ -76,8 +76,8 @@ class Gunicorn(subprocess.Popen):
 
 
 @contextmanager
-def running(folder, kinds):
-    sites = [Gunicorn(folder, options) for options in kinds]
+def running(directory, kinds):
+    sites = [Gunicorn(directory, options) for options in kinds]
     try:
         yield sites
     finally:

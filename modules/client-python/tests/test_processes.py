@@ -32,7 +32,7 @@ def slow_resolver(service):
 
 @pytest.fixture
 def client(service):
-    service.standby.mark = "200"
+    service.standby.alias = "200"
     cache = StaleAnswers(max_bytes=1 << 20, max_age=LIMIT)
     options = {"service": "search", "clusters": service.clusters, "resolver": slow_resolver(service)}
     with evenkeel_client.connect(f"http://{service.host}:1", deadline=LIMIT, stale_answers=cache, **options) as client:
@@ -172,7 +172,7 @@ print({search.get()["from"] for search in joinall([spawn(client.search) for _ in
 @pytest.mark.parametrize("order", ["patch-first", "fork-first", "no-fork"])
 def test_hanging_searches_fall_back_under_gevent(service, ca_certs, order):
     service.primary.play("200 hang", probe="503")
-    service.standby.mark = "200"
+    service.standby.alias = "200"
     script = f"PRIMARY, STANDBY = {PRIMARY, STANDBY}{GEVENT}"
 
     command = [sys.executable, "-c", script, str(service.port), ca_certs, order]

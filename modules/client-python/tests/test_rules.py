@@ -6,8 +6,8 @@ import pytest
 
 from evenkeel_client import _clock
 from evenkeel_client._rules.answers import Verdict, judge, with_foreign_terms
+from evenkeel_client._rules.fallback_alias import FallbackAliasState
 from evenkeel_client._rules.health import AddressHealth, State
-from evenkeel_client._rules.mark import Mark
 from evenkeel_client._rules.requests import Request, RequestKind, Response
 from evenkeel_client._rules.retries import RetryBudget
 from evenkeel_client._rules.routing import Answer, DnsAge, RoutingByAddress, RoutingByCluster
@@ -182,42 +182,42 @@ def answer(status, body=b"{}"):
     return Response(SimpleNamespace(status=status), body)
 
 
-def check(mark, status, now):
-    mark.on_check(answer(status), now, now)
-    return mark.is_readable(now)
+def check(alias, status, now):
+    alias.on_check(answer(status), now, now)
+    return alias.is_readable(now)
 
 
 @pytest.mark.parametrize("status, ends_at", [(404, 1), (401, 1), (403, 1), (503, 5), (429, 60), (504, 60)])
-def test_a_mark_ends_with_a_refusal_and_outlasts_checks_that_only_time_out(status, ends_at):
-    mark = Mark()
-    assert check(mark, 200, 0)
+def test_a_fallback_alias_ends_with_a_refusal_and_outlasts_checks_that_only_time_out(status, ends_at):
+    alias = FallbackAliasState()
+    assert check(alias, 200, 0)
 
-    assert next(now for now in range(1, 99) if not check(mark, status, now)) == ends_at
+    assert next(now for now in range(1, 99) if not check(alias, status, now)) == ends_at
 
 
 @pytest.mark.parametrize(
     "status, searched_until, back_at, trusted_at",
     [(503, 0, 9, 9), (503, 0, 10, 40), (504, 0, 59, 59), (504, 0, 60, 90), (504, 59, 100, 100)],
 )
-def test_the_mark_of_a_cluster_that_was_away_counts_after_thirty_seconds(status, searched_until, back_at, trusted_at):
-    mark = Mark()
-    check(mark, 200, 0)
+def test_the_alias_of_a_cluster_that_was_away_counts_after_thirty_seconds(status, searched_until, back_at, trusted_at):
+    alias = FallbackAliasState()
+    check(alias, 200, 0)
     for now in range(1, back_at):
-        check(mark, status, now)
+        check(alias, status, now)
         if now <= searched_until:
-            mark.on_contact(now)
+            alias.on_contact(now)
 
-    assert next(now for now in range(back_at, 199) if check(mark, 200, now)) == trusted_at
+    assert next(now for now in range(back_at, 199) if check(alias, 200, now)) == trusted_at
 
 
-def test_a_process_that_was_frozen_forgets_the_mark_and_trusts_its_next_check():
-    mark = Mark()
-    check(mark, 200, 0)
+def test_a_process_that_was_frozen_forgets_the_fallback_alias_and_trusts_its_next_check():
+    alias = FallbackAliasState()
+    check(alias, 200, 0)
 
-    mark.on_check(answer(200), sent_at=1, now=12)
+    alias.on_check(answer(200), sent_at=1, now=12)
 
-    assert not mark.is_known(12) and not mark.is_readable(12)
-    assert check(mark, 200, 12)
+    assert not alias.is_known(12) and not alias.is_readable(12)
+    assert check(alias, 200, 12)
 
 
 REAL_ANSWERS = (Path(__file__).parents[2] / "client/src/test/resources/answers.jsonl").read_text().splitlines()

@@ -37,7 +37,7 @@ def test_serves_the_last_answer_with_its_age_only_while_the_service_is_down(serv
     assert REGISTRY.get_sample_value("evenkeel_client_calls_seconds_count", labels) == 1
 
 
-def test_other_logins_and_other_queries_do_not_share_an_entry(service, connect, cache, client):
+def test_other_credentials_and_other_queries_do_not_share_an_entry(service, connect, cache, client):
     service.primary.play("200 " + DOWN)
     client.search()
 
@@ -48,7 +48,7 @@ def test_other_logins_and_other_queries_do_not_share_an_entry(service, connect, 
     assert source_of(client.search()).age > 0
 
 
-def test_a_refused_login_removes_the_entry(service, client):
+def test_rejected_credentials_remove_the_entry(service, client):
     service.primary.play("200 403 " + DOWN)
     client.search()
 

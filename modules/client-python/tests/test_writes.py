@@ -31,7 +31,7 @@ def test_only_a_read_uses_a_connection_that_was_idle_for_long(service, connect, 
 
 @every_client
 @pytest.mark.parametrize(
-    "fault, sent, is_in_doubt, text",
+    "fault, sent, is_uncertain, text",
     [
         ("dead", "PUT /_bulk", False, "was not sent"),
         ("reset", "PUT /_bulk", True, "may have been applied"),
@@ -43,7 +43,7 @@ def test_only_a_read_uses_a_connection_that_was_idle_for_long(service, connect, 
         ("half", "PUT /_bulk", True, "others may have been applied"),
     ],
 )
-def test_each_error_says_whether_the_write_may_have_been_applied(service, connect, fault, sent, is_in_doubt, text):
+def test_each_error_says_whether_the_write_may_have_been_applied(service, connect, fault, sent, is_uncertain, text):
     client = connect()
     client.search()
     service.primary.play(fault)
@@ -52,7 +52,7 @@ def test_each_error_says_whether_the_write_may_have_been_applied(service, connec
 
     error = client.send(sent, request_timeout=0.5 if fault == "hang" else LIMIT).exception(LIMIT)
 
-    assert may_have_been_applied(error) == is_in_doubt
+    assert may_have_been_applied(error) == is_uncertain
     assert text in str(error)
 
 

@@ -13,11 +13,11 @@ locals {
   # The roles that 'evenkeel prepare' would create. All indices of this example are queued,
   # and both clusters have Auto Scaling groups.
   scopes = {
-    movable = ["*"]
-    canary  = ["evenkeel-canary"]
-    marks   = ["evenkeel-canary", "evenkeel-readable-*"]
-    queued  = flatten([for name in keys(local.queued) : [name, "${name}-*"]])
-    drill   = ["evenkeel-drill*"]
+    movable  = ["*"]
+    canary   = ["evenkeel-canary"]
+    fallback = ["evenkeel-canary", "evenkeel-readable-*"]
+    queued   = flatten([for name in keys(local.queued) : [name, "${name}-*"]])
+    drill    = ["evenkeel-drill*"]
   }
   own_roles = { for name, grants in jsondecode(file("${path.module}/../../modules/elasticsearch-nodes/roles.json")) : name => {
     cluster = distinct(flatten([for grant in grants : grant.cluster if can(local.scopes[grant.scope])]))
@@ -34,7 +34,7 @@ locals {
     type     = "s3"
     settings = { bucket = bucket.bucket, client = owner, readonly = owner != side }
   } } }
-  snapshot_rights = { for side, own in aws_s3_bucket.snapshots : side => [
+  snapshot_permissions = { for side, own in aws_s3_bucket.snapshots : side => [
     {
       Action   = ["s3:GetBucketLocation", "s3:GetObject", "s3:ListBucket", "s3:ListBucketMultipartUploads", "s3:ListBucketVersions"]
       Resource = flatten([for bucket in aws_s3_bucket.snapshots : [bucket.arn, "${bucket.arn}/*"]])
@@ -76,7 +76,7 @@ module "primary" {
   indices               = local.indices
   settings              = local.settings
   snapshot_repositories = local.repositories.primary
-  statements            = local.snapshot_rights.primary
+  statements            = local.snapshot_permissions.primary
   alarm_topic           = module.evenkeel.topics[var.regions.primary]
 }
 
@@ -97,7 +97,7 @@ module "standby" {
   indices               = local.indices
   settings              = local.settings
   snapshot_repositories = local.repositories.standby
-  statements            = local.snapshot_rights.standby
+  statements            = local.snapshot_permissions.standby
   alarm_topic           = module.evenkeel.topics[var.regions.standby]
 }
 

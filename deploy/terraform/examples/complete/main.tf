@@ -33,10 +33,10 @@ locals {
     }
   }[var.size]
 
-  services  = [{ name = "search", primary = "primary", standby = "standby", dns = module.service.dns, indices = local.listed }]
-  listed    = [for name in keys(local.queued) : { name = name, filledBy = "queue" }]
-  endpoints = { for side, record in aws_route53_record.cluster : side => "https://${record.name}:9200" }
-  logins    = { for user, secret in module.passwords.names : user => { user = user, password = { secretsManager = secret } } }
+  services    = [{ name = "search", primary = "primary", standby = "standby", dns = module.service.dns, indices = local.listed }]
+  listed      = [for name in keys(local.queued) : { name = name, syncedBy = "queue" }]
+  endpoints   = { for side, record in aws_route53_record.cluster : side => "https://${record.name}:9200" }
+  credentials = { for user, secret in module.passwords.names : user => { user = user, password = { secretsManager = secret } } }
 }
 
 module "service" {
@@ -86,23 +86,23 @@ module "evenkeel" {
   configuration = merge({
     schemaRegistry = { url = "http://${aws_route53_record.registry.name}:8081", autoRegister = true }
 
-    clusters = [for side, nodes in local.clusters : merge(nodes.cluster, local.logins.evenkeel-agent, {
+    clusters = [for side, nodes in local.clusters : merge(nodes.cluster, local.credentials.evenkeel-agent, {
       id            = side
       seeds         = concat([local.endpoints[side]], nodes.cluster.nodes[*].url)
       endpoint      = local.endpoints[side]
       caCertificate = "/etc/evenkeel/ca.pem"
-      admin         = local.logins.evenkeel-admin
+      admin         = local.credentials.evenkeel-admin
     })]
 
     services = local.services
 
     writer = {
       clusters = { for side, endpoint in local.endpoints : side =>
-        merge(local.logins.evenkeel-writer, { urls = [endpoint], manage = local.logins.evenkeel-manage })
+        merge(local.credentials.evenkeel-writer, { urls = [endpoint], manage = local.credentials.evenkeel-manage })
       }
     }
 
-    drills = merge(local.logins.evenkeel-drill, { clusters = keys(local.sides) })
+    drills = merge(local.credentials.evenkeel-drill, { clusters = keys(local.sides) })
     api    = { tokens = [{ name = "on-call", token = { file = "/etc/evenkeel/dashboard-token" }, access = "act" }] }
     }, var.configuration, {
     kafka = merge({ bootstrapServers = aws_msk_cluster.this.bootstrap_brokers_sasl_iam }, lookup(var.configuration, "kafka", {}))

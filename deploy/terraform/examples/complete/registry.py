@@ -6,8 +6,8 @@ from pathlib import Path
 
 from machine import EVENKEEL, Machine, enable, install_unit, require_answer, run, write
 
-FOLDER = Path("/opt/schema-registry")
-SETTINGS = FOLDER / "schema-registry.properties"
+DIRECTORY = Path("/opt/schema-registry")
+SETTINGS = DIRECTORY / "schema-registry.properties"
 
 PROPERTIES = """host.name={address}
 listeners=http://0.0.0.0:8081
@@ -26,8 +26,8 @@ StartLimitIntervalSec=0
 
 [Service]
 ExecStartPre=-docker rm --force schema-registry
-ExecStart=docker run --name schema-registry --network host --log-driver none --volume {folder}:{folder}:ro \\
-  --env CLASSPATH={folder}/* --env LOG_DIR=/tmp {image} schema-registry-start {settings}
+ExecStart=docker run --name schema-registry --network host --log-driver none --volume {directory}:{directory}:ro \\
+  --env CLASSPATH={directory}/* --env LOG_DIR=/tmp {image} schema-registry-start {settings}
 Restart=always
 RestartSec=10
 
@@ -36,26 +36,26 @@ WantedBy=multi-user.target
 """
 
 
-def copy_login_library(machine):
+def copy_iam_library(machine):
     """The image lacks it. Evenkeel's package has it, with the AWS SDK that it needs."""
     machine.install_package(machine.manifest["package"])
-    FOLDER.mkdir(exist_ok=True)
+    DIRECTORY.mkdir(exist_ok=True)
     for jar in EVENKEEL.parent.glob("lib/*.jar"):
         with zipfile.ZipFile(jar) as content:
             if any(name.startswith(("software/amazon/", "org/reactivestreams/")) for name in content.namelist()):
-                shutil.copy(jar, FOLDER)
+                shutil.copy(jar, DIRECTORY)
 
 
 def run_registry(machine):
     if not SETTINGS.exists():
         run("apt-get", "-q", "update")
         run("apt-get", "-qy", "install", "docker.io", "docker-cli", "apparmor")
-        copy_login_library(machine)
+        copy_iam_library(machine)
     brokers = ",".join(f"SASL_SSL://{broker}" for broker in machine.manifest["brokers"].split(","))
     changed = write(SETTINGS, PROPERTIES.format(address=machine.identity["privateIp"], brokers=brokers))
     SETTINGS.chmod(0o644)
     changed |= install_unit(
-        "schema-registry", UNIT.format(folder=FOLDER, settings=SETTINGS, image=machine.manifest["image"])
+        "schema-registry", UNIT.format(directory=DIRECTORY, settings=SETTINGS, image=machine.manifest["image"])
     )
     if changed:
         run("systemctl", "try-restart", "schema-registry")

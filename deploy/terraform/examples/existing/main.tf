@@ -6,10 +6,10 @@ provider "aws" {
 }
 
 locals {
-  remote  = flatten([for networks in var.remote_networks[*] : values(networks)])
-  regions = { primary = try(var.remote_networks.primary.region, var.region), standby = var.region }
-  hosts   = { for side, url in var.clusters : side => regex("^https?://([^:/]+)", url)[0] }
-  logins  = { for role, secret in module.passwords.names : role => { user = "evenkeel-${role}", password = { secretsManager = secret } } }
+  remote      = flatten([for networks in var.remote_networks[*] : values(networks)])
+  regions     = { primary = try(var.remote_networks.primary.region, var.region), standby = var.region }
+  hosts       = { for side, url in var.clusters : side => regex("^https?://([^:/]+)", url)[0] }
+  credentials = { for role, secret in module.passwords.names : role => { user = "evenkeel-${role}", password = { secretsManager = secret } } }
 }
 
 module "service" {
@@ -30,7 +30,7 @@ module "service" {
 module "passwords" {
   source = "../../modules/secrets"
 
-  prefix = "evenkeel/login"
+  prefix = "evenkeel/credentials"
   keys   = ["agent", "admin", "writer", "manage", "drill"]
 }
 
@@ -61,8 +61,8 @@ module "evenkeel" {
     schemaRegistry = { url = var.schema_registry_url, autoRegister = true }
 
     clusters = [for side, url in var.clusters : merge(
-      local.logins.agent,
-      { id = side, endpoint = url, admin = local.logins.admin },
+      local.credentials.agent,
+      { id = side, endpoint = url, admin = local.credentials.admin },
       { aws = { region = local.regions[side] } },
       { for _ in var.ca_certificate[*] : "caCertificate" => "/etc/evenkeel/ca.pem" },
     )]
@@ -72,11 +72,11 @@ module "evenkeel" {
       primary = "primary"
       standby = "standby"
       dns     = module.service.dns
-      indices = [for name in concat(var.indices, ["evenkeel-drill"]) : { name = name, filledBy = "replication" }]
+      indices = [for name in concat(var.indices, ["evenkeel-drill"]) : { name = name, syncedBy = "replication" }]
     }]
 
-    writer = { clusters = { for side in keys(var.clusters) : side => merge(local.logins.writer, { manage = local.logins.manage }) } }
-    drills = merge(local.logins.drill, { clusters = keys(var.clusters) })
+    writer = { clusters = { for side in keys(var.clusters) : side => merge(local.credentials.writer, { manage = local.credentials.manage }) } }
+    drills = merge(local.credentials.drill, { clusters = keys(var.clusters) })
     api    = { tokens = [{ name = "on-call", token = { file = "/etc/evenkeel/dashboard-token" }, access = "act" }] }
     }, var.configuration, {
     kafka = merge({ bootstrapServers = var.kafka.bootstrap_servers }, lookup(var.configuration, "kafka", {}))

@@ -286,8 +286,8 @@ class Node:
 
     def call(self, method, path, body=None, tolerated=None):
         """Returns Elasticsearch's response, or an empty one if the error has the tolerated type."""
-        login = base64.b64encode(f"node-setup:{local_secret('node-setup')}".encode()).decode()
-        headers = {"Authorization": f"Basic {login}", "Content-Type": "application/json"}
+        credentials = base64.b64encode(f"node-setup:{local_secret('node-setup')}".encode()).decode()
+        headers = {"Authorization": f"Basic {credentials}", "Content-Type": "application/json"}
         content = None if body is None else json.dumps(body).encode()
         request = urllib.request.Request(f"https://{self.address}:9200{path}", content, headers, method=method)
         tls = ssl.create_default_context(cafile=CONFIG / "ca.pem")

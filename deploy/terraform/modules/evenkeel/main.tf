@@ -37,11 +37,11 @@ locals {
 
   # The writers fill queued and replicated indices.
   written_indices = flatten([for service in local.services :
-    [for index in try(service.indices, []) : index.name if index.filledBy != "external"]
+    [for index in try(service.indices, []) : index.name if index.syncedBy != "external"]
   ])
 
   # Replication creates and retires indices, so the writers need additional permissions.
-  replicates = contains(flatten([for service in local.services : [for index in try(service.indices, []) : index.filledBy]]), "replication")
+  replicates = contains(flatten([for service in local.services : [for index in try(service.indices, []) : index.syncedBy]]), "replication")
 
   services        = lookup(var.configuration, "services", [])
   metric_services = [for service in local.services : service if try(service.dns.strategy, null) == "cloudwatch-alarm"]

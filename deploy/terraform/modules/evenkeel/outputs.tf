@@ -20,7 +20,7 @@ output "roles" {
 
 output "producer_policy" {
   description = "With msk: the IAM policy of an application that queues writes, as JSON."
-  value       = one([for rights in values(local.kafka_rights)[0] : jsonencode({ Version = "2012-10-17", Statement = rights.producer })])
+  value       = one([for permissions in values(local.kafka_permissions)[0] : jsonencode({ Version = "2012-10-17", Statement = permissions.producer })])
 }
 
 output "event_bus" {

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from machine import EVENKEEL, CommandFailed, Machine, NotReady, read, require_answer, run, succeeds, write
 
-FOLDER = Path("/etc/evenkeel")
+DIRECTORY = Path("/etc/evenkeel")
 STATE = Path("rollout.json")
 READY_WITHIN_SECONDS = 120
 UNITS = ("evenkeel-run", "evenkeel-agent", "evenkeel-writer", "evenkeel-serve")
@@ -80,7 +80,7 @@ class Process:
                 run("dpkg-deb", "--extract", self.machine.package(manifest["package"]), copy)
                 evenkeel = f"{copy}{EVENKEEL}"
             for name, text in (manifest["files"] | self.secret_files(manifest)).items():
-                write(f"{copy}/{name}", text.replace(str(FOLDER), copy))
+                write(f"{copy}/{name}", text.replace(str(DIRECTORY), copy))
             try:
                 run(evenkeel, "config", "check", "--config", f"{copy}/evenkeel.yaml")
             except CommandFailed as error:
@@ -114,9 +114,9 @@ class Process:
 
     def write_files(self, manifest):
         for name, text in manifest["files"].items():
-            write(FOLDER / name, text, "evenkeel")
+            write(DIRECTORY / name, text, "evenkeel")
         for name, text in self.secret_files(manifest).items():
-            write(FOLDER / name, text, "evenkeel")
+            write(DIRECTORY / name, text, "evenkeel")
 
     def watch(self):
         if not (active := self.state["active"]):

@@ -17,7 +17,7 @@ locals {
   parts = { for name, machine in local.machines : name => jsonencode([for process in machine.processes : {
     run    = [var.configuration.clusters, local.services, local.alerts, local.signing_keys, local.given.writer, local.given.drills]
     agent  = [[for cluster in var.configuration.clusters : merge(cluster, { admin = null })], lookup(local.signing_keys, machine.zone, null)]
-    writer = [for login in lookup(local.given.writer, "clusters", {}) : merge(login, { for key in ["manage"] : key => null if !local.replicates })]
+    writer = [for access in lookup(local.given.writer, "clusters", {}) : merge(access, { for key in ["manage"] : key => null if !local.replicates })]
     serve  = local.given.api
   }[process]]) }
 
@@ -27,8 +27,8 @@ locals {
 
   # The output of 'evenkeel kafka acls --msk', by vantage point and role. One of Evenkeel's tests keeps the file up to
   # date.
-  kafka_rights = { for zone in keys(local.places) : zone => [for msk in var.msk[*] :
-    jsondecode(templatefile("${path.module}/kafka-rights.json", {
+  kafka_permissions = { for zone in keys(local.places) : zone => [for msk in var.msk[*] :
+    jsondecode(templatefile("${path.module}/kafka-permissions.json", {
       account = split(":cluster/", msk.arn)[0]
       cluster = split(":cluster/", msk.arn)[1]
       prefix  = lookup(var.configuration.kafka, "topicPrefix", "evenkeel.")
@@ -115,7 +115,7 @@ locals {
 
   statements = { for name, machine in local.machines : name => concat(
     flatten([for process in machine.processes : local.by_process[process]]),
-    distinct(flatten([for rights in local.kafka_rights[machine.zone] : [for process in machine.processes : rights[process]]])),
+    distinct(flatten([for permissions in local.kafka_permissions[machine.zone] : [for process in machine.processes : permissions[process]]])),
     [{ Action = ["sts:AssumeRole"], Resource = flatten(regexall("\"role\":\"(arn:[^\"]+)\"", local.parts[name])) }],
   ) }
 }

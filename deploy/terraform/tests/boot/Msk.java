@@ -30,7 +30,7 @@ public final class Msk extends StandardAuthorizer {
 
     public static void main(String[] arguments) throws Exception {
         var provider = new Provider(MECHANISM, "1", "") {};
-        provider.put("SaslServerFactory." + MECHANISM, Logins.class.getName());
+        provider.put("SaslServerFactory." + MECHANISM, SaslFactory.class.getName());
         Security.addProvider(provider);
         StandIn.main(new String[]{"kafka"});
     }
@@ -67,20 +67,20 @@ public final class Msk extends StandardAuthorizer {
         }
     }
 
-    public static final class Logins extends PlainSaslServer.PlainSaslServerFactory {
+    public static final class SaslFactory extends PlainSaslServer.PlainSaslServerFactory {
         @Override
         public SaslServer createSaslServer(String mechanism, String protocol, String server, Map<String, ?> settings,
                 CallbackHandler handler) {
-            return new Login();
+            return new SaslSession();
         }
     }
 
     /** The session token that cloud.py gives to a machine is the name of its role. */
-    private static final class Login extends PlainSaslServer {
+    private static final class SaslSession extends PlainSaslServer {
 
         private String role;
 
-        Login() {
+        SaslSession() {
             super(null);
         }
 

@@ -73,7 +73,7 @@ def kafka_arn():
     return KAFKA.list_clusters()["ClusterInfoList"][0]["ClusterArn"]
 
 
-def kafka_rights(request):
+def kafka_permissions(request):
     """Refusals are not logged in $WORK/denied, because Kafka also checks permissions that it does not need."""
     _, role, kind, operation, name = request.path.split("/", 4)
     own = f"{kafka_arn().replace(':cluster/', ':' + kind.lower().replace('_', '-') + '/')}/{name}"
@@ -244,7 +244,7 @@ if __name__ == "__main__":
     logging.getLogger("werkzeug").setLevel(logging.ERROR)
     Request.max_form_memory_size = None
     listen("169.254.169.254", 80, metadata)
-    listen("127.0.0.1", 9099, kafka_rights)
+    listen("127.0.0.1", 9099, kafka_permissions)
     listen(CLOUD, 4566, aws)
     listen(CLOUD, 443, downloads, (WORK / "aws.pem", WORK / "aws.key"))
     listen(CLOUD, 80, downloads)

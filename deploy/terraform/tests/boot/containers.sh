@@ -27,25 +27,25 @@ start_kafka() {
 }
 
 boot() {
-  local name folder link
+  local name directory link
   for name; do
-    folder=$work/machines/$name link=v$RANDOM$RANDOM
-    mkdir -p "$folder"/{disk,overlay,root}
+    directory=$work/machines/$name link=v$RANDOM$RANDOM
+    mkdir -p "$directory"/{disk,overlay,root}
     ip netns add "$name"
     ip link add "$link" up master vpc type veth peer name eth0 netns "$name"
-    printf '%s\n' "address add $(cat "$folder/address")/15 dev eth0" 'link set eth0 up' 'link set lo up' \
+    printf '%s\n' "address add $(cat "$directory/address")/15 dev eth0" 'link set eth0 up' 'link set lo up' \
       'route add 169.254.169.254 dev eth0' | ip -n "$name" -batch -
-    ip netns exec "$name" nft -f "$folder/security-groups.nft"
+    ip netns exec "$name" nft -f "$directory/security-groups.nft"
     # shellcheck disable=SC2016 # The inner shell expands them.
     unshare --mount bash -ec '
       mkdir -p "/sys/fs/cgroup/evenkeel-boot/$0" && echo $$ >"/sys/fs/cgroup/evenkeel-boot/$0/cgroup.procs"
       mount -t overlay overlay -o "lowerdir=$2,upperdir=$1/disk,workdir=$1/overlay" "$1/root"
       exec env -i PATH="$PATH" SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=1 systemd-nspawn --directory="$1/root" --machine="$0" "${@:3}"' \
-      "$name" "$folder" "$work/image:$cache/base" --boot --keep-unit --register=no --console=read-only --resolv-conf=off \
-      --link-journal=no --network-namespace-path="/run/netns/$name" --bind-ro="$folder/seed:/var/lib/cloud/seed/nocloud" \
+      "$name" "$directory" "$work/image:$cache/base" --boot --keep-unit --register=no --console=read-only --resolv-conf=off \
+      --link-journal=no --network-namespace-path="/run/netns/$name" --bind-ro="$directory/seed:/var/lib/cloud/seed/nocloud" \
       --bind-ro="$java:/opt/java" --bind-ro="$work/stand-ins:/opt/stand-ins" --bind="$work/snapshots:/snapshots" \
-      >"$folder/console" 2>&1 </dev/null &
-    echo $! >"$folder/pid"
+      >"$directory/console" 2>&1 </dev/null &
+    echo $! >"$directory/pid"
   done
 }
 

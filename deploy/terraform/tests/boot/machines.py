@@ -48,21 +48,21 @@ def firewall(ec2, machine, machines):
     return f"table ip aws {{\nchain input {{\ntype filter hook input priority 0; policy drop\n{accepted}}}\n}}\n"
 
 
-def write_folders(ec2):
+def write_directories(ec2):
     instances = ec2.get_paginator("describe_instances").paginate().search("Reservations[].Instances[]")
     machines = [describe(ec2, instance) for instance in instances if instance["State"]["Name"] == "running"]
     for machine in machines:
-        folder = MACHINES / machine["name"]
-        (folder / "seed").mkdir(parents=True, exist_ok=True)
-        (folder / "seed/user-data").write_text(machine["userData"])
-        (folder / "seed/meta-data").write_text(
+        directory = MACHINES / machine["name"]
+        (directory / "seed").mkdir(parents=True, exist_ok=True)
+        (directory / "seed/user-data").write_text(machine["userData"])
+        (directory / "seed/meta-data").write_text(
             f"instance-id: {machine['instanceId']}\nlocal-hostname: {machine['name']}\n"
         )
-        (folder / "address").write_text(machine["privateIp"])
-        (folder / "machine.json").write_text(json.dumps(machine))
-        (folder / "security-groups.nft").write_text(firewall(ec2, machine, machines))
+        (directory / "address").write_text(machine["privateIp"])
+        (directory / "machine.json").write_text(json.dumps(machine))
+        (directory / "security-groups.nft").write_text(firewall(ec2, machine, machines))
 
 
 if __name__ == "__main__":
     for region in ("us-east-1", "us-west-2"):
-        write_folders(boto3.client("ec2", region))
+        write_directories(boto3.client("ec2", region))

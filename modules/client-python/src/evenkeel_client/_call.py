@@ -96,7 +96,7 @@ class Call:
                     return blocked
                 continue
             if is_fallback and isinstance(outcome, Response) and self._request.judge(outcome) is Verdict.COMPLETE:
-                address.side.mark.on_contact(clock())
+                address.side.fallback_alias.on_contact(clock())
                 is_document = self._request.returns_source
                 return outcome if is_document else outcome._replace(body=with_foreign_terms(outcome.body))
             if not is_fallback and not self._kind.can_repeat_after(outcome):
@@ -187,11 +187,11 @@ class Call:
 
     def _readable_side(self, active: Side) -> Side | None:
         other = self._active.other(active) if self._may_fall_back else None
-        return other if other and other.mark.is_readable(clock()) else None
+        return other if other and other.fallback_alias.is_readable(clock()) else None
 
     async def _await_readable_side(self, active: Side) -> Side | None:
         if self._may_fall_back and (other := self._active.other(active)):
-            while not other.mark.is_known(clock()) and self._time_left() > 0:
+            while not other.fallback_alias.is_known(clock()) and self._time_left() > 0:
                 await self._sleep(_POLL_INTERVAL)
         return self._readable_side(active)
 
@@ -224,7 +224,7 @@ class Call:
         if self._should_move(address, is_fallback):
             return False
         if is_fallback:
-            return address.side.mark.is_readable(clock())
+            return address.side.fallback_alias.is_readable(clock())
         active = self._active
         return active.is_fresh() and address.side is active.side and not self._has_lost_pin()
 

@@ -15,8 +15,8 @@ from ._side import Address, InFlight, Side
 
 _log = logging.getLogger("evenkeel_client")
 PROBE_INTERVAL = 0.5
-MARK_INTERVAL = 1.0
-MARK_TIMEOUT = 3.0
+ALIAS_INTERVAL = 1.0
+ALIAS_TIMEOUT = 3.0
 
 
 class Probe:
@@ -27,7 +27,7 @@ class Probe:
         self._alias = f"evenkeel-readable-{settings.service}"
         self._active = active
         self._in_flight = in_flight
-        self._refused_logins: set[Side] = set()
+        self._rejected_by: set[Side] = set()
 
     def check_address(self, address: Address) -> float | None:
         health, before = address.health, address.health.state
@@ -53,28 +53,28 @@ class Probe:
         it probes) is missing or it lacks the privilege to read it.
         """
         other = self._active.other(address.side)
-        if not (other and other.mark.is_readable(clock())):
+        if not (other and other.fallback_alias.is_readable(clock())):
             return not is_failure(outcome)
         return judge_search(outcome) <= (Verdict.REFUSED if address.health.state is State.UP else Verdict.COMPLETE)
 
-    def check_mark(self, side: Side) -> float:
+    def check_alias(self, side: Side) -> float:
         if not side.addresses and not self._active.is_fresh():
             return 0.01
         started_at = sent_at = clock()
-        side.mark.on_awake(started_at)
+        side.fallback_alias.on_awake(started_at)
         outcome: Outcome = NotSentError("no address")
         for address in sorted(side.addresses, key=lambda it: it.health.state):
             sent_at = clock()
-            latest = self._count(address, self._alias, MARK_TIMEOUT)
+            latest = self._count(address, self._alias, ALIAS_TIMEOUT)
             # If one address is slow and another is dead, the cluster counts as slow.
             outcome = outcome if is_failure(latest) and is_slow(outcome) else latest
             if judge_search(latest) is Verdict.FAILED:
                 address.health.suspect()
             if not is_failure(latest):
                 break
-        side.mark.on_check(outcome, sent_at, clock())
-        if isinstance(outcome, Response) and outcome.meta.status in (401, 403) and side not in self._refused_logins:
-            self._refused_logins.add(side)
+        side.fallback_alias.on_check(outcome, sent_at, clock())
+        if isinstance(outcome, Response) and outcome.meta.status in (401, 403) and side not in self._rejected_by:
+            self._rejected_by.add(side)
             _log.warning(
                 "searches cannot fall back to %s, which returned %d. Check credentials and read access to %s and %s",
                 side.name,
@@ -82,7 +82,7 @@ class Probe:
                 self._alias,
                 self._index,
             )
-        return max(0, started_at + MARK_INTERVAL - clock())
+        return max(0, started_at + ALIAS_INTERVAL - clock())
 
     def _count(self, address: Address, index: str, timeout: float) -> Outcome:
         request = Request(RequestKind.SEARCH, "GET", f"/{index}/_count", {"accept": "application/json"})

@@ -38,7 +38,7 @@ class Service:
         self.threads.repeat(self._watch)
         if self.settings.has_clusters:
             for side in self.active.sides.values():
-                self.threads.repeat(partial(self._probe.check_mark, side))
+                self.threads.repeat(partial(self._probe.check_alias, side))
 
     def _watch(self) -> float:
         if self.is_closed:
@@ -46,7 +46,7 @@ class Service:
             self.threads.is_stopped = not self.in_flight
         now = self.active.refresh()
         for side in self.active.sides.values():
-            side.mark.on_awake(now)
+            side.fallback_alias.on_awake(now)
         self._start_probes()
         self._abort_attempts()
         if self.settings.has_clusters and not self.is_closed:
@@ -72,8 +72,8 @@ class Service:
 
     def _report_fallback(self) -> None:
         other = self.active.side and self.active.other(self.active.side)
-        if other and other.mark.is_known(clock()):
-            _metrics.FALLBACK_AVAILABLE.labels(self.settings.host).set(other.mark.is_readable(clock()))
+        if other and other.fallback_alias.is_known(clock()):
+            _metrics.FALLBACK_AVAILABLE.labels(self.settings.host).set(other.fallback_alias.is_readable(clock()))
         elif not other and not self.active.is_starting():
             _metrics.FALLBACK_AVAILABLE.labels(self.settings.host).set(0)
 

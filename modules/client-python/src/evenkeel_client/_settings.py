@@ -44,7 +44,7 @@ class Cluster:
         if (self.ca_certs or self.ssl_context) and not self.url.startswith("https:"):
             raise ValueError("a cluster with ca_certs or ssl_context needs a URL with https")
 
-    def _login(self) -> dict[str, str]:
+    def _authorization(self) -> dict[str, str]:
         scheme, secret = ("ApiKey", self.api_key) if self.api_key else ("Basic", self.basic_auth)
         if not secret:
             return {}
@@ -64,7 +64,7 @@ class Endpoint:
         self.server_name = shared.ssl_assert_hostname if isinstance(shared.ssl_assert_hostname, str) else url.host
         host = f"[{url.host}]" if ":" in url.host else url.host
         headers = HttpHeaders({"host": host if url.port == _DEFAULT_PORTS[url.scheme] else f"{host}:{url.port}"})
-        for more in (shared.headers, shared_headers, url.headers, cluster._login()):
+        for more in (shared.headers, shared_headers, url.headers, cluster._authorization()):
             headers.update(more)
         if self.compress:
             headers["accept-encoding"] = "gzip"

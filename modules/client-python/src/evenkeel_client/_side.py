@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from ._blocking import BlockingPool
 from ._pool import Pool
+from ._rules.fallback_alias import FallbackAliasState
 from ._rules.health import AddressHealth, State
-from ._rules.mark import Mark
 from ._rules.requests import RequestKind
 from ._rules.routing import REMEMBER_ADDRESSES_FOR
 from ._settings import Endpoint
@@ -45,7 +45,7 @@ class Side:
         self.name = name
         self.endpoint = endpoint
         self.source = Source(name)
-        self.mark = Mark()
+        self.fallback_alias = FallbackAliasState()
         self.addresses: tuple[Address, ...] = ()
         self._create_pool = create_pool
         # DNS may rotate through several addresses. Their connections and health state are kept across rotations.

@@ -170,7 +170,7 @@ run "the_loss_of_a_region_is_survived_or_noticed" {
 
   assert {
     condition     = strcontains(module.machines.policies.run-a, "cloudwatch:GetMetricData") && !strcontains(module.machines.policies.run-a, "route53")
-    error_message = "With cloudwatch-alarm, run must read the metric, and needs no right on Route 53."
+    error_message = "With cloudwatch-alarm, run must read the metric, and needs no permission on Route 53."
   }
 }
 
@@ -211,7 +211,7 @@ run "a_queued_index_gets_two_writers_with_only_their_own_secrets" {
     opensearch_domains = ["arn:aws:es:us-west-2:123456789012:domain/standby"]
     secret_files       = { kafka-password = { secret = "kafka" }, "api.key" = { secret = "tls", processes = ["serve"] } }
     configuration = merge(var.configuration, {
-      services = [{ name = "search", dns = { strategy = "health-check" }, indices = [{ name = "products", filledBy = "queue" }] }]
+      services = [{ name = "search", dns = { strategy = "health-check" }, indices = [{ name = "products", syncedBy = "queue" }] }]
       writer = {
         clusters = {
           primary = { apiKey = { secretsManager = "write" }, manage = { apiKey = { secretsManager = "manage" } } }
@@ -229,12 +229,12 @@ run "a_queued_index_gets_two_writers_with_only_their_own_secrets" {
   }
 }
 
-run "a_replicated_index_gives_the_writers_the_login_manage" {
+run "a_replicated_index_gives_the_writers_the_user_manage" {
   command = plan
 
   variables {
     configuration = merge(var.configuration, {
-      services = [{ name = "search", dns = { strategy = "health-check" }, indices = [{ name = "shop-*", filledBy = "replication" }] }]
+      services = [{ name = "search", dns = { strategy = "health-check" }, indices = [{ name = "shop-*", syncedBy = "replication" }] }]
       writer   = { clusters = { primary = { apiKey = { secretsManager = "write" }, manage = { apiKey = { secretsManager = "manage" } } } } }
     })
   }
@@ -254,7 +254,7 @@ run "three_shared_machines_run_all_processes" {
       kafka          = { bootstrapServers = "kafka:9092" }
       schemaRegistry = { url = "http://registry:8081" }
       clusters       = [{ id = "primary", admin = { apiKey = { secretsManager = "admin" } } }]
-      services       = [{ name = "search", dns = {}, indices = [{ name = "shop-*", filledBy = "replication" }] }]
+      services       = [{ name = "search", dns = {}, indices = [{ name = "shop-*", syncedBy = "replication" }] }]
       api            = {}
     }
   }

@@ -1,6 +1,6 @@
 """The operator of DashboardClientIT, LabClientIT and PhoneClientIT.
 
-Arguments: the address of `evenkeel serve`, the folder with the tokens, a folder for screenshots, and the story.
+Arguments: the address of `evenkeel serve`, the directory with the tokens, a directory for screenshots, and the story.
 """
 
 import os
@@ -71,7 +71,7 @@ def check_accessibility(page):
     assert not [each for each in found if each["impact"] in ("serious", "critical")], found
 
 
-def order(place, verb, reason=None, confirm=None):
+def act(place, verb, reason=None, confirm=None):
     place.get_by_role("button", name=f"{verb}…").first.press("Enter")
     submit(place.page.get_by_role("dialog"), verb, reason, confirm)
 
@@ -141,8 +141,8 @@ def a_switch_stops_if_the_situation_changes(page):
     expect(region(page, "Timeline")).to_contain_text("forced by ann")
     go_home(page)
     expect(region(page, "Services")).to_contain_text("search is served by search-west")
-    order(region(page, "Overrides"), "Release")
-    order(region(page, "Services"), "Switch back", "maintenance is over", "search")
+    act(region(page, "Overrides"), "Release")
+    act(region(page, "Services"), "Switch back", "maintenance is over", "search")
     go_home(page)
     expect(region(page, "Services")).to_contain_text("search is served by search-east")
 
@@ -159,7 +159,7 @@ def the_past_has_the_switch_with_its_author_and_its_report(page):
     row = region(page, "History").get_by_role("row").filter(has_text="search moved to search-west: planned maintenance")
     expect(row.get_by_role("cell").nth(2)).to_have_text("ann")
     with follow(row.get_by_role("link", name="Report")) as report:
-        expect(report.get_by_role("main")).to_contain_text("ordered by ann")
+        expect(report.get_by_role("main")).to_contain_text("requested by ann")
         assert report.evaluate("origin") == "null", "a report must not get the session"
 
 
@@ -172,7 +172,7 @@ def a_dead_node_is_explained_and_its_replacement_approved(page):
     with follow(incident.get_by_role("link", name="Runbook")) as runbook:
         expect(runbook.get_by_role("heading", name="NodeDown")).to_be_in_viewport()
         runbook.screenshot(path=SHOTS / "runbook-desktop.png", caret="initial")
-    order(incident, "Acknowledge")
+    act(incident, "Acknowledge")
     expect(incident).to_contain_text("acknowledged by ann")
 
     region(page, "Fleet").get_by_role("link", name="search-east").click()
@@ -188,8 +188,8 @@ def a_dead_node_is_explained_and_its_replacement_approved(page):
     expect(region(page, "Timeline")).to_contain_text("a person must approve it")
     inspect(page, "incident", ("desktop", "dark"))
     check_reading_calls()
-    order(region(page, "Incident"), "Silence", "known")
-    order(region(page, "Result"), "Approve", "it is dead", "search-east/data-2")
+    act(region(page, "Incident"), "Silence", "known")
+    act(region(page, "Result"), "Approve", "it is dead", "search-east/data-2")
     expect(region(page, "Timeline")).to_contain_text("by ann: it is dead")
     go_home(page)
     expect(region(page, "Overrides")).to_contain_text("SILENCE search-east/data-2")
@@ -198,7 +198,7 @@ def a_dead_node_is_explained_and_its_replacement_approved(page):
 def a_storm_is_resumed(page):
     cause("many nodes die")
     stop = region(page, "Stopped by Evenkeel").get_by_role("listitem").filter(has_text="a storm")
-    order(stop, "Resume", "power is back")
+    act(stop, "Resume", "power is back")
     expect(stop).to_be_hidden()
 
 
@@ -221,12 +221,12 @@ def check_reading_calls():
 
 
 def markup_in_a_reason_stays_text(page):
-    order(region(page, "Services"), "Hold", MARKUP)
+    act(region(page, "Services"), "Hold", MARKUP)
     expect(region(page, "Overrides")).to_contain_text(MARKUP)
-    order(page.get_by_role("banner"), "Stop everything", MARKUP)
+    act(page.get_by_role("banner"), "Stop everything", MARKUP)
     expect(page.get_by_role("main")).to_contain_text(f"ann holds everything: {MARKUP}")
     expect(page.locator(".headline.good")).to_have_count(0)
-    order(page.get_by_role("main"), "Release", "false alarm")
+    act(page.get_by_role("main"), "Release", "false alarm")
     expect(region(page, "Last hour")).to_contain_text("ann released the hold on everything")
 
 
@@ -240,10 +240,10 @@ def everything_can_be_stopped_without_the_stream_and_without_reads(page):
     page.route("**/api/v1/**", unavailable)
     page.reload()
     expect(page.get_by_role("heading", level=1)).to_contain_text("UNKNOWN")
-    order(page.get_by_role("banner"), "Stop everything", "no stream")
+    act(page.get_by_role("banner"), "Stop everything", "no stream")
     page.unroute("**/api/v1/**")
     expect(page.get_by_role("main")).to_contain_text("holds everything: no stream")
-    order(page.get_by_role("main"), "Release", "it is back")
+    act(page.get_by_role("main"), "Release", "it is back")
 
 
 def the_last_picture_stays_while_kafka_is_away(page, active):
@@ -315,13 +315,13 @@ def lab_story(page):
     cause("the node returns")
     expect(region(page, "Last hour").get_by_text("primary/master-3 became").first).to_contain_text("became UP")
     for verb, active in ("Switch", "standby"), ("Switch back", "primary"):
-        order(services, verb, "planned maintenance", "search")
+        act(services, verb, "planned maintenance", "search")
         expect(region(page, "Timeline")).to_contain_text(f"new connections reach {active}")
         go_home(page)
         expect(services).to_contain_text(f"search is served by {active}")
         expect(services).not_to_contain_text("READY")
         inspect(page, "lab-blocked", ("desktop", "light"))
-        order(services, "Unblock", "clients have moved", "search")
+        act(services, "Unblock", "clients have moved", "search")
         go_home(page)
         expect(services).to_contain_text("READY")
     region(page, "Fleet").get_by_role("link", name="primary").click()

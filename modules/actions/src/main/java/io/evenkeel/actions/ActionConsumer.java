@@ -58,11 +58,11 @@ public final class ActionConsumer implements AutoCloseable {
         var clients = new KafkaClients(kafka, "evenkeel-actions");
         var outcomes = new OutcomeLedger();
         var state = TopicReader.fromBeginning(kafka, "evenkeel-actions-state", serdes.deserializer())
-                .follow(topics.standingOrders(), new OverrideListener(signals))
+                .follow(topics.overrides(), new OverrideListener(signals))
                 .follow(topics.actionOutcomes(), outcomes);
-        var orders = new TopicPartition(topics.standingOrders().name(), 0);
+        var overrides = new TopicPartition(topics.overrides().name(), 0);
         var runner = new ActionRunner(handlers, times, signals,
-                new StopCheck(HoldFile.in(home), () -> state.caughtUp(orders), signals));
+                new StopCheck(HoldFile.in(home), () -> state.caughtUp(overrides), signals));
         this.parts = new Parts(owner, topics, times, clients, serdes.serializer(), serdes.deserializer(),
                 new DeadLetters(topics.deadLetters()), signals, runner, state, outcomes);
         this.ticks = TopicReader.fromEnd(kafka, "evenkeel-actions-ticks", serdes.deserializer())
@@ -71,15 +71,15 @@ public final class ActionConsumer implements AutoCloseable {
     }
 
     /**
-     * Passes the time of a tick to the stop signals. It also checks asynchronously that {@code standing-orders} has
-     * been read to its end, and then marks the overrides as up to date.
+     * Passes the time of a tick to the stop signals. It also checks asynchronously that {@code overrides} has been read
+     * to its end, and then marks the overrides as up to date.
      */
     private void readTick(TopicReader.Entry<Object> entry) {
         if (entry.value() instanceof Tick) {
             parts.signals().tick(entry.appendedAt());
             long asked = System.nanoTime();
             var _ = parts.state()
-                    .caughtUp(new TopicPartition(parts.topics().standingOrders().name(), 0))
+                    .caughtUp(new TopicPartition(parts.topics().overrides().name(), 0))
                     .thenRun(() -> parts.signals().overridesComplete(asked));
         }
     }

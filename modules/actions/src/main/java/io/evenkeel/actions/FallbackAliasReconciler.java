@@ -3,10 +3,10 @@ package io.evenkeel.actions;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.gate.StopSignals;
-import io.evenkeel.core.facts.MarkReading;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -53,15 +53,15 @@ public final class FallbackAliasReconciler implements AutoCloseable {
      *
      * @param isStuck whether an operator must fix something before the alias can change
      */
-    record Report(MarkReading reading, boolean isStuck) {}
+    record Report(FallbackAliasReading reading, boolean isStuck) {}
 
     private final ServiceId service;
     private final ClusterId cluster;
-    private final FallbackAlias alias;
+    private final FallbackAliasClient alias;
     private final Inputs inputs;
     private long lastRoundNanos;
     private Duration silentFor = Duration.ZERO;
-    private FallbackAlias.@Nullable Seen seen;
+    private FallbackAliasClient.@Nullable Seen seen;
     private boolean aliasIsStale;
     /**
      * Since when this process has had contact with the cluster, on the broker's clock. Null without contact, and until
@@ -70,7 +70,7 @@ public final class FallbackAliasReconciler implements AutoCloseable {
     private @Nullable Instant contactSince;
     private volatile @Nullable Report report;
 
-    public FallbackAliasReconciler(ServiceId service, ClusterId cluster, FallbackAlias alias, Inputs inputs) {
+    public FallbackAliasReconciler(ServiceId service, ClusterId cluster, FallbackAliasClient alias, Inputs inputs) {
         this.service = service;
         this.cluster = cluster;
         this.alias = alias;
@@ -84,15 +84,15 @@ public final class FallbackAliasReconciler implements AutoCloseable {
         long before = lastRoundNanos;
         lastRoundNanos = inputs.nanoTime().getAsLong();
         switch (found) {
-            case FallbackAlias.Seen now -> onSeen(now);
-            case FallbackAlias.Unread(CallResult.NoResponse(var why)) ->
+            case FallbackAliasClient.Seen now -> onSeen(now);
+            case FallbackAliasClient.Unread(CallResult.NoResponse(var why)) ->
                 onSilence(why, Duration.ofNanos(Math.min(lastRoundNanos - before, LONGEST_ROUND.toNanos())));
-            case FallbackAlias.Unread(var refusal) -> {
+            case FallbackAliasClient.Unread(var refusal) -> {
                 contactSince = null;
                 // A denied read counts as stuck only if the fallback alias should be set or was last seen present,
                 // because a dry run needs no admin credentials.
                 report(null, refusal.detail(), refusal instanceof CallResult.Denied
-                        && (wanted(Mark.Wish.SET).isPresent() || (seen != null && seen.present())));
+                        && (wanted(FallbackAlias.Wish.SET).isPresent() || (seen != null && seen.present())));
             }
         }
     }
@@ -106,7 +106,7 @@ public final class FallbackAliasReconciler implements AutoCloseable {
         }
     }
 
-    private void onSeen(FallbackAlias.Seen now) {
+    private void onSeen(FallbackAliasClient.Seen now) {
         if (seen != null && !seen.canary().equals(now.canary())) {
             aliasIsStale = true;
             contactSince = null;
@@ -123,7 +123,7 @@ public final class FallbackAliasReconciler implements AutoCloseable {
             reasonToRemove().ifPresentOrElse(reason -> changed(false, alias.remove(), reason),
                     () -> report(true, null, false));
         } else {
-            wanted(Mark.Wish.SET).filter(this::isCheckedSinceContact)
+            wanted(FallbackAlias.Wish.SET).filter(this::isCheckedSinceContact)
                     .ifPresentOrElse(this::set, () -> report(false, null, false));
         }
     }
@@ -131,20 +131,20 @@ public final class FallbackAliasReconciler implements AutoCloseable {
     private Optional<String> reasonToRemove() {
         return aliasIsStale
                 ? Optional.of(cluster + " has returned or was restored")
-                : wanted(Mark.Wish.REMOVE).map(Mark::reason);
+                : wanted(FallbackAlias.Wish.REMOVE).map(FallbackAlias::reason);
     }
 
-    private boolean isCheckedSinceContact(Mark mark) {
-        return contactSince != null && mark.checkedAt() != null && mark.checkedAt().isAfter(contactSince);
+    private boolean isCheckedSinceContact(FallbackAlias desired) {
+        return contactSince != null && desired.checkedAt() != null && desired.checkedAt().isAfter(contactSince);
     }
 
-    private void set(Mark mark) {
+    private void set(FallbackAlias desired) {
         var active = Objects.requireNonNull(inputs.states().of(service)).status().active();
         inputs.holdFile()
                 .refusal()
                 .or(() -> inputs.signals().refusalToSetAlias(service, cluster, active))
                 .ifPresentOrElse(refusal -> report(false, refusal, false),
-                        () -> changed(true, alias.set(), mark.reason()));
+                        () -> changed(true, alias.set(), desired.reason()));
     }
 
     private void changed(boolean present, CallResult result, String reason) {
@@ -153,7 +153,7 @@ public final class FallbackAliasReconciler implements AutoCloseable {
             LOG.atInfo()
                     .addKeyValue("service", service)
                     .addKeyValue("cluster", cluster)
-                    .addKeyValue("marked", present)
+                    .addKeyValue("present", present)
                     .addKeyValue("reason", reason)
                     .log("fallback alias changed");
             report(present, null, false);
@@ -170,19 +170,19 @@ public final class FallbackAliasReconciler implements AutoCloseable {
      * Returns the DECISION application's instruction for the fallback alias in this cluster, if it is the given wish.
      * Empty if DECISION wants something else, or if the service state is unknown or has expired.
      */
-    private Optional<Mark> wanted(Mark.Wish wish) {
+    private Optional<FallbackAlias> wanted(FallbackAlias.Wish wish) {
         var known = inputs.states().of(service);
         return known == null
                 ? Optional.empty()
                 : inputs.signals()
                         .now()
                         .filter(known.at().plus(ServiceStatus.MAX_AGE)::isAfter)
-                        .flatMap(_ -> known.status().mark(cluster))
-                        .filter(mark -> mark.wish() == wish);
+                        .flatMap(_ -> known.status().fallbackAlias(cluster))
+                        .filter(desired -> desired.wish() == wish);
     }
 
     private void report(@Nullable Boolean present, @Nullable String problem, boolean isStuck) {
-        report = new Report(new MarkReading(service, cluster, present, problem), isStuck);
+        report = new Report(new FallbackAliasReading(service, cluster, present, problem), isStuck);
     }
 
     /**

@@ -2,7 +2,7 @@ package io.evenkeel.actions;
 
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
-import io.evenkeel.core.facts.MarkReading;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.events.kafka.RestartingWorker;
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  */
 public final class FallbackAliasReconcilers implements AutoCloseable {
 
-    private record Published(MarkReading reading, long nanos) {}
+    private record Published(FallbackAliasReading reading, long nanos) {}
 
     private final List<FallbackAliasReconciler> keepers;
     private final List<RestartingWorker> workers;
@@ -26,7 +26,8 @@ public final class FallbackAliasReconcilers implements AutoCloseable {
     public FallbackAliasReconcilers(List<FallbackAliasReconciler> keepers) {
         this.keepers = List.copyOf(keepers);
         workers = keepers.stream()
-                .map(keeper -> RestartingWorker.repeating("mark", FallbackAliasReconciler.PAUSE, keeper::keep))
+                .map(keeper -> RestartingWorker.repeating("fallback-alias", FallbackAliasReconciler.PAUSE,
+                        keeper::keep))
                 .toList();
         workers.forEach(RestartingWorker::start);
     }
@@ -36,18 +37,19 @@ public final class FallbackAliasReconcilers implements AutoCloseable {
      *
      * @param problems repeatedly receives each problem, or its resolution
      */
-    public RestartingWorker reporter(Consumer<MarkReading> readings, Consumer<ProblemReported> problems) {
-        return RestartingWorker.repeating("mark-readings", Duration.ofSeconds(1),
+    public RestartingWorker reporter(Consumer<FallbackAliasReading> readings, Consumer<ProblemReported> problems) {
+        return RestartingWorker.repeating("fallback-alias-readings", Duration.ofSeconds(1),
                 () -> keepers.forEach(keeper -> keeper.report().ifPresent(report -> {
                     publishIfDue(keeper, report.reading(), readings);
-                    problems.accept(RunProblems.mark(report.reading(), report.isStuck()));
+                    problems.accept(RunProblems.fallbackAlias(report.reading(), report.isStuck()));
                 })));
     }
 
-    private void publishIfDue(FallbackAliasReconciler keeper, MarkReading reading, Consumer<MarkReading> readings) {
+    private void publishIfDue(FallbackAliasReconciler keeper, FallbackAliasReading reading,
+            Consumer<FallbackAliasReading> readings) {
         var before = published.get(keeper);
         if (before == null || !before.reading().equals(reading)
-                || System.nanoTime() - before.nanos() >= MarkReading.REPEAT_EVERY.toNanos()) {
+                || System.nanoTime() - before.nanos() >= FallbackAliasReading.REPEAT_EVERY.toNanos()) {
             published.put(keeper, new Published(reading, System.nanoTime()));
             readings.accept(reading);
         }

@@ -1,21 +1,21 @@
 package io.evenkeel.actions;
 
 import io.evenkeel.core.decision.gate.StopSignals;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrderRecord;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideRecord;
 import io.evenkeel.events.kafka.TopicReader;
 import java.time.Instant;
 
 /** Keeps the overrides in {@link StopSignals} up to date. */
-record OverrideListener(StopSignals signals) implements TopicReader.Listener<StandingOrderRecord> {
+record OverrideListener(StopSignals signals) implements TopicReader.Listener<OverrideRecord> {
 
     @Override
-    public void read(TopicReader.Entry<StandingOrderRecord> entry) {
-        var order = entry.value();
-        if (order == null) {
+    public void read(TopicReader.Entry<OverrideRecord> entry) {
+        var override = entry.value();
+        if (override == null) {
             signals.release(entry.key());
         } else {
-            signals.put(order);
+            signals.put(override);
         }
     }
 
@@ -24,6 +24,6 @@ record OverrideListener(StopSignals signals) implements TopicReader.Listener<Sta
      */
     @Override
     public void unreadable(String key, Instant appendedAt) {
-        StandingOrder.unreadable(key, appendedAt).ifPresent(signals::put);
+        OperatorOverride.unreadable(key, appendedAt).ifPresent(signals::put);
     }
 }

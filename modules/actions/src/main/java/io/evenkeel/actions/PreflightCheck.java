@@ -65,8 +65,8 @@ public final class PreflightCheck {
     }
 
     Preflight run(ActionRequest request, Duration timeout) throws InterruptedException {
-        boolean isOrderedReplacement = request.mandate() != null && request.command() instanceof ReplaceInstance;
-        var use = isOrderedReplacement ? STRICT : policies.apply(request.policyRevision()).orElse(STRICT);
+        boolean isManualReplacement = request.mandate() != null && request.command() instanceof ReplaceInstance;
+        var use = isManualReplacement ? STRICT : policies.apply(request.policyRevision()).orElse(STRICT);
         if (use == FactUse.OFF) {
             return Preflight.PASSED;
         }

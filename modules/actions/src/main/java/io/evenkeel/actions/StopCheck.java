@@ -14,9 +14,9 @@ import java.util.function.Supplier;
  * reads all overrides that Kafka has before it checks the signals, so an override takes effect as soon as the CLI
  * command that sets it has returned.
  *
- * @param readOrders returns a future that completes when all overrides that Kafka already had are in the signals
+ * @param readOverrides returns a future that completes when all overrides that Kafka already had are in the signals
  */
-record StopCheck(HoldFile holdFile, Supplier<CompletableFuture<Void>> readOrders, StopSignals signals) {
+record StopCheck(HoldFile holdFile, Supplier<CompletableFuture<Void>> readOverrides, StopSignals signals) {
 
     private static final long READ_WITHIN_SECONDS = 2;
 
@@ -33,7 +33,7 @@ record StopCheck(HoldFile holdFile, Supplier<CompletableFuture<Void>> readOrders
 
     private Optional<String> unreadOverrides() {
         try {
-            readOrders.get().get(READ_WITHIN_SECONDS, TimeUnit.SECONDS);
+            readOverrides.get().get(READ_WITHIN_SECONDS, TimeUnit.SECONDS);
             return Optional.empty();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -7,14 +7,14 @@ import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.decision.event.Mark;
-import io.evenkeel.core.decision.event.Mark.Wish;
+import io.evenkeel.core.decision.event.FallbackAlias;
+import io.evenkeel.core.decision.event.FallbackAlias.Wish;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.gate.StopSignals;
-import io.evenkeel.core.facts.MarkReading;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.facts.FallbackAliasReading;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.events.kafka.TopicReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,16 +34,16 @@ class FallbackAliasReconcilerTest {
     private static final ClusterId STANDBY = new ClusterId("standby");
     private static final Instant T0 = Instant.parse("2026-12-26T10:00:00Z");
 
-    private static final class Cluster implements FallbackAlias {
+    private static final class Cluster implements FallbackAliasClient {
 
-        private boolean marked;
+        private boolean hasAlias;
         private String canary = "first";
         private @Nullable CallResult readFailure;
         private @Nullable CallResult changeFailure;
 
         @Override
         public Found read() {
-            return readFailure == null ? new Seen(marked, canary) : new Unread(readFailure);
+            return readFailure == null ? new Seen(hasAlias, canary) : new Unread(readFailure);
         }
 
         @Override
@@ -60,7 +60,7 @@ class FallbackAliasReconcilerTest {
             if (changeFailure != null) {
                 return changeFailure;
             }
-            marked = to;
+            hasAlias = to;
             return new CallResult.Done("changed");
         }
 
@@ -111,14 +111,14 @@ class FallbackAliasReconcilerTest {
     private void decide(Wish wish) {
         now = now.plusSeconds(1);
         var status = new ServiceStatus(SEARCH, PRIMARY, new ServicePhase.Stable(), T0, 1)
-                .with(List.of(new Mark(STANDBY, wish, "because", now)));
+                .with(List.of(new FallbackAlias(STANDBY, wish, "because", now)));
         states.read(new TopicReader.Entry<>(SEARCH.value(), status, 0, now));
     }
 
-    private boolean isMarkedAfter(Wish wish) {
+    private boolean hasAliasAfter(Wish wish) {
         decide(wish);
         rounds(1);
-        return cluster.marked;
+        return cluster.hasAlias;
     }
 
     private void outage(int rounds) {
@@ -133,30 +133,30 @@ class FallbackAliasReconcilerTest {
     }
 
     @Test
-    void theMarkFollowsTheWishAndIsReported() {
-        assertThat(isMarkedAfter(Wish.LEAVE)).isFalse();
-        assertThat(isMarkedAfter(Wish.SET)).isTrue();
-        assertThat(report().reading()).isEqualTo(new MarkReading(SEARCH, STANDBY, true, null));
-        assertThat(isMarkedAfter(Wish.LEAVE)).isTrue();
-        assertThat(isMarkedAfter(Wish.REMOVE)).isFalse();
+    void theFallbackAliasFollowsTheWishAndIsReported() {
+        assertThat(hasAliasAfter(Wish.LEAVE)).isFalse();
+        assertThat(hasAliasAfter(Wish.SET)).isTrue();
+        assertThat(report().reading()).isEqualTo(new FallbackAliasReading(SEARCH, STANDBY, true, null));
+        assertThat(hasAliasAfter(Wish.LEAVE)).isTrue();
+        assertThat(hasAliasAfter(Wish.REMOVE)).isFalse();
         assertThat(report().reading().present()).isFalse();
     }
 
     @Test
-    void aClusterThatReturnsLosesItsMarkUntilItsDataIsCheckedAgain() {
-        assertThat(isMarkedAfter(Wish.SET)).isTrue();
+    void aClusterThatReturnsLosesItsAliasUntilItsDataIsCheckedAgain() {
+        assertThat(hasAliasAfter(Wish.SET)).isTrue();
 
         outage(4);
-        assertThat(cluster.marked).isFalse();
+        assertThat(cluster.hasAlias).isFalse();
         rounds(2);
-        assertThat(cluster.marked).as("the wish is current, but its check is from before").isFalse();
+        assertThat(cluster.hasAlias).as("the wish is current, but its check is from before").isFalse();
 
-        assertThat(isMarkedAfter(Wish.SET)).isTrue();
+        assertThat(hasAliasAfter(Wish.SET)).isTrue();
     }
 
     @Test
-    void anOldMarkIsRemovedWithoutKafkaAndHoweverManyAttemptsThatTakes() {
-        cluster.marked = true;
+    void anOldAliasIsRemovedWithoutKafkaAndHoweverManyAttemptsThatTakes() {
+        cluster.hasAlias = true;
         kafkaIsUp = false;
         cluster.changeFailure = new CallResult.NoResponse("timed out");
         start(false);
@@ -165,22 +165,22 @@ class FallbackAliasReconcilerTest {
         cluster.changeFailure = null;
         rounds(1);
 
-        assertThat(cluster.marked).isFalse();
+        assertThat(cluster.hasAlias).isFalse();
     }
 
     @Test
-    void aRestoredCanaryLosesItsMark() {
-        assertThat(isMarkedAfter(Wish.SET)).isTrue();
+    void aRestoredCanaryLosesItsAlias() {
+        assertThat(hasAliasAfter(Wish.SET)).isTrue();
 
         cluster.canary = "restored";
         rounds(3);
 
-        assertThat(cluster.marked).isFalse();
+        assertThat(cluster.hasAlias).isFalse();
     }
 
     @Test
     void aRestartAPauseOrAFewFailedReadsRemoveNothing() {
-        cluster.marked = true;
+        cluster.hasAlias = true;
         decide(Wish.REMOVE);
         now = now.plusSeconds(3600);
 
@@ -189,81 +189,81 @@ class FallbackAliasReconcilerTest {
         now = now.plusSeconds(3600);
         outage(1);
 
-        assertThat(cluster.marked).isTrue();
+        assertThat(cluster.hasAlias).isTrue();
     }
 
     @Test
-    void anOverloadedClusterKeepsItsMark() {
-        assertThat(isMarkedAfter(Wish.SET)).isTrue();
+    void anOverloadedClusterKeepsItsFallbackAlias() {
+        assertThat(hasAliasAfter(Wish.SET)).isTrue();
         cluster.readFailure = new CallResult.TryLater("429");
         rounds(10);
         assertThat(report().isStuck()).isFalse();
 
         cluster.readFailure = null;
-        assertThat(isMarkedAfter(Wish.LEAVE)).isTrue();
+        assertThat(hasAliasAfter(Wish.LEAVE)).isTrue();
     }
 
     @Test
     void aProcessThatHasLostKafkaDoesNotUndoTheChangesOfOthers() {
-        assertThat(isMarkedAfter(Wish.SET)).isTrue();
+        assertThat(hasAliasAfter(Wish.SET)).isTrue();
         kafkaIsUp = false;
         rounds(1);
-        cluster.marked = false;
+        cluster.hasAlias = false;
         rounds(1);
-        assertThat(cluster.marked).isFalse();
+        assertThat(cluster.hasAlias).isFalse();
 
         decide(Wish.REMOVE);
-        cluster.marked = true;
+        cluster.hasAlias = true;
         rounds(1);
-        assertThat(cluster.marked).isTrue();
+        assertThat(cluster.hasAlias).isTrue();
     }
 
     @Test
     void theHoldFileStopsSettingButNotRemoving() throws IOException {
         Files.createFile(HoldFile.in(home).path());
 
-        assertThat(isMarkedAfter(Wish.SET)).isFalse();
+        assertThat(hasAliasAfter(Wish.SET)).isFalse();
         assertThat(report().reading().problem()).startsWith("hold");
-        cluster.marked = true;
-        assertThat(isMarkedAfter(Wish.REMOVE)).isFalse();
+        cluster.hasAlias = true;
+        assertThat(hasAliasAfter(Wish.REMOVE)).isFalse();
     }
 
     @Test
     void aProcessWhoseFileIsNotArmedOnlyRemoves() {
         start(false);
 
-        assertThat(isMarkedAfter(Wish.SET)).isFalse();
-        cluster.marked = true;
-        assertThat(isMarkedAfter(Wish.REMOVE)).isFalse();
+        assertThat(hasAliasAfter(Wish.SET)).isFalse();
+        cluster.hasAlias = true;
+        assertThat(hasAliasAfter(Wish.REMOVE)).isFalse();
     }
 
     @Test
     void aHoldStopsSettingBeforeDecisionHasReadIt() {
-        signals.put(new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.everything(), Author.verified("ann"),
-                "deploy", now, Expiry.never()), false));
+        signals.put(new OperatorOverride.Hold(new OperatorOverride.Terms("1", Subject.everything(),
+                Author.verified("ann"), "deploy", now, Expiry.never()), false));
 
-        assertThat(isMarkedAfter(Wish.SET)).isFalse();
+        assertThat(hasAliasAfter(Wish.SET)).isFalse();
     }
 
     @Test
-    void aRefusedLoginIsAProblemOnlyIfTheMarkIsWanted() {
+    void rejectedCredentialsAreAProblemOnlyIfTheFallbackAliasIsWanted() {
         cluster.readFailure = new CallResult.Denied("401");
-        isMarkedAfter(Wish.REMOVE);
-        assertThat(report())
-                .isEqualTo(new FallbackAliasReconciler.Report(new MarkReading(SEARCH, STANDBY, null, "401"), false));
+        hasAliasAfter(Wish.REMOVE);
+        assertThat(report()).isEqualTo(
+                new FallbackAliasReconciler.Report(new FallbackAliasReading(SEARCH, STANDBY, null, "401"), false));
 
-        isMarkedAfter(Wish.SET);
+        hasAliasAfter(Wish.SET);
         assertThat(report().isStuck()).isTrue();
     }
 
     @Test
     void aChangeThatFailsTwiceIsAProblemUntilItWorks() {
         cluster.changeFailure = new CallResult.Denied("403");
-        isMarkedAfter(Wish.SET);
+        hasAliasAfter(Wish.SET);
         assertThat(report().isStuck()).isFalse();
         rounds(1);
-        assertThat(report())
-                .isEqualTo(new FallbackAliasReconciler.Report(new MarkReading(SEARCH, STANDBY, false, "403"), true));
+        assertThat(report()).isEqualTo(
+                new FallbackAliasReconciler.Report(new FallbackAliasReading(SEARCH, STANDBY, false, "403"), true));
 
         cluster.changeFailure = null;
         rounds(1);

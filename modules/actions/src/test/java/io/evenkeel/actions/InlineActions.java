@@ -19,7 +19,7 @@ public final class InlineActions {
     private final StopSignals signals;
     private final StopCheck stopCheck;
 
-    /** @param signals the caller keeps their orders up to date */
+    /** @param signals the caller keeps their overrides up to date */
     public InlineActions(ActionHandlers handlers, ActionTimes times, Path home, StopSignals signals) {
         this.handlers = handlers;
         this.times = times;

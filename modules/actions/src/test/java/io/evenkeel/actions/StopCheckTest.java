@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.gate.StopSignals;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -19,23 +19,23 @@ class StopCheckTest {
 
     private final StopSignals signals = new StopSignals(() -> 0);
 
-    private StopCheck check(Supplier<CompletableFuture<Void>> readOrders) {
+    private StopCheck check(Supplier<CompletableFuture<Void>> readOverrides) {
         signals.tick(T0);
         signals.overridesComplete(0);
-        return new StopCheck(HoldFile.in(Path.of("nowhere")), readOrders, signals);
+        return new StopCheck(HoldFile.in(Path.of("nowhere")), readOverrides, signals);
     }
 
     @Test
     void aHoldThatKafkaHasButThisProcessHasNotReadYetStopsTheCall() {
-        var check = check(() -> CompletableFuture.runAsync(
-                () -> signals.put(new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse(PRIMARY.value()),
+        var check = check(() -> CompletableFuture.runAsync(() -> signals
+                .put(new OperatorOverride.Hold(new OperatorOverride.Terms("1", Subject.parse(PRIMARY.value()),
                         Author.verified("ann"), "upgrade", T0, new Expiry.At(T0.plusSeconds(600))), false))));
         assertThat(check.refusal(replace(), 0))
                 .hasValueSatisfying(refusal -> assertThat(refusal).startsWith("hold: ann holds primary"));
     }
 
     @Test
-    void noCallIsMadeWhileTheNewestOrdersAreUnknown() {
+    void noCallIsMadeWhileTheNewestOverridesAreUnknown() {
         assertThat(check(() -> CompletableFuture.failedFuture(new IllegalStateException("Kafka is away")))
                 .refusal(replace(), 0)).hasValueSatisfying(
                         refusal -> assertThat(refusal).startsWith("overrides: the newest overrides could not be read"));

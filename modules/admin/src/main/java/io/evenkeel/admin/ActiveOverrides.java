@@ -1,8 +1,8 @@
 package io.evenkeel.admin;
 
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OperatorOverride.Kind;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
  * @param now the broker's time, because the clock of this host may be wrong
  * @param all the overrides, sorted by kind and subject
  */
-public record ActiveOverrides(Instant now, List<StandingOrder> all) {
-    public List<StandingOrder> of(Kind kind) {
-        return all.stream().filter(order -> order.kind() == kind).toList();
+public record ActiveOverrides(Instant now, List<OperatorOverride> all) {
+    public List<OperatorOverride> of(Kind kind) {
+        return all.stream().filter(override -> override.kind() == kind).toList();
     }
 
-    List<StandingOrder> of(Kind kind, Subject subject) {
-        return of(kind).stream().filter(order -> order.subject().equals(subject)).toList();
+    List<OperatorOverride> of(Kind kind, Subject subject) {
+        return of(kind).stream().filter(override -> override.subject().equals(subject)).toList();
     }
 
     /**
@@ -30,7 +30,7 @@ public record ActiveOverrides(Instant now, List<StandingOrder> all) {
      */
     CommandRejectedException missing(Kind kind, Subject subject) {
         // Ending an arming means disarming the subject. That stops failovers, so it is not suggested here.
-        var others = all.stream().filter(order -> order.kind() != Kind.ARM).toList();
+        var others = all.stream().filter(override -> override.kind() != Kind.ARM).toList();
         return new CommandRejectedException("there is no " + name(kind, subject)
                 + (others.isEmpty()
                         ? ", and nothing else to release"
@@ -38,11 +38,11 @@ public record ActiveOverrides(Instant now, List<StandingOrder> all) {
     }
 
     /** Returns one line per override, with the command that ends it and its author. */
-    public static String releaseCommands(List<StandingOrder> orders) {
-        return orders.stream()
-                .map(order -> "%n  %s  # %s of %s by %s%s".formatted(CommandLine.of(Remedy.ending(order)),
-                        order.kind().label(), order.subject(), order.by(),
-                        order.reason().isEmpty() ? "" : ": " + order.reason()))
+    public static String releaseCommands(List<OperatorOverride> overrides) {
+        return overrides.stream()
+                .map(override -> "%n  %s  # %s of %s by %s%s".formatted(CommandLine.of(Remedy.ending(override)),
+                        override.kind().label(), override.subject(), override.by(),
+                        override.reason().isEmpty() ? "" : ": " + override.reason()))
                 .collect(Collectors.joining());
     }
 

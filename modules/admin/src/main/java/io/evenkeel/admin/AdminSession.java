@@ -13,8 +13,9 @@ import java.util.function.Supplier;
  * A connection to an Evenkeel installation, and the entry point of this module for commands and the API.
  *
  * <p>
- * {@link #fleet} reads the current state, {@link #history} reads the past, and {@link #orders} publishes overrides and
- * operator commands. Kafka clients are opened at their first use, and are closed with the session. Thread-safe.
+ * {@link #fleet} reads the current state, {@link #history} reads the past, and {@link #operatorActions} publishes
+ * overrides and operator commands. Kafka clients are opened at their first use, and are closed with the session.
+ * Thread-safe.
  */
 public final class AdminSession implements AutoCloseable {
     private final Connection connection;
@@ -50,7 +51,7 @@ public final class AdminSession implements AutoCloseable {
         return new History(fleet.config().topics(), connection.past(), clock);
     }
 
-    public OperatorActions orders() {
+    public OperatorActions operatorActions() {
         return new OperatorActions(fleet, history(), connection.operatorLog(), clock);
     }
 
@@ -65,8 +66,8 @@ public final class AdminSession implements AutoCloseable {
                 connection.present(), publisher);
     }
 
-    public TargetOperations targetOrders() {
-        return new TargetOperations(fleet, orders(), connection::openPublisher);
+    public TargetOperations targetOperations() {
+        return new TargetOperations(fleet, operatorActions(), connection::openPublisher);
     }
 
     @Override

@@ -26,9 +26,9 @@ import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.notification.FiringAlert;
 import io.evenkeel.core.notification.NotificationState;
-import io.evenkeel.core.order.OrderRelease;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrderRecord;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideRecord;
+import io.evenkeel.core.operator.OverrideRelease;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import io.evenkeel.events.Partitioning;
@@ -125,7 +125,7 @@ public final class FleetView {
      */
     public List<FiringAlert> rankedAlerts() {
         return FiringAlert.of(config.notifications(), alerts(),
-                table(topics.standingOrders()).events(StandingOrder.class), clock.instant());
+                table(topics.overrides()).events(OperatorOverride.class), clock.instant());
     }
 
     /** Returns who has acknowledged each alert, by alert key. */
@@ -139,34 +139,35 @@ public final class FleetView {
      * Returns the active overrides. This includes those that only a newer version can decode, because they also apply.
      * Works without the schema registry.
      */
-    public ActiveOverrides orders() {
-        var records = table(topics.standingOrders()).records();
+    public ActiveOverrides overrides() {
+        var records = table(topics.overrides()).records();
         var now = newestTime(Stream.concat(records.stream(), tail(topics.healthProgress()).records().stream()))
                 .orElseGet(clock::instant);
         // DECISION extends a hold by each gap in which the pipeline was not running, such as a Kafka outage. Its state
         // may therefore have a later expiry than the published hold.
-        var holds = storedDecisionState().orders()
+        var holds = storedDecisionState().overrides()
                 .stream()
-                .filter(StandingOrder.Hold.class::isInstance)
-                .collect(Collectors.toMap(StandingOrder::key, hold -> hold));
+                .filter(OperatorOverride.Hold.class::isInstance)
+                .collect(Collectors.toMap(OperatorOverride::key, hold -> hold));
         var active = records.stream()
-                .flatMap(record -> order(record).stream())
-                .map(order -> longer(order, holds.getOrDefault(order.key(), order)))
-                .filter(order -> order.activeAt(now))
-                .sorted(Comparator.comparing(StandingOrder::kind).thenComparing(order -> order.subject().toString()))
+                .flatMap(record -> override(record).stream())
+                .map(override -> longer(override, holds.getOrDefault(override.key(), override)))
+                .filter(override -> override.activeAt(now))
+                .sorted(Comparator.comparing(OperatorOverride::kind)
+                        .thenComparing(override -> override.subject().toString()))
                 .toList();
         return new ActiveOverrides(now, active);
     }
 
-    private static StandingOrder longer(StandingOrder published, StandingOrder extended) {
+    private static OperatorOverride longer(OperatorOverride published, OperatorOverride extended) {
         return published.expiresAt().filter(extended::activeAt).isPresent() ? extended : published;
     }
 
-    private static Optional<StandingOrder> order(LogRecord<StandingOrderRecord> record) {
+    private static Optional<OperatorOverride> override(LogRecord<OverrideRecord> record) {
         return switch (record.event().orElse(null)) {
-            case StandingOrder order -> Optional.of(order);
-            case OrderRelease _ -> Optional.empty();
-            case null -> StandingOrder.unreadable(record.key(), record.appendedAt());
+            case OperatorOverride override -> Optional.of(override);
+            case OverrideRelease _ -> Optional.empty();
+            case null -> OperatorOverride.unreadable(record.key(), record.appendedAt());
         };
     }
 
@@ -174,8 +175,8 @@ public final class FleetView {
      * Returns the circuit breaker, which stops replacements after too many incidents, if it has tripped. Works without
      * the schema registry.
      */
-    public Optional<Freeze> brake() {
-        return storedDecisionState().brake();
+    public Optional<Freeze> circuitBreaker() {
+        return storedDecisionState().circuitBreaker();
     }
 
     private DecisionState storedDecisionState() {

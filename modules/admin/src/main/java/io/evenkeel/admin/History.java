@@ -97,7 +97,7 @@ public final class History {
             return List.of();
         }
         String incident = decisions.getFirst().incident();
-        return readSince(topics.oneTimeOrders(), incident, _ -> true).stream()
+        return readSince(topics.operatorCommands(), incident, _ -> true).stream()
                 .flatMap(record -> record.event().flatMap(Approval::of).stream())
                 .filter(approval -> approval.incident().equals(incident))
                 .toList();
@@ -181,7 +181,7 @@ public final class History {
         var events = new ArrayList<PastEvent>();
         for (var topic : List.of(topics.nodeTransitions(), topics.clusterTransitions(), topics.decisions(),
                 topics.actionOutcomes(), topics.failoverTransitions(), topics.alerts(), topics.notifications(),
-                topics.oneTimeOrders())) {
+                topics.operatorCommands())) {
             readPartitions(topic, from, to,
                     record -> record.event().ifPresent(event -> events.add(new PastEvent(record.appendedAt(), event))));
         }

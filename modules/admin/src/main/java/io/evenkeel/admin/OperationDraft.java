@@ -2,8 +2,8 @@ package io.evenkeel.admin;
 
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.OperationPlan;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
@@ -11,16 +11,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** An operator command that has not been published yet, with the plan of what it would do now. */
-public record OperationDraft(OneTimeOrder order, OperationPlan plan) {
+public record OperationDraft(OperatorCommand command, OperationPlan plan) {
 
     /**
      * After this time, the DECISION application has responded to the command, or the command has expired. It includes
      * time for the response to arrive.
      */
-    public static final Duration ANSWERED_WITHIN = OneTimeOrder.STARTS_WITHIN.plusSeconds(15);
+    public static final Duration ANSWERED_WITHIN = OperatorCommand.STARTS_WITHIN.plusSeconds(15);
 
     public Instant draftedAt() {
-        return order.givenAt();
+        return command.givenAt();
     }
 
     public String incident() {

@@ -17,13 +17,13 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.notification.Silences;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OrderRelease;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OperatorOverride.Kind;
+import io.evenkeel.core.operator.OverrideKeys;
+import io.evenkeel.core.operator.OverrideRelease;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.whatif.DecisionSnapshot;
@@ -69,14 +69,14 @@ public final class OperatorActions {
      *
      * @param stillDisarmed the disarmings of other subjects, which take precedence where they overlap
      */
-    public record Armed(StandingOrder order, List<StandingOrder> stillDisarmed) {}
+    public record Armed(OperatorOverride override, List<OperatorOverride> stillDisarmed) {}
 
     /**
      * The result of a release.
      *
      * @param remaining the overrides of the same kind on the same subject that are still active
      */
-    public record Released(List<StandingOrder> ended, List<StandingOrder> remaining) {}
+    public record Released(List<OperatorOverride> ended, List<OperatorOverride> remaining) {}
 
     /**
      * The result of an approval.
@@ -100,18 +100,18 @@ public final class OperatorActions {
      * @param lasting the duration; null for no expiry
      * @param silencing whether the hold also suppresses the alerts that planned work causes
      */
-    public StandingOrder hold(Subject subject, @Nullable Duration lasting, boolean silencing, Attribution attribution)
-            throws InterruptedException {
+    public OperatorOverride hold(Subject subject, @Nullable Duration lasting, boolean silencing,
+            Attribution attribution) throws InterruptedException {
         if (silencing && lasting == null) {
             throw new CommandRejectedException(
                     "nothing is held: a hold that silences alerts must expire. Add a duration, such as --for 4h, or leave out --silence");
         }
-        return log.set(
-                new StandingOrder.Hold(terms(shortId(), subjects.checkAny(subject), lasting, attribution), silencing));
+        return log.set(new OperatorOverride.Hold(terms(shortId(), subjects.checkAny(subject), lasting, attribution),
+                silencing));
     }
 
     /** Adds a silence, and keeps all existing ones. */
-    public StandingOrder silence(Subject subject, Duration lasting, Attribution attribution)
+    public OperatorOverride silence(Subject subject, Duration lasting, Attribution attribution)
             throws InterruptedException {
         return silence(shortId(), subjects.checkSilenced(subject), lasting, attribution);
     }
@@ -120,15 +120,16 @@ public final class OperatorActions {
      * Creates or replaces the author's silence of this subject. It is idempotent, so a program can safely retry its
      * request.
      */
-    public StandingOrder putSilence(Subject subject, Duration lasting, Attribution attribution)
+    public OperatorOverride putSilence(Subject subject, Duration lasting, Attribution attribution)
             throws InterruptedException {
         return silence(attribution.by().name(), subjects.checkSilenced(subject), lasting, attribution);
     }
 
-    private StandingOrder silence(String id, Subject subject, Duration lasting, Attribution attribution)
+    private OperatorOverride silence(String id, Subject subject, Duration lasting, Attribution attribution)
             throws InterruptedException {
         String key = OverrideKeys.of(Kind.SILENCE, subject, id);
-        var others = silencesOf(attribution.by()).filter(order -> !order.key().equals(key)).map(StandingOrder::subject);
+        var others = silencesOf(attribution.by()).filter(override -> !override.key().equals(key))
+                .map(OperatorOverride::subject);
         if (!Silences.areAffordable(Stream.concat(others, Stream.of(subject)))) {
             throw new CommandRejectedException("nothing is silenced: " + attribution.by().name()
                     + " has too many silences, or their conditions are too large. Release some of them");
@@ -140,9 +141,12 @@ public final class OperatorActions {
      * Returns the author's silences, or none if they cannot be read. A failed read must not prevent an operator from
      * adding one.
      */
-    private Stream<StandingOrder> silencesOf(Author author) {
+    private Stream<OperatorOverride> silencesOf(Author author) {
         try {
-            return fleet.orders().of(Kind.SILENCE).stream().filter(order -> order.by().name().equals(author.name()));
+            return fleet.overrides()
+                    .of(Kind.SILENCE)
+                    .stream()
+                    .filter(override -> override.by().name().equals(author.name()));
         } catch (ReadFailedException _) {
             return Stream.empty();
         }
@@ -156,13 +160,13 @@ public final class OperatorActions {
      */
     public Armed arm(Subject subject, @Nullable String action, @Nullable Duration lasting, Attribution attribution)
             throws InterruptedException {
-        var order = set(shortId(), Kind.ARM, subjects.checkArmed(subject, action), lasting, attribution);
-        var active = fleet.orders();
+        var override = set(shortId(), Kind.ARM, subjects.checkArmed(subject, action), lasting, attribution);
+        var active = fleet.overrides();
         if (lasting == null) {
-            end(active.of(Kind.DISARM, order.subject()), order.by(), order.reason());
+            end(active.of(Kind.DISARM, override.subject()), override.by(), override.reason());
         }
-        return new Armed(order,
-                active.of(Kind.DISARM).stream().filter(other -> !other.subject().equals(order.subject())).toList());
+        return new Armed(override,
+                active.of(Kind.DISARM).stream().filter(other -> !other.subject().equals(override.subject())).toList());
     }
 
     /**
@@ -171,16 +175,17 @@ public final class OperatorActions {
      *
      * @return false if there is no such dry run, or if the policy is not armed
      */
-    public boolean confirmOrders(Attribution attribution) throws InterruptedException {
+    public boolean confirmOverrides(Attribution attribution) throws InterruptedException {
         if (!fleet.hasPolicy()) {
             throw new CommandRejectedException(
                     "Evenkeel has not published a policy on these topics yet. Start it, or wait until it has started");
         }
-        boolean waits = fleet.orders().all().stream().anyMatch(order -> order.key().equals(OverrideKeys.AFTER_LOSS));
+        boolean waits =
+                fleet.overrides().all().stream().anyMatch(override -> override.key().equals(OverrideKeys.AFTER_LOSS));
         if (!waits || fleet.newestPolicy().filter(policy -> policy.decision().armed()).isEmpty()) {
             return false;
         }
-        log.release(new OrderRelease(OverrideKeys.AFTER_LOSS, attribution.by(), attribution.reason()));
+        log.release(new OverrideRelease(OverrideKeys.AFTER_LOSS, attribution.by(), attribution.reason()));
         return true;
     }
 
@@ -189,11 +194,11 @@ public final class OperatorActions {
      *
      * @param action null for all actions
      */
-    public StandingOrder disarm(Subject subject, @Nullable String action, Attribution attribution)
+    public OperatorOverride disarm(Subject subject, @Nullable String action, Attribution attribution)
             throws InterruptedException {
-        var order = set(shortId(), Kind.DISARM, subjects.checkArmed(subject, action), null, attribution);
-        end(fleet.orders().of(Kind.ARM, order.subject()), order.by(), order.reason());
-        return order;
+        var override = set(shortId(), Kind.DISARM, subjects.checkArmed(subject, action), null, attribution);
+        end(fleet.overrides().of(Kind.ARM, override.subject()), override.by(), override.reason());
+        return override;
     }
 
     /**
@@ -211,9 +216,9 @@ public final class OperatorActions {
                     "to end a hold of everything, give your name and a reason:" + ActiveOverrides.releaseCommands(all));
         }
         var ended = all.stream()
-                .filter(order -> id == null ? order.by().name().equals(by.name()) : id.equals(order.id()))
+                .filter(override -> id == null ? override.by().name().equals(by.name()) : id.equals(override.id()))
                 .toList();
-        var others = all.stream().filter(order -> !ended.contains(order)).toList();
+        var others = all.stream().filter(override -> !ended.contains(override)).toList();
         if (ended.isEmpty()) {
             throw new CommandRejectedException("you (" + by.name() + ") have set no "
                     + ActiveOverrides.name(kind, subject) + ". Others have." + (id == null ? otherNames(others) : "")
@@ -224,9 +229,9 @@ public final class OperatorActions {
     }
 
     /** Returns a hint for an operator who set the override with {@code --by}, and omitted that option now. */
-    private static String otherNames(List<StandingOrder> orders) {
-        var names = orders.stream()
-                .map(StandingOrder::by)
+    private static String otherNames(List<OperatorOverride> overrides) {
+        var names = overrides.stream()
+                .map(OperatorOverride::by)
                 .filter(by -> !by.verified())
                 .map(Author::name)
                 .distinct()
@@ -235,8 +240,8 @@ public final class OperatorActions {
     }
 
     /** Returns the active overrides of this kind on the subject, and throws if there are none. */
-    private List<StandingOrder> inForce(Kind kind, Subject subject) {
-        var active = fleet.orders();
+    private List<OperatorOverride> inForce(Kind kind, Subject subject) {
+        var active = fleet.overrides();
         var all = active.of(kind, subject);
         if (!all.isEmpty()) {
             return all;
@@ -255,8 +260,8 @@ public final class OperatorActions {
      * @param subject a cluster, a zone, or everything to reset the circuit breaker
      * @return the holds that still cover the subject
      */
-    public List<StandingOrder> resume(Subject subject, Attribution attribution) throws InterruptedException {
-        var holds = fleet.orders().of(Kind.HOLD).stream().filter(hold -> hold.covers(subject.toString())).toList();
+    public List<OperatorOverride> resume(Subject subject, Attribution attribution) throws InterruptedException {
+        var holds = fleet.overrides().of(Kind.HOLD).stream().filter(hold -> hold.covers(subject.toString())).toList();
         if (!holds.isEmpty() && ownStops(subject).filter(List::isEmpty).isPresent()) {
             throw new CommandRejectedException("there is nothing to resume: a person holds " + subject
                     + ". To end that:" + ActiveOverrides.releaseCommands(holds));
@@ -264,7 +269,7 @@ public final class OperatorActions {
         if (subject instanceof Subject.Zone zone && ownStops(zone).filter(List::isEmpty).isPresent()) {
             subjects.checkZone(zone);
         }
-        log.give(OneTimeOrder.resumption(uniqueId(), subjects.checkResumed(subject), attribution.by(),
+        log.give(OperatorCommand.resumption(uniqueId(), subjects.checkResumed(subject), attribution.by(),
                 attribution.reason(), now()));
         return holds;
     }
@@ -350,9 +355,9 @@ public final class OperatorActions {
     }
 
     private OperationDraft draft(DecisionSnapshot snapshot, Instruction.Start start, Attribution attribution) {
-        var order = OneTimeOrder.operation(uniqueId(), start, attribution.by(), attribution.reason(), now());
-        return new OperationDraft(order,
-                OperationPlan.of(snapshot.state(), snapshot.policies().decision(), order, start, snapshot.asOf()));
+        var command = OperatorCommand.operation(uniqueId(), start, attribution.by(), attribution.reason(), now());
+        return new OperationDraft(command,
+                OperationPlan.of(snapshot.state(), snapshot.policies().decision(), command, start, snapshot.asOf()));
     }
 
     /**
@@ -360,7 +365,7 @@ public final class OperatorActions {
      * step as decisions of the command's incident.
      */
     public void start(OperationDraft draft) throws InterruptedException {
-        log.give(draft.order());
+        log.give(draft.command());
     }
 
     /** Publishes the state of a drill run, and returns the time at which Kafka stored it. */
@@ -370,13 +375,13 @@ public final class OperatorActions {
 
     /** Publishes a note that records who made a change. See {@link Instruction.Note}. */
     public void note(String change, Author by) throws InterruptedException {
-        log.give(OneTimeOrder.note(uniqueId(), change, by, now()));
+        log.give(OperatorCommand.note(uniqueId(), change, by, now()));
     }
 
     /** Acknowledges an incident, and returns a one-line description of it. */
     public String acknowledge(String incident, Attribution attribution) throws InterruptedException {
         String title = describe(incident).orElseThrow(() -> new CommandRejectedException(History.unknown(incident)));
-        log.give(OneTimeOrder.acknowledgement(uniqueId(), incident, attribution.by(), attribution.reason(), now()));
+        log.give(OperatorCommand.acknowledgement(uniqueId(), incident, attribution.by(), attribution.reason(), now()));
         return title;
     }
 
@@ -503,25 +508,26 @@ public final class OperatorActions {
     private void approve(Instruction.Approve approval, Duration lasting, Attribution attribution)
             throws InterruptedException {
         var now = now();
-        log.give(
-                new OneTimeOrder(uniqueId(), approval, attribution.by(), attribution.reason(), now, now.plus(lasting)));
+        log.give(new OperatorCommand(uniqueId(), approval, attribution.by(), attribution.reason(), now,
+                now.plus(lasting)));
     }
 
-    private StandingOrder set(String id, Kind kind, Subject subject, @Nullable Duration lasting,
+    private OperatorOverride set(String id, Kind kind, Subject subject, @Nullable Duration lasting,
             Attribution attribution) throws InterruptedException {
         return log.set(kind.with(terms(id, subject, lasting, attribution)));
     }
 
-    private StandingOrder.Terms terms(String id, Subject subject, @Nullable Duration lasting, Attribution attribution) {
+    private OperatorOverride.Terms terms(String id, Subject subject, @Nullable Duration lasting,
+            Attribution attribution) {
         var now = now();
-        return new StandingOrder.Terms(id, subject, attribution.by(), attribution.reason(), now,
+        return new OperatorOverride.Terms(id, subject, attribution.by(), attribution.reason(), now,
                 Expiry.after(now, Optional.ofNullable(lasting)));
     }
 
     /** Ends exactly these overrides. */
-    public void end(List<StandingOrder> orders, Author by, String reason) throws InterruptedException {
-        for (var order : orders) {
-            log.release(new OrderRelease(order.key(), by, reason));
+    public void end(List<OperatorOverride> overrides, Author by, String reason) throws InterruptedException {
+        for (var override : overrides) {
+            log.release(new OverrideRelease(override.key(), by, reason));
         }
     }
 

@@ -37,13 +37,13 @@ public record Preview(String version, boolean allowed, List<GateAnswer> gates, L
     public static Preview ofSwitch(OperationDraft draft) {
         var plan = draft.plan();
         var situation = new ArrayList<Object>(List.of(plan.start().subject(), plan.start().forced(), plan.steps()));
-        if (plan.context() instanceof GateContext.OrderedSwitch move) {
+        if (plan.context() instanceof GateContext.ManualSwitch move) {
             situation.add(move.to());
             // Include the state versions of both clusters and the holds in the fingerprint. A forced gate always
             // passes, so its result would not reveal that they have changed.
             situation.add(move.state().cluster(move.from()).version());
             situation.add(move.state().cluster(move.to()).version());
-            situation.add(move.orders().holding(move.subjects()));
+            situation.add(move.overrides().holding(move.subjects()));
         }
         var risks = new TreeMap<String, String>();
         plan.gates()

@@ -10,12 +10,12 @@ import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OrderRelease;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrderRecord;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideKeys;
+import io.evenkeel.core.operator.OverrideRecord;
+import io.evenkeel.core.operator.OverrideRelease;
 import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
@@ -79,8 +79,8 @@ final class RecentChanges {
         if (readAt == null || Duration.between(readAt, now).abs().compareTo(READ_INTERVAL) >= 0) {
             List.of(topics.nodeTransitions(), topics.clusterTransitions(), topics.failoverTransitions(),
                     topics.decisions()).forEach(topic -> read(topic, this::describeEvent));
-            read(topics.standingOrders(), RecentChanges::describeOrder);
-            read(topics.oneTimeOrders(), RecentChanges::describeCommand);
+            read(topics.overrides(), RecentChanges::describeOverride);
+            read(topics.operatorCommands(), RecentChanges::describeCommand);
             read(topics.policies(), this::describePolicy);
             readAt = now;
         }
@@ -130,14 +130,14 @@ final class RecentChanges {
         return isRoutine ? Optional.empty() : Optional.of(node.node() + " became " + node.to());
     }
 
-    private static Optional<String> describeCommand(LogRecord<OneTimeOrder> record) {
+    private static Optional<String> describeCommand(LogRecord<OperatorCommand> record) {
         return record.event()
-                .flatMap(order -> order.instruction() instanceof Instruction.Note(var change)
-                        ? Optional.of(order.by() + " " + change)
-                        : Approval.of(order).map(Approval::text));
+                .flatMap(command -> command.instruction() instanceof Instruction.Note(var change)
+                        ? Optional.of(command.by() + " " + change)
+                        : Approval.of(command).map(Approval::text));
     }
 
-    private static Optional<String> describeOrder(LogRecord<StandingOrderRecord> record) {
+    private static Optional<String> describeOverride(LogRecord<OverrideRecord> record) {
         String kind = OverrideKeys.kindLabel(record.key());
         var subject = OverrideKeys.subject(record.key());
         String name = "the " + kind + " on " + (subject.equals(Subject.everything()) ? "everything" : subject);
@@ -147,8 +147,8 @@ final class RecentChanges {
                     : Optional.empty();
         }
         return record.event().map(event -> switch (event) {
-            case StandingOrder order -> order.by() + " set " + name + ": " + order.reason();
-            case OrderRelease release ->
+            case OperatorOverride override -> override.by() + " set " + name + ": " + override.reason();
+            case OverrideRelease release ->
                 release.by() + " released " + name + (release.reason().isBlank() ? "" : ": " + release.reason());
         });
     }

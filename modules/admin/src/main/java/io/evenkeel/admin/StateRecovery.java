@@ -19,10 +19,10 @@ import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.order.OrderRelease;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrderRecord;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideKeys;
+import io.evenkeel.core.operator.OverrideRecord;
+import io.evenkeel.core.operator.OverrideRelease;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
@@ -81,9 +81,9 @@ public final class StateRecovery {
     public void disarm(String evidence) {
         LOG.atWarn()
                 .addKeyValue("reason", evidence)
-                .addKeyValue("next", CommandLine.of(Remedy.CONFIRM_ORDERS))
+                .addKeyValue("next", CommandLine.of(Remedy.CONFIRM_OVERRIDES))
                 .log("overrides may have been lost, dry run until an operator confirms them");
-        publish(topics.standingOrders(), StandingOrder.afterLoss(evidence, fleet.now()));
+        publish(topics.overrides(), OperatorOverride.afterLoss(evidence, fleet.now()));
     }
 
     /**
@@ -91,20 +91,20 @@ public final class StateRecovery {
      * restart.
      */
     public void disarmOnceSince(Instant since, String evidence) {
-        var last = newest(topics.standingOrders()).get(OverrideKeys.AFTER_LOSS);
+        var last = newest(topics.overrides()).get(OverrideKeys.AFTER_LOSS);
         if (last == null || last.appendedAt().isBefore(since)) {
             disarm(evidence);
         }
     }
 
-    /** See {@link StandingOrder#untilDirectionIsKnown}. */
+    /** See {@link OperatorOverride#untilDirectionIsKnown}. */
     public void holdUntilDirectionIsKnown() {
-        publish(topics.standingOrders(), StandingOrder.untilDirectionIsKnown(fleet.now()));
+        publish(topics.overrides(), OperatorOverride.untilDirectionIsKnown(fleet.now()));
     }
 
     /** Returns whether the topic of overrides has no record at all, not even a tombstone. */
     public boolean isOverridesTopicEmpty() {
-        return newest(topics.standingOrders()).isEmpty();
+        return newest(topics.overrides()).isEmpty();
     }
 
     /**
@@ -112,22 +112,23 @@ public final class StateRecovery {
      * Evenkeel in dry run. A lost {@code arm} command is canceled, so an operator must repeat it. Other lost overrides,
      * such as holds, are published again.
      */
-    public void checkOrders() {
-        var followed = decisionState().standingOrders().values();
-        var published = newest(topics.standingOrders());
+    public void checkOverrides() {
+        var followed = decisionState().storedOverrides().values();
+        var published = newest(topics.overrides());
         var now = fleet.now();
         var lost = followed.stream()
-                .filter(order -> order.activeAt(now) && isLost(order, published.get(order.key())))
+                .filter(override -> override.activeAt(now) && isLost(override, published.get(override.key())))
                 .toList();
         if (lost.isEmpty()) {
             return;
         }
-        disarm(topics.standingOrders() + " has lost records");
-        for (var order : lost) {
-            if (order.kind() == StandingOrder.Kind.ARM) {
-                publish(topics.standingOrders(), new OrderRelease(order.key(), Author.EVENKEEL, "its record was lost"));
+        disarm(topics.overrides() + " has lost records");
+        for (var override : lost) {
+            if (override.kind() == OperatorOverride.Kind.ARM) {
+                publish(topics.overrides(),
+                        new OverrideRelease(override.key(), Author.EVENKEEL, "its record was lost"));
             } else {
-                publish(topics.standingOrders(), order.withTimes(now, order.terms().expiry()));
+                publish(topics.overrides(), override.withTimes(now, override.terms().expiry()));
             }
         }
     }
@@ -136,8 +137,8 @@ public final class StateRecovery {
      * Returns whether the override's record is missing from its topic. A global hold with a tombstone also counts as
      * lost: the tombstone does not end the hold, but compaction would delete its record.
      */
-    private static boolean isLost(StandingOrder order, @Nullable LogRecord<StandingOrderRecord> newest) {
-        return newest == null || (newest.isTombstone() && !OverrideKeys.endsByTombstone(order.key()));
+    private static boolean isLost(OperatorOverride override, @Nullable LogRecord<OverrideRecord> newest) {
+        return newest == null || (newest.isTombstone() && !OverrideKeys.endsByTombstone(override.key()));
     }
 
     /**
@@ -150,19 +151,19 @@ public final class StateRecovery {
         // Read DECISION's state before the topic of overrides, so that an override that is being released is not
         // restored.
         var state = decisionState();
-        var orders = fleet.orders().all();
+        var overrides = fleet.overrides().all();
         if (state.clusters().values().isEmpty() && policies.decision().armed() && hasWorked()
                 && isOverridesTopicEmpty()) {
-            disarm("the state of DECISION is lost, and " + topics.standingOrders() + " is empty");
+            disarm("the state of DECISION is lost, and " + topics.overrides() + " is empty");
         }
-        orders.stream().filter(order -> !state.standingOrders().contains(order.key())).forEach(state::put);
+        overrides.stream().filter(override -> !state.storedOverrides().contains(override.key())).forEach(state::put);
         // Restore a tripped circuit breaker from its alert. The alert itself proves that DECISION has run, however
         // recent the cluster states are.
         if (state.clusters().values().isEmpty()) {
             fleet.alerts()
                     .stream()
-                    .filter(StateRecovery::isAboutBrake)
-                    .forEach(alert -> state.put(Freeze.brake(alert.since())));
+                    .filter(StateRecovery::isAboutCircuitBreaker)
+                    .forEach(alert -> state.put(Freeze.circuitBreaker(alert.since())));
         }
         StoredTables.save(state.tables(), (key,
                 value) -> changelog.send(Changelogs.decision(topics), key, 0, value).toCompletableFuture().join());
@@ -272,7 +273,7 @@ public final class StateRecovery {
                 .stream()
                 .filter(record -> record.appendedAt().isBefore(settled))
                 .flatMap(record -> record.event().stream())
-                .filter(alert -> alert.fires() && !(isAboutBrake(alert) && fleet.brake().isPresent()))
+                .filter(alert -> alert.fires() && !(isAboutCircuitBreaker(alert) && fleet.circuitBreaker().isPresent()))
                 .forEach(alert -> corrections.add(new OpenAlert(alert).resolved("its records were lost", fleet.now())));
 
         if (!corrections.isEmpty()) {
@@ -284,8 +285,8 @@ public final class StateRecovery {
     /**
      * Such an alert is the second copy of a tripped circuit breaker, from which {@link #restoreDecision} restores it.
      */
-    private static boolean isAboutBrake(Alert alert) {
-        return alert.label(Labels.NAME).equals(AlertName.BRAKE_TRIPPED.label());
+    private static boolean isAboutCircuitBreaker(Alert alert) {
+        return alert.label(Labels.NAME).equals(AlertName.CIRCUIT_BREAKER_TRIPPED.label());
     }
 
     private AlertState alertState() {

@@ -6,7 +6,7 @@ import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.notification.Silences;
-import io.evenkeel.core.order.Subjects;
+import io.evenkeel.core.operator.Subjects;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.Supplier;

@@ -35,12 +35,12 @@ public final class TargetOperations {
     private static final int TIMEOUT_SECONDS = 15;
 
     private final FleetView fleet;
-    private final OperatorActions orders;
+    private final OperatorActions operatorActions;
     private final Supplier<EventPublisher> publishers;
 
-    TargetOperations(FleetView fleet, OperatorActions orders, Supplier<EventPublisher> publishers) {
+    TargetOperations(FleetView fleet, OperatorActions operatorActions, Supplier<EventPublisher> publishers) {
         this.fleet = fleet;
-        this.orders = orders;
+        this.operatorActions = operatorActions;
         this.publishers = publishers;
     }
 
@@ -113,9 +113,9 @@ public final class TargetOperations {
                 .toList();
     }
 
-    private void publish(List<Target> changes, String order, Author by) throws InterruptedException {
+    private void publish(List<Target> changes, String request, Author by) throws InterruptedException {
         // Publish the audit note before the changes to the targets topic, so that every change has a recorded author.
-        orders.note("ordered to " + order, by);
+        operatorActions.note("requested to " + request, by);
         try (var publisher = publishers.get()) {
             for (var change : changes) {
                 publisher.send(fleet.config().topics().targets(), change)

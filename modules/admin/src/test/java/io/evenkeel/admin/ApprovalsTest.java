@@ -27,17 +27,17 @@ class ApprovalsTest {
 
     private final InstantSource clock = InstantSource.fixed(T0);
     private final InMemoryLog log = new InMemoryLog(clock);
-    private final OperatorActions orders =
+    private final OperatorActions operator =
             new OperatorActions(log.view("primary"), new History(new Topics(), log, clock), log, clock);
 
     private void assertRefused(Verdict verdict, List<GateAnswer> gates, String reason) {
         log.publish(new Topics().decisions(), new ActionVerdict(INCIDENT, "primary/d1", Action.REPLACE_INSTANCE,
                 verdict, "the node is UP", gates, T0, 1, "r1"));
 
-        assertThatThrownBy(() -> orders.approve(INCIDENT, null, Duration.ofMinutes(1),
+        assertThatThrownBy(() -> operator.approve(INCIDENT, null, Duration.ofMinutes(1),
                 new Attribution(Author.verified("ann"), "looked")))
                 .hasMessage("nothing waits for approval of primary/d1: " + reason);
-        assertThat(log.oneTimeOrders()).isEmpty();
+        assertThat(log.operatorCommands()).isEmpty();
     }
 
     @Test

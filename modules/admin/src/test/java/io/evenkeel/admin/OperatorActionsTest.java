@@ -9,10 +9,10 @@ import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Verdict;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OrderRelease;
-import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride.Kind;
+import io.evenkeel.core.operator.OverrideRelease;
 import io.evenkeel.core.testing.SampleAlerts;
 import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.events.Topics;
@@ -29,7 +29,7 @@ class OperatorActionsTest {
     private Instant now = SampleAlerts.T0;
     private final InMemoryLog log = new InMemoryLog(() -> now);
     private final FleetView fleet = log.view("primary");
-    private final OperatorActions orders =
+    private final OperatorActions operator =
             new OperatorActions(fleet, new History(TOPICS, log, () -> now), log, () -> now);
 
     private void decide(String incident, String service) {
@@ -40,93 +40,94 @@ class OperatorActionsTest {
     @Test
     void holdsWorkWhileNothingCanBeRead() throws Exception {
         log.setReadable(false);
-        var hold = orders.hold(Subject.parse("primary"), HOUR, false, ANN);
-        var everything = orders.hold(Subject.everything(), null, false, ANN);
+        var hold = operator.hold(Subject.parse("primary"), HOUR, false, ANN);
+        var everything = operator.hold(Subject.everything(), null, false, ANN);
 
         log.setReadable(true);
-        assertThat(fleet.orders().all()).containsExactly(everything, hold);
+        assertThat(fleet.overrides().all()).containsExactly(everything, hold);
     }
 
     @Test
-    void anOrderNeedsANameAndAReason() {
+    void anOverrideNeedsANameAndAReason() {
         assertThatThrownBy(
-                () -> orders.hold(Subject.everything(), null, false, new Attribution(Author.verified("ann"), " ")))
+                () -> operator.hold(Subject.everything(), null, false, new Attribution(Author.verified("ann"), " ")))
                 .hasMessageContaining("the reason is empty");
         assertThatThrownBy(
-                () -> orders.hold(Subject.everything(), null, false, new Attribution(Author.typed(""), "upgrade")))
+                () -> operator.hold(Subject.everything(), null, false, new Attribution(Author.typed(""), "upgrade")))
                 .hasMessageContaining("the name is empty");
     }
 
     @Test
     void aHoldThatSilencesAlertsMustExpire() {
-        assertThatThrownBy(() -> orders.hold(Subject.everything(), null, true, ANN))
+        assertThatThrownBy(() -> operator.hold(Subject.everything(), null, true, ANN))
                 .hasMessageContainingAll("nothing is held", "--for");
     }
 
     @Test
     void aMisspeltSubjectIsNotHeld() {
-        assertThatThrownBy(() -> orders.hold(Subject.parse("primry"), HOUR, false, ANN))
+        assertThatThrownBy(() -> operator.hold(Subject.parse("primry"), HOUR, false, ANN))
                 .hasMessageContainingAll("primry", "primary");
-        assertThat(fleet.orders().all()).isEmpty();
+        assertThat(fleet.overrides().all()).isEmpty();
     }
 
     @Test
     void aShortHoldOfEverythingLeavesAnEndlessOne() throws Exception {
-        var endless = orders.hold(Subject.everything(), null, false, ANN);
-        var brief = orders.hold(Subject.everything(), HOUR, false, ANN);
-        assertThat(fleet.orders().all()).containsExactlyInAnyOrder(endless, brief);
+        var endless = operator.hold(Subject.everything(), null, false, ANN);
+        var brief = operator.hold(Subject.everything(), HOUR, false, ANN);
+        assertThat(fleet.overrides().all()).containsExactlyInAnyOrder(endless, brief);
     }
 
     @Test
     void aHoldOfEverythingEndsOnlyWithANameAndAReason() throws Exception {
-        var hold = orders.hold(Subject.everything(), null, false, ANN);
-        assertThatThrownBy(() -> orders.release(Kind.HOLD, Subject.everything(), ANN.by(), "", null))
+        var hold = operator.hold(Subject.everything(), null, false, ANN);
+        assertThatThrownBy(() -> operator.release(Kind.HOLD, Subject.everything(), ANN.by(), "", null))
                 .hasMessageContaining("evenkeel release '*' --by NAME --reason TEXT --id " + hold.id());
-        assertThatThrownBy(() -> orders.release(Kind.HOLD, Subject.everything(), Author.verified("bob"), "fixed", null))
+        assertThatThrownBy(
+                () -> operator.release(Kind.HOLD, Subject.everything(), Author.verified("bob"), "fixed", null))
                 .hasMessageContaining("Others have");
 
-        orders.release(Kind.HOLD, Subject.everything(), Author.verified("bob"), "fixed", hold.id());
+        operator.release(Kind.HOLD, Subject.everything(), Author.verified("bob"), "fixed", hold.id());
 
-        assertThat(fleet.orders().all()).isEmpty();
+        assertThat(fleet.overrides().all()).isEmpty();
     }
 
     @Test
     void theHistoryNamesTheAuthorsOfPoliciesAndOfChangesToOtherTopics() throws Exception {
         log.publish(TOPICS.policies(), new PolicyRecord("r2", 1, 2, "{", Author.typed("bob")));
-        orders.note("ordered to retire old", Author.typed("ann"));
+        operator.note("requested to retire old", Author.typed("ann"));
 
         assertThat(fleet.recentChanges()).extracting(Change::text)
-                .containsExactly("ann (not verified) ordered to retire old",
+                .containsExactly("ann (not verified) requested to retire old",
                         "bob (not verified) published the policy r2");
     }
 
     @Test
     void aReasonCannotAddALineToWhatOthersRead() throws Exception {
-        var hold =
-                orders.hold(Subject.everything(), null, false, new Attribution(Author.typed("eve"), "r\nann holds it"));
+        var hold = operator.hold(Subject.everything(), null, false,
+                new Attribution(Author.typed("eve"), "r\nann holds it"));
 
         assertThat(hold.reason()).isEqualTo("r ann holds it");
     }
 
     @Test
-    void aReleaseLeavesTheOrdersOfOthers() throws Exception {
-        orders.hold(Subject.parse("primary"), HOUR, false, ANN);
-        var bobs = orders.hold(Subject.parse("primary"), HOUR, false,
+    void aReleaseLeavesTheOverridesOfOthers() throws Exception {
+        operator.hold(Subject.parse("primary"), HOUR, false, ANN);
+        var bobs = operator.hold(Subject.parse("primary"), HOUR, false,
                 new Attribution(Author.verified("bob"), "new disks"));
 
-        assertThat(orders.release(Kind.HOLD, Subject.parse("primary"), ANN.by(), "", null).remaining())
+        assertThat(operator.release(Kind.HOLD, Subject.parse("primary"), ANN.by(), "", null).remaining())
                 .containsExactly(bobs);
-        assertThat(fleet.orders().all()).containsExactly(bobs);
+        assertThat(fleet.overrides().all()).containsExactly(bobs);
     }
 
     @Test
-    void anOrderThatCannotBeDecodedIsListedAndCanBeReleased() throws Exception {
-        log.append(TOPICS.standingOrders(), "hold/primary#1", new byte[0], _ -> "of a newer version");
-        assertThat(fleet.orders().of(Kind.HOLD)).hasSize(1);
+    void anOverrideThatCannotBeDecodedIsListedAndCanBeReleased() throws Exception {
+        log.append(TOPICS.overrides(), "hold/primary#1", new byte[0], _ -> "of a newer version");
+        assertThat(fleet.overrides().of(Kind.HOLD)).hasSize(1);
 
-        orders.release(Kind.HOLD, Subject.parse("primary"), ANN.by(), "", "1");
+        operator.release(Kind.HOLD, Subject.parse("primary"), ANN.by(), "", "1");
 
-        assertThat(fleet.orders().all()).isEmpty();
+        assertThat(fleet.overrides().all()).isEmpty();
     }
 
     @Test
@@ -134,12 +135,12 @@ class OperatorActionsTest {
         decide(SampleAlerts.INCIDENT, "search");
         decide(SampleAlerts.INCIDENT, "catalogue");
 
-        assertThatThrownBy(() -> orders.approve(SampleAlerts.INCIDENT, null, HOUR, ANN))
+        assertThatThrownBy(() -> operator.approve(SampleAlerts.INCIDENT, null, HOUR, ANN))
                 .hasMessageContainingAll("say which action", "search", "catalogue");
-        orders.approve(SampleAlerts.INCIDENT, "search", HOUR, ANN);
+        operator.approve(SampleAlerts.INCIDENT, "search", HOUR, ANN);
 
-        assertThat(log.oneTimeOrders()).singleElement()
-                .returns(new Instruction.Approve(SampleAlerts.INCIDENT, "search", 7L), OneTimeOrder::instruction);
+        assertThat(log.operatorCommands()).singleElement()
+                .returns(new Instruction.Approve(SampleAlerts.INCIDENT, "search", 7L), OperatorCommand::instruction);
     }
 
     @Test
@@ -148,11 +149,11 @@ class OperatorActionsTest {
         log.publish(TOPICS.alerts(), SampleAlerts.failed());
         log.stopRegistry();
 
-        orders.approve(SampleAlerts.INCIDENT, "search", HOUR, ANN);
-        orders.acknowledge(SampleAlerts.INCIDENT, ANN);
-        assertThatThrownBy(() -> orders.acknowledge("typo@1", ANN)).isInstanceOf(CommandRejectedException.class);
+        operator.approve(SampleAlerts.INCIDENT, "search", HOUR, ANN);
+        operator.acknowledge(SampleAlerts.INCIDENT, ANN);
+        assertThatThrownBy(() -> operator.acknowledge("typo@1", ANN)).isInstanceOf(CommandRejectedException.class);
 
-        assertThat(log.oneTimeOrders()).hasSize(2);
+        assertThat(log.operatorCommands()).hasSize(2);
     }
 
     @Test
@@ -162,7 +163,7 @@ class OperatorActionsTest {
         now = SampleAlerts.T0;
         decide(SampleAlerts.INCIDENT, "search");
 
-        orders.approve(SampleAlerts.INCIDENT, null, HOUR, ANN);
+        operator.approve(SampleAlerts.INCIDENT, null, HOUR, ANN);
 
         assertThat(log.recordsRead()).isOne();
     }
@@ -170,25 +171,25 @@ class OperatorActionsTest {
     @Test
     void theSilencesOfOneAuthorCannotSlowTheAlertsDown() throws Exception {
         String large = "name=~(.*.*.*.*.*.*.*.*){99}";
-        orders.putSilence(Subject.parse(large + 1), HOUR, ANN);
-        orders.putSilence(Subject.parse(large + 2), HOUR, ANN);
+        operator.putSilence(Subject.parse(large + 1), HOUR, ANN);
+        operator.putSilence(Subject.parse(large + 2), HOUR, ANN);
 
-        assertThatThrownBy(() -> orders.putSilence(Subject.parse(large + 3), HOUR, ANN))
+        assertThatThrownBy(() -> operator.putSilence(Subject.parse(large + 3), HOUR, ANN))
                 .hasMessageContaining("too many silences");
-        assertThatThrownBy(() -> orders.silence(Subject.parse(large + 2), HOUR, ANN))
+        assertThatThrownBy(() -> operator.silence(Subject.parse(large + 2), HOUR, ANN))
                 .hasMessageContaining("too many silences");
-        orders.putSilence(Subject.parse(large + 2), HOUR, ANN);
-        orders.putSilence(Subject.parse(large + 3), HOUR, new Attribution(Author.verified("bob"), "upgrade"));
-        assertThat(fleet.orders().all()).hasSize(3);
+        operator.putSilence(Subject.parse(large + 2), HOUR, ANN);
+        operator.putSilence(Subject.parse(large + 3), HOUR, new Attribution(Author.verified("bob"), "upgrade"));
+        assertThat(fleet.overrides().all()).hasSize(3);
     }
 
     @Test
     void aLongReasonIsCutBecauseDecisionsQuoteIt() throws Exception {
         String reason = "x".repeat(100_000);
 
-        assertThat(List.of(orders.hold(Subject.everything(), null, false, new Attribution(ANN.by(), reason)).reason(),
-                OneTimeOrder.acknowledgement("1", "primary@1", ANN.by(), reason, now).reason(),
-                new OrderRelease("hold/*#1", ANN.by(), reason).reason())).extracting(String::length)
+        assertThat(List.of(operator.hold(Subject.everything(), null, false, new Attribution(ANN.by(), reason)).reason(),
+                OperatorCommand.acknowledgement("1", "primary@1", ANN.by(), reason, now).reason(),
+                new OverrideRelease("hold/*#1", ANN.by(), reason).reason())).extracting(String::length)
                 .containsOnly(1_000);
     }
 }

@@ -21,10 +21,10 @@ import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.notification.NotificationPolicy;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.OrderRelease;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideKeys;
+import io.evenkeel.core.operator.OverrideRelease;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.testing.SampleAlerts;
 import io.evenkeel.events.Partitioning;
@@ -49,7 +49,7 @@ class StateRecoveryTest {
     private static final Topics TOPICS = new Topics();
     private static final TopicSpec<byte[]> CHANGELOG = Changelogs.decision(TOPICS);
     private static final ClusterId PRIMARY = new ClusterId("primary");
-    private static final Alert TRIPPED = SampleAlerts.of(AlertName.BRAKE_TRIPPED);
+    private static final Alert TRIPPED = SampleAlerts.of(AlertName.CIRCUIT_BREAKER_TRIPPED);
     private static final PolicySet POLICIES =
             new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), DecisionPolicy.defaults("r1", List.of()));
 
@@ -67,24 +67,24 @@ class StateRecoveryTest {
         now = now.plusSeconds(60);
         log.publishTombstone(hold.key());
 
-        checkOrders();
+        checkOverrides();
 
-        assertThat(fleet.orders().all()).extracting(StandingOrder::key)
+        assertThat(fleet.overrides().all()).extracting(OperatorOverride::key)
                 .containsExactly(hold.key(), OverrideKeys.AFTER_LOSS);
-        assertThat(fleet.orders().all().getFirst()).isEqualTo(hold.withTimes(now, hold.terms().expiry()));
-        recovery.checkOrders();
+        assertThat(fleet.overrides().all().getFirst()).isEqualTo(hold.withTimes(now, hold.terms().expiry()));
+        recovery.checkOverrides();
         assertThat(kafka.history()).as("the copies agree again").isEmpty();
     }
 
     @Test
-    void anOrderThatAPersonHasJustEndedIsNotLost() {
-        log.release(
-                new OrderRelease(followedHold(Subject.everything()).key(), Author.typed("ann"), "the image is fixed"));
+    void anOverrideThatAPersonHasJustEndedIsNotLost() {
+        log.release(new OverrideRelease(followedHold(Subject.everything()).key(), Author.typed("ann"),
+                "the image is fixed"));
         log.publishTombstone(followedHold(Subject.parse("primary")).key());
 
-        checkOrders();
+        checkOverrides();
 
-        assertThat(fleet.orders().all()).isEmpty();
+        assertThat(fleet.overrides().all()).isEmpty();
     }
 
     @Test
@@ -93,15 +93,15 @@ class StateRecoveryTest {
         now = hold.expiresAt().orElseThrow();
         log.publishTombstone(hold.key());
 
-        checkOrders();
+        checkOverrides();
 
-        assertThat(fleet.orders().all()).isEmpty();
+        assertThat(fleet.overrides().all()).isEmpty();
     }
 
     @Test
     void aLossThatAnOperatorHasConfirmedDoesNotDisarmAgain() {
         var firstLoss = now;
-        log.release(new OrderRelease(OverrideKeys.AFTER_LOSS, Author.typed("ann"), "the holds are set again"));
+        log.release(new OverrideRelease(OverrideKeys.AFTER_LOSS, Author.typed("ann"), "the holds are set again"));
 
         recovery.disarmOnceSince(firstLoss, "the data directory was empty");
         assertThat(kafka.history()).isEmpty();
@@ -125,7 +125,7 @@ class StateRecoveryTest {
     @Test
     void aFiringAlertThatItsTopicHasLostIsPublishedAgainOnlyOnce() {
         var state = new AlertState(Partitioning.SPREAD::forCluster);
-        var problem = RunProblems.ordersLost("test");
+        var problem = RunProblems.overridesLost("test");
         AlertRules.apply(state, NotificationPolicy.oneRoute().forAlerts(), new AlertInput.Reported(problem), now);
         StoredTables.save(state.tables(),
                 (key, value) -> log.append(Changelogs.alert(TOPICS), key, value, bytes -> bytes));
@@ -140,7 +140,7 @@ class StateRecoveryTest {
     }
 
     @Test
-    void theAlertOfATrippedBrakeStaysAlthoughAlertHasLostIt() {
+    void theAlertOfATrippedCircuitBreakerStaysAlthoughAlertHasLostIt() {
         healthHasJudged(TRIPPED.since());
         log.publish(TOPICS.alerts(), TRIPPED);
         restoreDecision();
@@ -152,33 +152,33 @@ class StateRecoveryTest {
     }
 
     @Test
-    void aTrippedBrakeIsRestoredFromItsAlert() {
+    void aTrippedCircuitBreakerIsRestoredFromItsAlert() {
         healthHasJudged(TRIPPED.since());
         log.publish(TOPICS.alerts(), TRIPPED);
 
         restoreDecision();
 
-        assertThat(fleet.brake()).contains(Freeze.brake(TRIPPED.since()));
+        assertThat(fleet.circuitBreaker()).contains(Freeze.circuitBreaker(TRIPPED.since()));
     }
 
     @Test
-    void theBrakeIsAlsoRestoredIfEveryClusterHasJustChangedItsState() {
+    void theCircuitBreakerIsAlsoRestoredIfEveryClusterHasJustChangedItsState() {
         healthHasJudged(now.minusSeconds(1));
         log.publish(TOPICS.alerts(), TRIPPED);
 
         restoreDecision();
 
-        assertThat(fleet.brake()).contains(Freeze.brake(TRIPPED.since()));
+        assertThat(fleet.circuitBreaker()).contains(Freeze.circuitBreaker(TRIPPED.since()));
     }
 
     @Test
-    void anotherAlertTripsNoBrake() {
+    void anotherAlertTripsNoCircuitBreaker() {
         healthHasJudged(TRIPPED.since());
         log.publish(TOPICS.alerts(), SampleAlerts.failed());
 
         restoreDecision();
 
-        assertThat(fleet.brake()).isEmpty();
+        assertThat(fleet.circuitBreaker()).isEmpty();
     }
 
     @Test
@@ -189,14 +189,14 @@ class StateRecoveryTest {
 
         restoreDecision();
 
-        assertThat(fleet.brake()).isEmpty();
+        assertThat(fleet.circuitBreaker()).isEmpty();
     }
 
     /** A hold that is on its topic, and in the state of DECISION. */
-    private StandingOrder followedHold(Subject subject) {
-        var terms = new StandingOrder.Terms("1", subject, Author.verified("ann"), "a bad image", now,
+    private OperatorOverride followedHold(Subject subject) {
+        var terms = new OperatorOverride.Terms("1", subject, Author.verified("ann"), "a bad image", now,
                 Expiry.after(now, Optional.of(Duration.ofHours(1))));
-        var hold = log.set(new StandingOrder.Hold(terms, true));
+        var hold = log.set(new OperatorOverride.Hold(terms, true));
         store(state -> state.put(hold));
         return hold;
     }
@@ -213,8 +213,8 @@ class StateRecoveryTest {
                 Voters.count(Stream.of()), null, null));
     }
 
-    private void checkOrders() {
-        recovery.checkOrders();
+    private void checkOverrides() {
+        recovery.checkOverrides();
         deliver();
     }
 
@@ -235,8 +235,8 @@ class StateRecoveryTest {
             } else if (sent.value() instanceof Alert alert) {
                 log.publish(TOPICS.alerts(), alert);
             } else {
-                assertThat(sent.topic()).isEqualTo(TOPICS.standingOrders().name());
-                log.set((StandingOrder) sent.value());
+                assertThat(sent.topic()).isEqualTo(TOPICS.overrides().name());
+                log.set((OperatorOverride) sent.value());
             }
         }
         kafka.clear();

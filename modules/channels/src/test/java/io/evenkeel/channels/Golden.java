@@ -22,7 +22,7 @@ public final class Golden {
         check(DIRECTORY.resolve(file), text);
     }
 
-    /** @param path as seen from the module's folder */
+    /** @param path as seen from the module's directory */
     public static void check(Path path, String text) {
         try {
             if (Boolean.getBoolean("golden.write")) {

@@ -17,9 +17,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.KafkaEventLog;
 import io.evenkeel.admin.log.TopicTable;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.Subjects;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.Subjects;
 import io.evenkeel.core.simulator.Simulation;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.EventPublisher;
@@ -145,18 +145,18 @@ class ArchitectureTest {
             .because("commands and the API must give the same answers: use FleetView or History");
 
     @ArchTest
-    static final ArchRule USER_INTERFACES_ORDER_THROUGH_ADMIN = noClasses().that()
+    static final ArchRule USER_INTERFACES_ACT_THROUGH_ADMIN = noClasses().that()
             .resideInAnyPackage("io.evenkeel.cli..", "io.evenkeel.server..", "io.evenkeel.dashboard..")
             .should()
             .dependOnClassesThat()
-            .belongToAnyOf(OperatorLog.class, KafkaOperatorLog.class, OneTimeOrder.class, Subjects.class)
+            .belongToAnyOf(OperatorLog.class, KafkaOperatorLog.class, OperatorCommand.class, Subjects.class)
             .orShould()
-            .callConstructorWhere(target(owner(type(StandingOrder.Terms.class))))
-            .because("commands and the API must accept the same orders: use Orders");
+            .callConstructorWhere(target(owner(type(OperatorOverride.Terms.class))))
+            .because("commands and the API must accept the same input: use OperatorActions");
 
     @ArchTest
-    static final ArchRule ORDER_COMMANDS_AND_THE_API_PUBLISH_NOTHING_THEMSELVES = noClasses().that()
-            .resideInAnyPackage("io.evenkeel.cli.orders..", "io.evenkeel.dashboard..")
+    static final ArchRule OPERATOR_COMMANDS_AND_THE_API_PUBLISH_NOTHING_THEMSELVES = noClasses().that()
+            .resideInAnyPackage("io.evenkeel.cli.operator..", "io.evenkeel.dashboard..")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(EventPublisher.class, Topics.class);

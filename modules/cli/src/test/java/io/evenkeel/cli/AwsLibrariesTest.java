@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class AwsLibrariesTest {
 
     @Test
-    void clientsOfMskCanLogInByIam() {
+    void clientsOfMskCanAuthenticateByIam() {
         var settings = new KafkaSettings(
                 Map.of("bootstrap.servers", "127.0.0.1:9098", "security.protocol", "SASL_SSL", "sasl.mechanism",
                         "AWS_MSK_IAM", "sasl.jaas.config", "software.amazon.msk.auth.iam.IAMLoginModule required;",

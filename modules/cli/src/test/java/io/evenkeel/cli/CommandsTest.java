@@ -190,7 +190,7 @@ class CommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"approve primary/d1@1", "alerts acknowledge primary/d1@1", "arm primary", "hold primary",
             "alerts silence primary", "hold *"})
-    void anOrderNeedsAReason(String line) {
+    void anInterventionNeedsAReason(String line) {
         assertThatThrownBy(() -> Evenkeel.commandLine().parseArgs(line.split(" ", -1)))
                 .isInstanceOf(CommandLine.MissingParameterException.class)
                 .hasMessageContaining("--reason");
@@ -199,7 +199,7 @@ class CommandsTest {
     @ParameterizedTest
     @CsvSource({"release, SUBJECT", "hold * --for ever --reason r, --for",
             "arm * --id a --for 1h --reason r, either --id or --for"})
-    void anOrderThatIsIncompleteChangesNothing(String line, String error) {
+    void anIncompleteCommandChangesNothing(String line, String error) {
         var answer = call(line);
         assertThat(answer.code()).isEqualTo(2);
         assertThat(answer.errors()).contains(error);

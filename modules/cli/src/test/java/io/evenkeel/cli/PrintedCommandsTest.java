@@ -26,8 +26,8 @@ import io.evenkeel.core.notification.NotificationInput;
 import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.core.notification.NotificationState;
 import io.evenkeel.core.notification.Silences;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.Subjects;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.Subjects;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.simulator.PartsUnderTest;
@@ -177,8 +177,8 @@ class PrintedCommandsTest {
                 new Remedy.PublishPolicy(null), new Remedy.AcceptCluster(cluster), new Remedy.UndoDrill(),
                 new Remedy.Explain(subject), new Remedy.ExplainIncident("primary@1"), new Remedy.CheckFailover(service),
                 new Remedy.TestChannel("pager"), new Remedy.Diagnose(), new Remedy.ListAlerts(),
-                new Remedy.ListOrders(), new Remedy.ListTopics()));
-        EnumSet.complementOf(EnumSet.of(StandingOrder.Kind.ARM))
+                new Remedy.ListOverrides(), new Remedy.ListTopics()));
+        EnumSet.complementOf(EnumSet.of(OperatorOverride.Kind.ARM))
                 .forEach(kind -> remedies.add(new Remedy.Release(kind, subject, "3f9a1c2b")));
 
         assertThat(remedies.stream().<Class<?>>map(Remedy::getClass))

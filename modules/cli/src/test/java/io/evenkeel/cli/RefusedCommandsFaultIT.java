@@ -30,7 +30,7 @@ final class RefusedCommandsFaultIT {
     enum Cause {
         PASSWORD("Kafka rejects the credentials"),
         CERTIFICATE("The TLS handshake with Kafka failed"),
-        RIGHT("evenkeel kafka acls");
+        ACL("evenkeel kafka acls");
 
         private final String text;
 
@@ -96,7 +96,7 @@ final class RefusedCommandsFaultIT {
                     primary: primary
                     standby: standby
                     dns: {strategy: health-check, healthCheckId: ID, hostedZoneId: ID, recordName: search.example.com}
-                    indices: [{name: products, filledBy: queue}, {name: orders, filledBy: replication}]
+                    indices: [{name: products, syncedBy: queue}, {name: orders, syncedBy: replication}]
                 """.formatted(kafka.listener().bootstrapServers(),
                 SecuredListener.properties(kafka.listener()
                         .clientSettings("ann", cause == Cause.PASSWORD ? "wrong" : "secret",

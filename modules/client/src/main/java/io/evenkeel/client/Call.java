@@ -217,7 +217,7 @@ final class Call {
         }
         current = attempt;
         if (!kind.isRead()) {
-            side.pool().closeDoubtful();
+            side.pool().closeStale();
         }
         exchange.outcome().thenAccept(outcome -> onEnd(attempt, outcome));
         var reason = abortReason;

@@ -28,7 +28,7 @@ final class ClusterConnection implements AutoCloseable {
     private final int maxConnections;
     private final ConnectionPool pool;
     private final Probe probe;
-    private final FallbackAliasState mark;
+    private final FallbackAliasState fallbackAlias;
     private final AtomicInteger turn = new AtomicInteger();
     private final AtomicBoolean areCredentialsRejected = new AtomicBoolean();
     private volatile List<Address> addresses = List.of();
@@ -44,7 +44,7 @@ final class ClusterConnection implements AutoCloseable {
         pool = new ConnectionPool(cluster, source, maxConnections, Runtime.getRuntime().availableProcessors(),
                 settings.deadline().plusSeconds(1));
         probe = new Probe(cluster, settings.probeIndex(), clock, hasAlternative);
-        mark = new FallbackAliasState(clock.instant());
+        fallbackAlias = new FallbackAliasState(clock.instant());
     }
 
     Cluster cluster() {
@@ -115,7 +115,7 @@ final class ClusterConnection implements AutoCloseable {
 
     /** Sends the probes that are due, and closes expired connections. Must be called several times per second. */
     void supervise(Instant now) {
-        mark.onAwake(now);
+        fallbackAlias.onAwake(now);
         addresses.forEach(address -> probe.sendIfDue(address, now));
         pool.closeExpired();
     }
@@ -130,15 +130,15 @@ final class ClusterConnection implements AutoCloseable {
     }
 
     void onSearchAnswered() {
-        mark.onContact(clock.instant());
+        fallbackAlias.onContact(clock.instant());
     }
 
     boolean isFallbackAliasKnown() {
-        return mark.isKnown(clock.instant());
+        return fallbackAlias.isKnown(clock.instant());
     }
 
     boolean isReadable() {
-        return mark.isReadable(clock.instant());
+        return fallbackAlias.isReadable(clock.instant());
     }
 
     /**
@@ -149,7 +149,7 @@ final class ClusterConnection implements AutoCloseable {
     CompletableFuture<?> checkFallbackAlias(String service) {
         var request = PreparedRequest.count("evenkeel-readable-" + service);
         var sentAt = clock.instant();
-        mark.onAwake(sentAt);
+        fallbackAlias.onAwake(sentAt);
         var checked = new CompletableFuture<Boolean>();
         var isSlow = new AtomicBoolean();
         var checks =
@@ -164,7 +164,7 @@ final class ClusterConnection implements AutoCloseable {
                 }));
         CompletableFuture.allOf(checks.toArray(CompletableFuture[]::new)).thenRun(() -> {
             if (!checked.isDone()) {
-                mark.onNoAnswer(isSlow.get(), sentAt, clock.instant());
+                fallbackAlias.onNoAnswer(isSlow.get(), sentAt, clock.instant());
                 checked.complete(false);
             }
         });
@@ -172,7 +172,7 @@ final class ClusterConnection implements AutoCloseable {
     }
 
     private void onFallbackAliasCheck(Address address, BufferedResponse answer, Instant sentAt) {
-        mark.onAnswer(answer.isComplete(), sentAt, clock.instant());
+        fallbackAlias.onAnswer(answer.isComplete(), sentAt, clock.instant());
         if (answer.hasStatus(401)) {
             address.health().suspect();
         }

@@ -44,7 +44,7 @@ import org.apache.hc.core5.util.Timeout;
  */
 final class ConnectionPool implements AutoCloseable {
     private static final String EXCHANGE = AddressExchange.class.getName();
-    private static final TimeValue DOUBTFUL_AFTER = TimeValue.ofSeconds(1);
+    private static final TimeValue STALE_AFTER = TimeValue.ofSeconds(1);
 
     private final Cluster cluster;
     private final Source source;
@@ -177,8 +177,8 @@ final class ConnectionPool implements AutoCloseable {
      * Closes idle connections that a firewall or a load balancer may have dropped silently. A write on such a
      * connection fails, and cannot be retried.
      */
-    void closeDoubtful() {
-        connections.closeIdle(DOUBTFUL_AFTER);
+    void closeStale() {
+        connections.closeIdle(STALE_AFTER);
     }
 
     void closeIdle() {

@@ -41,7 +41,7 @@ final class FallbackAliasState {
     private Instant contactAt;
     private Instant trustedFrom;
     private Instant newestCheck;
-    private @Nullable Instant markedAt;
+    private @Nullable Instant seenAt;
     private boolean isKnown;
     /** Whether a check has failed since the last response, for a reason other than a timeout. */
     private boolean wasAway;
@@ -63,7 +63,7 @@ final class FallbackAliasState {
             contactAt = now;
             trustedFrom = now;
             newestCheck = now;
-            markedAt = null;
+            seenAt = null;
             isKnown = false;
             wasAway = false;
         }
@@ -80,11 +80,11 @@ final class FallbackAliasState {
     }
 
     /** Records the result of a check. Checks overlap, so they may complete out of order. */
-    synchronized void onAnswer(boolean isMarked, Instant sentAt, Instant now) {
+    synchronized void onAnswer(boolean hasAlias, Instant sentAt, Instant now) {
         onContact(now);
         if (!sentAt.isBefore(newestCheck)) {
             newestCheck = sentAt;
-            markedAt = isMarked ? sentAt : null;
+            seenAt = hasAlias ? sentAt : null;
             isKnown = true;
             wasAway = false;
         }
@@ -107,7 +107,7 @@ final class FallbackAliasState {
 
     synchronized boolean isReadable(Instant now) {
         onAwake(now);
-        return markedAt != null && now.isBefore(markedAt.plus(wasAway ? VALID_FOR : PATIENCE))
+        return seenAt != null && now.isBefore(seenAt.plus(wasAway ? VALID_FOR : PATIENCE))
                 && !now.isBefore(trustedFrom);
     }
 }

@@ -230,7 +230,7 @@ final class ApplicationsClientIT {
                 assertThat(put(shop.url + "/visits", "")).startsWith("200");
             }
 
-            // This also removes the mark, which the other tests do not expect.
+            // This also removes the fallback alias, which the other tests do not expect.
             send(http, HttpRequest.newBuilder(clusters.standby.url().resolve("/evenkeel-canary")).DELETE());
 
             assertThat(get(health)).startsWith("200").contains("UNKNOWN", "index_not_found_exception");

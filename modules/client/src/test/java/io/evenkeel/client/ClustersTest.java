@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which cluster a call goes to, with which login, and what an error says about a write. */
+/** Which cluster a call goes to, with which credentials, and what an error says about a write. */
 @Tag("slow")
 final class ClustersTest {
     private static final String WRITE = "PUT /products/_doc/1";
@@ -36,7 +36,7 @@ final class ClustersTest {
     private final FakeService service = new FakeService();
 
     @Test
-    void aLoginOnTheCallWinsOverTheClustersWhichWinsOverTheSharedOne() throws Exception {
+    void credentialsOnTheCallWinOverTheClustersWhichWinOverTheSharedOnes() throws Exception {
         try (var client = service.client()
                 .apiKey("shared")
                 .clusters("search", service.cluster("primary"), service.cluster("standby").apiKey("own"))
@@ -120,7 +120,7 @@ final class ClustersTest {
 
     @Test
     void slowSearchesThatTimeOutDoNotStopAWriteOrMoveAnything() throws Exception {
-        service.standby.mark = "200";
+        service.standby.alias = "200";
         service.primary.play("hang");
         try (var transport = service.clusters().deadline(Duration.ofSeconds(2)).buildTransport()) {
             var slow = Stream.generate(() -> send(transport, "POST /products/_search")).limit(12).toList();

@@ -11,63 +11,63 @@ final class FallbackAliasStateTest {
 
     private static final Instant T0 = Instant.parse("2026-01-01T00:00:00Z");
 
-    private final FallbackAliasState mark = new FallbackAliasState(T0);
+    private final FallbackAliasState alias = new FallbackAliasState(T0);
 
     @Test
     void aNewProcessTrustsItsFirstCheck() {
-        assertThat(mark.isKnown(T0) || mark.isReadable(T0)).isFalse();
+        assertThat(alias.isKnown(T0) || alias.isReadable(T0)).isFalse();
 
-        mark.onAnswer(true, T0, at(2));
+        alias.onAnswer(true, T0, at(2));
 
-        assertThat(mark.isReadable(at(2))).isTrue();
+        assertThat(alias.isReadable(at(2))).isTrue();
     }
 
     @ParameterizedTest
     @CsvSource({"false, 5", "true, 60"})
-    void aMarkOutlastsChecksThatOnlyTimeOut(boolean isOnlySlow, int expiresAfter) {
-        mark.onAnswer(true, T0, T0);
+    void anAliasOutlastsChecksThatOnlyTimeOut(boolean isOnlySlow, int expiresAfter) {
+        alias.onAnswer(true, T0, T0);
 
         for (int second = 1; second <= expiresAfter; second++) {
-            mark.onNoAnswer(isOnlySlow, at(second), at(second));
-            assertThat(mark.isReadable(at(second))).isEqualTo(second < expiresAfter);
+            alias.onNoAnswer(isOnlySlow, at(second), at(second));
+            assertThat(alias.isReadable(at(second))).isEqualTo(second < expiresAfter);
         }
     }
 
     @Test
-    void aLateAnswerDoesNotBringARemovedMarkBack() {
-        mark.onAnswer(false, at(1), at(1));
-        mark.onAnswer(true, T0, at(2));
+    void aLateAnswerDoesNotBringARemovedAliasBack() {
+        alias.onAnswer(false, at(1), at(1));
+        alias.onAnswer(true, T0, at(2));
 
-        assertThat(mark.isReadable(at(2))).isFalse();
+        assertThat(alias.isReadable(at(2))).isFalse();
     }
 
     @ParameterizedTest
     @CsvSource({"false, 0, 10, 10", "false, 0, 11, 41", "true, 0, 60, 60", "true, 0, 61, 91", "true, 59, 100, 100"})
     void afterALossOfContactItCountsOnlyAfterThirtySeconds(boolean isOnlySlow, int searchedUntil, int back,
             int trusted) {
-        mark.onAnswer(true, T0, T0);
+        alias.onAnswer(true, T0, T0);
         for (int second = 1; second < back; second++) {
-            mark.onNoAnswer(isOnlySlow, at(second), at(second));
+            alias.onNoAnswer(isOnlySlow, at(second), at(second));
             if (second <= searchedUntil) {
-                mark.onContact(at(second));
+                alias.onContact(at(second));
             }
         }
 
         for (int second = back; second <= trusted; second++) {
-            mark.onAnswer(true, at(second), at(second));
-            assertThat(mark.isReadable(at(second))).isEqualTo(second == trusted);
+            alias.onAnswer(true, at(second), at(second));
+            assertThat(alias.isReadable(at(second))).isEqualTo(second == trusted);
         }
     }
 
     @Test
-    void aProcessThatWasFrozenForgetsTheMarkAndTrustsItsNextCheck() {
-        mark.onAnswer(true, T0, T0);
+    void aProcessThatWasFrozenForgetsTheFallbackAliasAndTrustsItsNextCheck() {
+        alias.onAnswer(true, T0, T0);
 
-        mark.onAnswer(true, at(1), at(12));
-        assertThat(mark.isKnown(at(12)) || mark.isReadable(at(12))).isFalse();
+        alias.onAnswer(true, at(1), at(12));
+        assertThat(alias.isKnown(at(12)) || alias.isReadable(at(12))).isFalse();
 
-        mark.onAnswer(true, at(12), at(12));
-        assertThat(mark.isReadable(at(12))).isTrue();
+        alias.onAnswer(true, at(12), at(12));
+        assertThat(alias.isReadable(at(12))).isTrue();
     }
 
     private static Instant at(int second) {

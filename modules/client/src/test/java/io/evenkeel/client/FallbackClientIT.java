@@ -43,7 +43,7 @@ final class FallbackClientIT implements PublishedZones {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     /** The goal is 2 s. But here the client and three nodes make their TLS handshakes on the same cores. */
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
-    private static final Duration MARK_EXPIRES_AFTER = Duration.ofSeconds(5);
+    private static final Duration ALIAS_EXPIRES_AFTER = Duration.ofSeconds(5);
     private static final Duration BETWEEN_SEARCHES = Duration.ofMillis(10);
     private static final int SEARCHES_PER_WRITE = 20;
     private static final List<String> SCHEMES = List.of("http", "https");
@@ -124,7 +124,7 @@ final class FallbackClientIT implements PublishedZones {
     @Tag("fallback")
     @ParameterizedTest(name = "{0} over {1}, {2}")
     @MethodSource("table")
-    void withTheMarkNoSearchFailsOrWaitsForLong(Fault fault, String scheme, Client client) throws Exception {
+    void withTheFallbackAliasNoSearchFailsOrWaitsForLong(Fault fault, String scheme, Client client) throws Exception {
         start(scheme, true, client);
 
         assertAllAnswered(searchThrough(fault, Duration.ofSeconds(6)));
@@ -135,7 +135,7 @@ final class FallbackClientIT implements PublishedZones {
     @Tag("fallback")
     @ParameterizedTest(name = "{0} over {1}")
     @MethodSource("faultsOfAllAddresses")
-    void withoutTheMarkNothingReachesTheStandby(Fault fault, String scheme) throws Exception {
+    void withoutTheFallbackAliasNothingReachesTheStandby(Fault fault, String scheme) throws Exception {
         start(scheme, false, Client.values());
 
         var seen = searchThrough(fault, Duration.ofSeconds(3));
@@ -148,7 +148,7 @@ final class FallbackClientIT implements PublishedZones {
     @Tag("fallback")
     @ParameterizedTest(name = "{0} over {1}, {2}")
     @MethodSource("faultsOfOneAddress")
-    void withoutTheMarkTheOtherAddressAnswers(Fault fault, String scheme, Client client) throws Exception {
+    void withoutTheFallbackAliasTheOtherAddressAnswers(Fault fault, String scheme, Client client) throws Exception {
         start(scheme, false, client);
 
         assertAllAnswered(searchThrough(fault, Duration.ofSeconds(3)));
@@ -158,17 +158,17 @@ final class FallbackClientIT implements PublishedZones {
     @Tag("long")
     @Tag("fallback")
     @Test
-    void theFallbackEndsSoonAfterTheMarkIsRemoved() throws Exception {
+    void theFallbackEndsSoonAfterTheFallbackAliasIsRemoved() throws Exception {
         start("http", true, Client.values());
         searchThrough(Fault.KILLED, Duration.ofSeconds(2));
 
-        var seen = search(MARK_EXPIRES_AFTER.plusSeconds(2), () -> standby.mark = "404");
+        var seen = search(ALIAS_EXPIRES_AFTER.plusSeconds(2), () -> standby.alias = "404");
 
         seen.forEach((client, searches) -> {
             var last = searches.stream().filter(Search::isFallback).map(Search::end).max(Comparator.naturalOrder());
-            System.out.printf("%-16s last fallback %d ms after the mark was removed%n", client,
+            System.out.printf("%-16s last fallback %d ms after the alias was removed%n", client,
                     last.orElseThrow().toMillis());
-            assertThat(last.orElseThrow()).as(client.name()).isLessThan(MARK_EXPIRES_AFTER);
+            assertThat(last.orElseThrow()).as(client.name()).isLessThan(ALIAS_EXPIRES_AFTER);
         });
     }
 
@@ -195,11 +195,11 @@ final class FallbackClientIT implements PublishedZones {
                 .orElseThrow();
     }
 
-    private void start(String scheme, boolean isMarked, Client... clients) throws Exception {
+    private void start(String scheme, boolean hasAlias, Client... clients) throws Exception {
         boolean hasTls = scheme.equals("https");
         var sockets = hasTls ? certificate.context().getServerSocketFactory() : ServerSocketFactory.getDefault();
         standby = new FaultServer(sockets, 2, 0);
-        standby.mark = isMarked ? "200" : "404";
+        standby.alias = hasAlias ? "200" : "404";
         int port = standby.port();
         primary = List.of(new FaultServer(sockets, 1, port), new FaultServer(sockets, 3, port));
         var dns = DnsServer.start(this, 0);

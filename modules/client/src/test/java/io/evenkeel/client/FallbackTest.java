@@ -48,8 +48,8 @@ final class FallbackTest {
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
 
     @BeforeEach
-    void markTheStandby() {
-        service.standby.mark = "200";
+    void giveTheStandbyTheAlias() {
+        service.standby.alias = "200";
     }
 
     private void searchUntilThePrimaryIsLeftOut(Callable<Object> search) {
@@ -127,7 +127,7 @@ final class FallbackTest {
     void aStandbyThatIsTooSlowForItsChecksStillGetsSearches() throws Exception {
         try (var client = service.clusters().build()) {
             service.standby.probe = "hang";
-            service.standby.mark = "hang";
+            service.standby.alias = "hang";
             service.primary.fail("hang");
 
             await().during(Duration.ofSeconds(7))
@@ -256,7 +256,7 @@ final class FallbackTest {
     }
 
     @Test
-    void aSearchLeavesAHangingAddressWithoutAMarkAndWritesAvoidIt() throws Exception {
+    void aSearchLeavesAHangingAddressWithoutAFallbackAliasAndWritesAvoidIt() throws Exception {
         service.addresses = Set.of(service.primary.address(), service.standby.address());
         service.primary.fail("hang");
         try (var transport = service.client().buildTransport()) {
@@ -288,7 +288,7 @@ final class FallbackTest {
     @Test
     void aSearchThatFellBackOutlastsAPauseOfTheOtherSide() throws Exception {
         service.primary.play("503+600");
-        // The mark stays, so that only the probes show the pause.
+        // The fallback alias stays, so that only the probes show the pause.
         service.standby.probe = "held";
         service.standby.play("held");
         try (var transport = service.clusters().buildTransport()) {
@@ -370,12 +370,12 @@ final class FallbackTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"404", "403", "partial"})
-    void noSearchFallsBackWhenTheMarkIsGone(String mark) throws Exception {
+    void noSearchFallsBackWhenTheFallbackAliasIsGone(String alias) throws Exception {
         service.primary.play("503+600");
         try (var client = service.clusters().build()) {
             assertThat(service.isFallbackAvailable()).isTrue();
 
-            service.standby.mark = mark;
+            service.standby.alias = alias;
             await().atMost(LIMIT).until(() -> !service.isFallbackAvailable());
 
             assertThatThrownBy(() -> search(client)).isInstanceOf(TransportException.class);

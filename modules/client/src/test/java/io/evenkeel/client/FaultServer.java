@@ -36,7 +36,7 @@ final class FaultServer implements AutoCloseable {
     /** The client's own requests. */
     final List<String> checks = new CopyOnWriteArrayList<>();
     volatile String probe = "200";
-    volatile String mark = "404";
+    volatile String alias = "404";
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Set<Socket> dropped = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -63,10 +63,10 @@ final class FaultServer implements AutoCloseable {
         requests.clear();
     }
 
-    /** Treats probes and checks of the mark like all other requests. */
+    /** Treats probes and checks of the fallback alias like all other requests. */
     void fail(String fault) {
         probe = fault;
-        mark = fault;
+        alias = fault;
         play(fault);
     }
 
@@ -98,7 +98,7 @@ final class FaultServer implements AutoCloseable {
         }
         if (request.startsWith("GET /evenkeel-")) {
             checks.add(request);
-            return request.startsWith("GET /evenkeel-readable-search/_count ") ? mark : probe;
+            return request.startsWith("GET /evenkeel-readable-search/_count ") ? alias : probe;
         }
         connections.add(socket);
         requests.add(request);

@@ -52,7 +52,7 @@ final class FaultsTest {
 
     @ParameterizedTest(name = "{0}, {1}, {2}: {3}")
     @CsvFileSource(resources = "/fallback.csv")
-    void fallsBackAsTheTableSays(String active, String other, String mark, String request, int moved, String result)
+    void fallsBackAsTheTableSays(String active, String other, String alias, String request, int moved, String result)
             throws Exception {
         var builder = service.clusters();
         if (result.equals("timeout")) {
@@ -65,7 +65,7 @@ final class FaultsTest {
             default -> service.primary.play(active);
         }
         service.standby.play(other);
-        service.standby.mark = mark;
+        service.standby.alias = alias;
         try (var transport = builder.buildTransport()) {
             var call = FakeService.send(transport, request).handle((response, error) -> describe(response, error));
 

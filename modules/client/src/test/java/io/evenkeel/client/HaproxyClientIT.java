@@ -34,7 +34,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rules of haproxy.cfg: which calls move, and with which login. FallbackClientIT has the faults under load. */
+/**
+ * The rules of haproxy.cfg: which calls move, and with which credentials. FallbackClientIT has the faults under load.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 final class HaproxyClientIT implements PublishedZones {
@@ -228,9 +230,9 @@ final class HaproxyClientIT implements PublishedZones {
     }
 
     @Test
-    void aLargeRequestHasRoomForALongLogin() throws Exception {
+    void aLargeRequestHasRoomForLongCredentials() throws Exception {
         String auth = "Bearer " + "a".repeat(3000);
-        try (var proxy = start(Map.of("SEARCH_PRIMARY_LOGIN", auth))) {
+        try (var proxy = start(Map.of("SEARCH_PRIMARY_AUTHORIZATION", auth))) {
             awaitLog(proxy, "the active cluster is primary");
 
             send(proxy.request(WRITE, " ".repeat(64_000)));
@@ -264,8 +266,8 @@ final class HaproxyClientIT implements PublishedZones {
     @Test
     @Tag("long")
     @Tag("clients")
-    void theFirstSearchWaitsForASlowCheckOfTheMark() throws Exception {
-        standby.markDelay = Duration.ofMillis(2100);
+    void theFirstSearchWaitsForASlowCheckOfTheFallbackAlias() throws Exception {
+        standby.aliasDelay = Duration.ofMillis(2100);
         try (var proxy = start(Map.of())) {
             assertThat(fallsBack(proxy, standby)).isTrue();
         }
@@ -278,8 +280,8 @@ final class HaproxyClientIT implements PublishedZones {
         try (var proxy = start(Map.of())) {
             awaitFallback(proxy, standby);
             proxy.process().pause();
-            standby.markStatus = 404;
-            standby.markDelay = Duration.ofMillis(2100);
+            standby.aliasStatus = 404;
+            standby.aliasDelay = Duration.ofMillis(2100);
             var search = http.sendAsync(proxy.request(SEARCH, "{}").build(), TEXT);
             await().during(Duration.ofSeconds(4)).until(() -> !search.isDone());
 
@@ -365,14 +367,14 @@ final class HaproxyClientIT implements PublishedZones {
     @Test
     @Tag("long")
     @Tag("clients")
-    void aStandbyThatIsTooSlowForItsChecksKeepsItsMark() throws Exception {
+    void aStandbyThatIsTooSlowForItsChecksKeepsItsFallbackAlias() throws Exception {
         try (var proxy = start(Map.of())) {
             awaitFallback(proxy, standby);
-            standby.markStatus = SecuredCluster.NO_ANSWER;
+            standby.aliasStatus = SecuredCluster.NO_ANSWER;
             var slow = await().atMost(TwoClusters.LIMIT).failFast(() -> !fallsBack(proxy, standby));
             slow.until(
                     () -> Files.readString(proxy.process().log()).contains("backend standby-fallback has no server"));
-            standby.markStatus = 200;
+            standby.aliasStatus = 200;
             slow.during(Duration.ofSeconds(6)).until(() -> true);
         }
     }
@@ -395,7 +397,7 @@ final class HaproxyClientIT implements PublishedZones {
     }
 
     @Test
-    void afterASwitchTheStandbyGetsItsOwnLoginAndThePrimaryIsTheFallback() throws Exception {
+    void afterASwitchTheStandbyGetsItsOwnCredentialsAndThePrimaryIsTheFallback() throws Exception {
         primary.status = 200;
         switchTo(standby);
 
@@ -425,7 +427,7 @@ final class HaproxyClientIT implements PublishedZones {
     }
 
     @Test
-    void aWriteThatIsRetriedDuringASwitchDoesNotTakeItsLoginAlong() throws Exception {
+    void aWriteThatIsRetriedDuringASwitchDoesNotTakeItsCredentialsAlong() throws Exception {
         String dead = "127.0.86.9";
         addresses = List.of(dead);
         try (var proxy = start(Map.of("SEARCH_PRIMARY_HOST", dead))) {
@@ -455,8 +457,8 @@ final class HaproxyClientIT implements PublishedZones {
     @Test
     void aSearchThatHangsMovesAtASwitch() throws Exception {
         primary.status = SecuredCluster.NO_ANSWER;
-        primary.markStatus = 404;
-        standby.markStatus = 404;
+        primary.aliasStatus = 404;
+        standby.aliasStatus = 404;
         try (var proxy = start(FAILING_PROBES)) {
             var search = http.sendAsync(proxy.request(SEARCH, "{}").build(), TEXT);
             awaitLog(proxy, "backend primary has no server");
@@ -471,8 +473,8 @@ final class HaproxyClientIT implements PublishedZones {
     @Test
     void waitingSearchesKeepToTheLimitOfConnectionsAndAllMoveAtASwitch() throws Exception {
         primary.status = SecuredCluster.NO_ANSWER;
-        primary.markStatus = 404;
-        standby.markStatus = 404;
+        primary.aliasStatus = 404;
+        standby.aliasStatus = 404;
         var variables = new HashMap<>(FAILING_PROBES);
         variables.put("SEARCH_CONNECTIONS", "2");
         try (var proxy = start(variables)) {
@@ -490,12 +492,12 @@ final class HaproxyClientIT implements PublishedZones {
     @Test
     void aClusterThatIsTooFarForTheProbeKeepsItsSearches() throws Exception {
         primary.status = 200;
-        primary.markDelay = Duration.ofMillis(600);
+        primary.aliasDelay = Duration.ofMillis(600);
         try (var proxy = start(FAILING_PROBES)) {
             awaitLog(proxy, "backend primary has no server");
             await().atMost(TwoClusters.LIMIT).until(() -> send(proxy.request(SEARCH, "{}")).body().equals("primary"));
 
-            primary.markDelay = Duration.ZERO;
+            primary.aliasDelay = Duration.ZERO;
 
             awaitFallback(proxy, standby);
         }
@@ -506,7 +508,7 @@ final class HaproxyClientIT implements PublishedZones {
             "evil.test:9200, Accept: */*, 403", "localhost:9200, Sec-Fetch-Mode: cors, 200",
             "[::1]:9200, Accept: */*, 200", "search.client.test:9200, Accept: */*, 200",
             "proxy.test, Authorization: ApiKey secret-of-primary, 200"})
-    void aWebPageDoesNotGetTheLogin(String host, String header, String expected) throws Exception {
+    void aWebPageDoesNotGetTheCredentials(String host, String header, String expected) throws Exception {
         primary.status = 200;
         try (var socket = new Socket("127.0.0.1", URI.create(shared.url()).getPort())) {
             String request = "POST /a/_close HTTP/1.1\r\nHost: %s\r\n%s\r\n\r\n".formatted(host, header);
@@ -525,7 +527,7 @@ final class HaproxyClientIT implements PublishedZones {
     }
 
     @Test
-    void aLoginOnTheCallWins() throws Exception {
+    void credentialsOnTheCallWin() throws Exception {
         assertThat(send(shared.request(SEARCH, "{}").header("Authorization", "Basic own")).statusCode()).isEqualTo(401);
         assertThat(primary.calls).extracting(SecuredCluster.Call::auth).containsExactly("Basic own");
     }
@@ -541,7 +543,7 @@ final class HaproxyClientIT implements PublishedZones {
     @Test
     void searchesAlsoShareConnectionsWhileTheProbesFail() throws Exception {
         primary.status = 200;
-        standby.markStatus = 404;
+        standby.aliasStatus = 404;
         try (var proxy = start(FAILING_PROBES)) {
             awaitLog(proxy, "backend primary has no server");
 
@@ -551,8 +553,8 @@ final class HaproxyClientIT implements PublishedZones {
 
     @ParameterizedTest
     @ValueSource(ints = {404, 403})
-    void searchesStopMovingWhenTheMarkIsGone(int markStatus) {
-        standby.markStatus = markStatus;
+    void searchesStopMovingWhenTheFallbackAliasIsGone(int aliasStatus) {
+        standby.aliasStatus = aliasStatus;
 
         await().atMost(Duration.ofSeconds(5)).until(() -> send(shared.request(SEARCH, "{}")).body().equals("primary"));
     }
@@ -560,12 +562,12 @@ final class HaproxyClientIT implements PublishedZones {
     @Test
     @Tag("long")
     @Tag("clients")
-    void theMarkOfAClusterThatWasAwayCountsAfterThirtySeconds() throws Exception {
-        standby.markStatus = 503;
+    void theFallbackAliasOfAClusterThatWasAwayCountsAfterThirtySeconds() throws Exception {
+        standby.aliasStatus = 503;
         await().atMost(Duration.ofSeconds(6)).until(() -> !fallsBack(shared, standby));
         await().during(Duration.ofSeconds(12)).atMost(TwoClusters.LIMIT).until(() -> !fallsBack(shared, standby));
 
-        standby.markStatus = 200;
+        standby.aliasStatus = 200;
 
         await().atLeast(Duration.ofSeconds(29)).atMost(TwoClusters.LIMIT).until(() -> fallsBack(shared, standby));
     }
@@ -665,8 +667,8 @@ final class HaproxyClientIT implements PublishedZones {
                 Map.of("SEARCH_HOST", TwoClusters.NAME, "SEARCH_SERVICE", "search", "SEARCH_PORT", String.valueOf(port),
                         "SEARCH_LISTEN", "127.0.0.1:" + listen, "SEARCH_CA_FILE", authorities.toString(),
                         "EVENKEEL_DNS", "127.0.0.1:" + dns.address().getPort(), "SEARCH_PROBE_TIMEOUT", "1m"));
-        environment.putAll(Map.of("SEARCH_PRIMARY_HOST", primary.host, "SEARCH_PRIMARY_LOGIN", primary.auth,
-                "SEARCH_STANDBY_HOST", standby.host, "SEARCH_STANDBY_LOGIN", standby.auth));
+        environment.putAll(Map.of("SEARCH_PRIMARY_HOST", primary.host, "SEARCH_PRIMARY_AUTHORIZATION", primary.auth,
+                "SEARCH_STANDBY_HOST", standby.host, "SEARCH_STANDBY_AUTHORIZATION", standby.auth));
         environment.putAll(variables);
         var process = processes.start(new ChildCommand("haproxy-" + listen,
                 List.of("sh", "-c", "PATH=$PATH:/usr/sbin; exec haproxy -f deploy/haproxy/haproxy.cfg"), environment,

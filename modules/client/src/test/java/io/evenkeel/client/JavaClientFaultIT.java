@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class JavaClientFaultIT {
     private static final String CANARY = "evenkeel-canary";
-    private static final String MARK = "evenkeel-readable-search";
+    private static final String FALLBACK_ALIAS = "evenkeel-readable-search";
 
     @AutoClose
     private final TwoClusters clusters;
@@ -42,7 +42,7 @@ final class JavaClientFaultIT {
         clusters = new TwoClusters();
         try (var primary = connectTo(TwoClusters.PRIMARY); var standby = connectTo(TwoClusters.STANDBY)) {
             primary.indices().create(index -> index.index(CANARY));
-            standby.indices().create(index -> index.index(CANARY).aliases(MARK, alias -> alias));
+            standby.indices().create(index -> index.index(CANARY).aliases(FALLBACK_ALIAS, alias -> alias));
         }
     }
 

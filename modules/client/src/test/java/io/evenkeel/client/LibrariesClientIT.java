@@ -232,7 +232,7 @@ final class LibrariesClientIT implements PublishedZones {
         String listen = "127.0.0.1:" + FreePorts.find();
         variables.putAll(Map.of("EVENKEEL_DNS", "127.0.0.1:" + dns.address().getPort(), "SEARCH_SERVICE", "search",
                 "SEARCH_PORT", String.valueOf(port), "SEARCH_LISTEN", listen, "PROXY_URL", "http://" + listen,
-                "SEARCH_GETS_FALL_BACK", "on", "SEARCH_PASSWORD", PASSWORD, "SEARCH_LOGIN",
+                "SEARCH_GETS_FALL_BACK", "on", "SEARCH_PASSWORD", PASSWORD, "SEARCH_AUTHORIZATION",
                 "Basic " + Base64.getEncoder().encodeToString(("app:" + PASSWORD).getBytes(UTF_8))));
         variables.putAll(ENGINE.isSecured()
                 ? Map.of("SEARCH_CA_FILE", distribution.certificate().toString())

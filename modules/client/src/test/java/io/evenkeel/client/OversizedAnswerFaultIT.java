@@ -28,7 +28,7 @@ final class OversizedAnswerFaultIT {
 
         static void main() throws Exception {
             try (var service = new FakeService()) {
-                service.standby.mark = "200";
+                service.standby.alias = "200";
                 service.primary.play("huge huge 200");
                 try (var client = service.clusters().buildAsync()) {
                     Stream.generate(() -> client.search(all -> all, Object.class))

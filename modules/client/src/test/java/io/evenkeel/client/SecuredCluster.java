@@ -34,13 +34,13 @@ final class SecuredCluster implements AutoCloseable {
     final String address;
     final String auth;
     final ServerCertificate certificate;
-    /** Without the probes and the checks of the mark. */
+    /** Without the probes and the checks of the fallback alias. */
     final List<Call> calls = new CopyOnWriteArrayList<>();
     volatile int status;
     volatile String body;
     volatile int probeStatus;
-    volatile int markStatus;
-    volatile Duration markDelay;
+    volatile int aliasStatus;
+    volatile Duration aliasDelay;
     volatile int warnings;
     /** Whether the connection closes in the middle of each answer to a call. */
     volatile boolean breaksOff;
@@ -64,8 +64,8 @@ final class SecuredCluster implements AutoCloseable {
         status = 200;
         body = name;
         probeStatus = 200;
-        markStatus = 200;
-        markDelay = Duration.ZERO;
+        aliasStatus = 200;
+        aliasDelay = Duration.ZERO;
         warnings = 0;
         breaksOff = false;
         calls.clear();
@@ -81,8 +81,8 @@ final class SecuredCluster implements AutoCloseable {
         } else if (path.equals("/" + CHANGING_INDEX + "/_count")) {
             send(exchange, probeStatus, "{}");
         } else if (path.equals("/evenkeel-readable-search/_count")) {
-            LockSupport.parkNanos(markDelay.toNanos());
-            send(exchange, accepted ? markStatus : 401, "{\"count\":1,\"_shards\":{\"failed\":0}}");
+            LockSupport.parkNanos(aliasDelay.toNanos());
+            send(exchange, accepted ? aliasStatus : 401, "{\"count\":1,\"_shards\":{\"failed\":0}}");
         } else if (!path.equals("/" + STUCK_INDEX + "/_count")) {
             exchange.getResponseHeaders().put("Warning", Collections.nCopies(warnings, "299 deprecated"));
             calls.add(new Call(headers.getFirst("Host"), headers.getFirst("Authorization"),

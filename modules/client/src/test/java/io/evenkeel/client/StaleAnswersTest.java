@@ -43,7 +43,7 @@ final class StaleAnswersTest {
     }
 
     @Test
-    void otherLoginsAndOtherQueriesDoNotShareAnEntry() throws Exception {
+    void otherCredentialsAndOtherQueriesDoNotShareAnEntry() throws Exception {
         service.primary.play("200 " + DOWN);
         FakeService.search(client);
 
@@ -58,7 +58,7 @@ final class StaleAnswersTest {
     }
 
     @Test
-    void aRefusedLoginRemovesTheEntry() throws Exception {
+    void rejectedCredentialsRemoveTheEntry() throws Exception {
         service.primary.play("200 403 " + DOWN);
         FakeService.search(client);
 

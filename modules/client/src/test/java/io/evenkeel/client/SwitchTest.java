@@ -106,7 +106,7 @@ final class SwitchTest {
         try (var secured = new FakeService(tls.getServerSocketFactory())) {
             var untrusted = Cluster.of("primary", "https://primary.test:" + secured.primary.port());
             var trusted = Cluster.of("standby", "https://standby.test:" + secured.standby.port()).sslContext(tls);
-            secured.standby.mark = "200";
+            secured.standby.alias = "200";
             try (var client = secured.client("https://search.test").clusters("search", untrusted, trusted).build()) {
                 await().atMost(FakeService.LIMIT).until(secured::isFallbackAvailable);
 

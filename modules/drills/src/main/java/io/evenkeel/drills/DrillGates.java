@@ -174,7 +174,7 @@ public record DrillGates(Drill drill, DrillFault fault, DrillEnvironment site, A
     }
 
     OperationDraft draftSwitch(ClusterId to) {
-        return session.orders()
+        return session.operatorActions()
                 .draftSwitch(site.service().id().value(), to.value(), List.of(), CATCH_UP_WITHIN, attribution);
     }
 

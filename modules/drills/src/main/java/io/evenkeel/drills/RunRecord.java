@@ -20,7 +20,7 @@ final class RunRecord implements AutoCloseable {
     RunRecord(AdminSession session, DrillRun run) throws InterruptedException {
         this.session = session;
         this.run = run;
-        session.orders().store(run);
+        session.operatorActions().store(run);
         long period = DrillRun.REPEATED_EVERY.toMillis();
         var _ = clock.scheduleWithFixedDelay(this::repeat, period, period, TimeUnit.MILLISECONDS);
     }
@@ -37,7 +37,7 @@ final class RunRecord implements AutoCloseable {
     /** Stores a change, and returns the broker's timestamp once Kafka has acknowledged it. */
     synchronized Instant change(UnaryOperator<DrillRun> change) throws InterruptedException {
         run = change.apply(run);
-        return session.orders().store(run);
+        return session.operatorActions().store(run);
     }
 
     /**

@@ -16,7 +16,7 @@ import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.notification.FiringAlert;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.util.List;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param stops the holds that may apply to the service
  */
 record ServiceSnapshot(DataAge age, Optional<ClusterId> active, List<ClusterRow> clusters, List<Alert> alerts,
-        List<StandingOrder> stops) {
+        List<OperatorOverride> stops) {
 
     private static final Set<String> OF_A_DEATH =
             Set.of(AlertName.NODE_DOWN.label(), AlertName.NODE_UNREACHABLE.label(), AlertName.CLUSTER_FAILED.label());
@@ -50,11 +50,11 @@ record ServiceSnapshot(DataAge age, Optional<ClusterId> active, List<ClusterRow>
                         .map(alert::label)
                         .allMatch(name -> name.isEmpty() || names.contains(name)))
                 .toList();
-        var stops = fleet.orders()
-                .of(StandingOrder.Kind.HOLD)
+        var stops = fleet.overrides()
+                .of(OperatorOverride.Kind.HOLD)
                 .stream()
-                .filter(order -> order.subject().equals(Subject.everything())
-                        || names.contains(order.subject().withoutNode().toString()))
+                .filter(override -> override.subject().equals(Subject.everything())
+                        || names.contains(override.subject().withoutNode().toString()))
                 .toList();
         return new ServiceSnapshot(fleet.age(),
                 fleet.service(service.id()).filter(status -> !status.isSwitching()).map(ServiceStatus::active),
@@ -83,8 +83,8 @@ record ServiceSnapshot(DataAge age, Optional<ClusterId> active, List<ClusterRow>
     Optional<String> whyHeld() {
         return stops.stream()
                 .findFirst()
-                .map(order -> order.by() + " has set a " + ActiveOverrides.name(order.kind(), order.subject()) + ": "
-                        + order.reason());
+                .map(override -> override.by() + " has set a "
+                        + ActiveOverrides.name(override.kind(), override.subject()) + ": " + override.reason());
     }
 
     Optional<String> whyUnhealthy() {

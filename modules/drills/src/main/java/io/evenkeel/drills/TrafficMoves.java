@@ -33,14 +33,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class TrafficMoves {
 
-    private static final int MAX_ORDERS = 3;
+    private static final int MAX_COMMANDS = 3;
 
     private final DrillGates gates;
     private final DecisionPolicy.Service service;
     private final Waiter waiter;
     private final Runnable watch;
     /** The operation that has been requested and has not finished. */
-    private @Nullable OperationDraft ordered;
+    private @Nullable OperationDraft requested;
     /** The time of the last AWS call that bypassed Evenkeel; null before the first call. */
     private @Nullable Instant calledAt;
     private boolean wasRefusedForLag;
@@ -82,7 +82,7 @@ final class TrafficMoves {
     }
 
     private OperationDraft draftUnblock() {
-        return gates.session().orders().draftUnblock(service.id().value(), List.of(), gates.attribution());
+        return gates.session().operatorActions().draftUnblock(service.id().value(), List.of(), gates.attribution());
     }
 
     private Optional<BlockedPeriod> blockedPeriod() {
@@ -123,7 +123,7 @@ final class TrafficMoves {
     /** Returns what the operator must do, in this order, if the drill ends early. */
     List<String> describeRest(DrillRun run, ServiceSnapshot last) {
         var lines = new ArrayList<String>();
-        Optional.ofNullable(ordered)
+        Optional.ofNullable(requested)
                 .flatMap(OperationDraft::stopCommand)
                 .ifPresent(stop -> lines
                         .add("The requested switch continues. To stop it before its call to AWS: " + stop));
@@ -149,29 +149,29 @@ final class TrafficMoves {
      * the gate check and the command. Nothing has started in that case, so a retry is safe.
      */
     private OperationDraft operate(String stage, Supplier<OperationDraft> drafts) throws InterruptedException {
-        for (int orders = 1;; orders++) {
+        for (int commands = 1;; commands++) {
             try {
-                return order(stage, drafts);
+                return request(stage, drafts);
             } catch (StageFailure failed) {
-                if (orders == MAX_ORDERS || !wasRefusedForLag) {
+                if (commands == MAX_COMMANDS || !wasRefusedForLag) {
                     throw failed;
                 }
             }
         }
     }
 
-    private OperationDraft order(String stage, Supplier<OperationDraft> drafts) throws InterruptedException {
+    private OperationDraft request(String stage, Supplier<OperationDraft> drafts) throws InterruptedException {
         wasRefusedForLag = false;
         if (drafts.get().plan().blocking().isPresent()) {
             waiter.await("the gates pass", () -> DrillGates.whyNoSwitch(drafts.get()));
         }
         var draft = drafts.get();
         watch.run();
-        ordered = draft;
-        gates.session().orders().start(draft);
+        requested = draft;
+        gates.session().operatorActions().start(draft);
         var expiresAt = Instant.now().plus(OperationDraft.ANSWERED_WITHIN);
         waiter.await(stage, () -> currentStep(draft.incident(), expiresAt));
-        ordered = null;
+        requested = null;
         return draft;
     }
 
@@ -184,7 +184,7 @@ final class TrafficMoves {
         var state = OperationState.of(decisions);
         if (state == OperationState.REFUSED
                 || (state == OperationState.NOT_STARTED && Instant.now().isAfter(expiresAt))) {
-            ordered = null;
+            requested = null;
             wasRefusedForLag = decisions.stream()
                     .anyMatch(each -> each instanceof ActionVerdict verdict && verdict.isDecidedBy(GateName.INPUT_LAG));
             throw new StageFailure("the command was not executed: " + step + ". See: "

@@ -12,8 +12,8 @@ import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.testing.SampleAlerts;
 import io.evenkeel.events.Topics;
 import java.time.Instant;
@@ -44,8 +44,8 @@ class ServiceSnapshotTest {
     @Test
     void anotherDeadNodeAbortsEvenIfItIsSilenced() {
         runsOn(PRIMARY);
-        log.set(new StandingOrder.Silence(new StandingOrder.Terms("1", Subject.parse("primary"), Author.verified("ann"),
-                "drill", NOW, Expiry.never())));
+        log.set(new OperatorOverride.Silence(new OperatorOverride.Terms("1", Subject.parse("primary"),
+                Author.verified("ann"), "drill", NOW, Expiry.never())));
         log.publish(TOPICS.alerts(), SampleAlerts.of(AlertName.NODE_DOWN));
 
         assertThat(realFailure("data-2")).isEmpty();

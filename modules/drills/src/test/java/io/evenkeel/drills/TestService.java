@@ -40,8 +40,8 @@ import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.notification.NotificationPolicy;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.testing.SampleAlerts;
 import io.evenkeel.drills.load.DrillClient;
@@ -148,7 +148,7 @@ final class TestService implements Connection, PublishedPolicies {
     }
 
     void hold(String subject) {
-        log.set(new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse(subject), ANN, "upgrade", now,
+        log.set(new OperatorOverride.Hold(new OperatorOverride.Terms("1", Subject.parse(subject), ANN, "upgrade", now,
                 new Expiry.At(now.plusSeconds(60))), false));
     }
 

@@ -24,17 +24,17 @@ import java.util.ArrayDeque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The gates pass when the drill checks them, but no longer when its order arrives. */
+/** The gates pass when the drill checks them, but no longer when its command arrives. */
 class TrafficMovesTest {
 
     private final TestService search = new TestService();
     private final DrillGates gates = search.gates(new DrillFault.Switchover());
 
     @Test
-    void anOrderIsRepeatedIfThePipelineHasFallenBehind() throws Exception {
+    void aCommandIsRepeatedIfThePipelineHasFallenBehind() throws Exception {
         switchAfterRefusalsBy(GateName.INPUT_LAG, GateName.INPUT_LAG);
 
-        assertThat(search.log.oneTimeOrders()).hasSize(3);
+        assertThat(search.log.operatorCommands()).hasSize(3);
     }
 
     @Test
@@ -44,9 +44,9 @@ class TrafficMovesTest {
     }
 
     @Test
-    void anOrderThatAnotherGateRefusesIsNotRepeated() {
+    void aCommandThatAnotherGateRefusesIsNotRepeated() {
         assertThatThrownBy(() -> switchAfterRefusalsBy(GateName.HOLD)).hasMessageContaining("was not executed: hold");
-        assertThat(search.log.oneTimeOrders()).hasSize(1);
+        assertThat(search.log.operatorCommands()).hasSize(1);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.evenkeel.events;
 
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.time.Instant;
 
 /**
@@ -19,8 +19,8 @@ public final class AppendTime {
      */
     public static Object applied(Object event, Instant appendedAt) {
         return switch (event) {
-            case StandingOrder order -> order.appendedAt(appendedAt);
-            case OneTimeOrder order -> order.appendedAt(appendedAt);
+            case OperatorOverride override -> override.appendedAt(appendedAt);
+            case OperatorCommand command -> command.appendedAt(appendedAt);
             default -> event;
         };
     }

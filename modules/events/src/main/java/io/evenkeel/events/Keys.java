@@ -13,7 +13,7 @@ import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DefinitionReading;
-import io.evenkeel.core.facts.MarkReading;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -25,8 +25,8 @@ import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.notification.Notification;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrderRecord;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OverrideRecord;
 import io.evenkeel.core.probe.ProbeResult;
 
 /** Builds the record keys of events, and parses keys when the value of a record is missing or must not be decoded. */
@@ -61,9 +61,9 @@ public final class Keys {
             case DrillRun run -> run.id();
             case Notification notification -> notification.incident();
             case Delivery delivery -> delivery.incident();
-            case StandingOrderRecord record -> record.key();
-            case OneTimeOrder order -> order.id();
-            case MarkReading reading -> reading.service().value();
+            case OverrideRecord record -> record.key();
+            case OperatorCommand command -> command.id();
+            case FallbackAliasReading reading -> reading.service().value();
             case TrafficCheck check -> check.service().value();
             case ReplicationReading reading -> reading.service().value();
             case DefinitionReading reading -> reading.service().value();

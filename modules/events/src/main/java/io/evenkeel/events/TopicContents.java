@@ -24,7 +24,7 @@ public final class TopicContents {
     private final Set<String> withTombstones;
 
     public TopicContents(Topics topics) {
-        withTombstones = Set.of(topics.targets().name(), topics.standingOrders().name());
+        withTombstones = Set.of(topics.targets().name(), topics.overrides().name());
         specs = Stream.<TopicSpec<?>>concat(topics.all().stream(), topics.ticks().stream())
                 .collect(Collectors.groupingBy(TopicSpec::name));
     }

@@ -20,8 +20,8 @@ import io.evenkeel.core.health.event.NodeStatus;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.notification.Notification;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrderRecord;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OverrideRecord;
 import io.evenkeel.core.probe.ProbeResult;
 import java.time.Duration;
 import java.util.List;
@@ -198,15 +198,15 @@ public record Topics(String prefix) {
         return kept("alert-deliveries", Delivery.class, 1, 30);
     }
 
-    public TopicSpec<StandingOrderRecord> standingOrders() {
+    public TopicSpec<OverrideRecord> overrides() {
         // Compaction is delayed by 7 days, so that DECISION still reads the release of an override after it has been
         // down for days.
-        return compacted("standing-orders", StandingOrderRecord.class, 1, 7);
+        return compacted("overrides", OverrideRecord.class, 1, 7);
     }
 
     /** Operator commands, which concern one incident and take effect once. */
-    public TopicSpec<OneTimeOrder> oneTimeOrders() {
-        return kept("one-time-orders", OneTimeOrder.class, 1, 30);
+    public TopicSpec<OperatorCommand> operatorCommands() {
+        return kept("operator-commands", OperatorCommand.class, 1, 30);
     }
 
     /** Drill runs. Key: the ID of the run. The retention of 400 days keeps the last run of a yearly drill. */
@@ -275,7 +275,7 @@ public record Topics(String prefix) {
                 clusterTransitions(), nodeStates(), clusterStates(), clusterHistory(), vantageTransitions(),
                 healthProgress(), failoverTransitions(), serviceStates(), decisionInputs(), decisions(),
                 actionRequests(), actionOutcomes(), problems(), alerts(), notifications(), alertDeliveries(),
-                standingOrders(), oneTimeOrders(), drills(), deadLetters());
+                overrides(), operatorCommands(), drills(), deadLetters());
     }
 
     /**

@@ -12,7 +12,7 @@ class TopicsTest {
         assertThat(new Topics().probeResults().name()).isEqualTo("evenkeel.probe-results.v1");
         assertThat(new Topics("").all()).hasSize(26)
                 .extracting(TopicSpec::name)
-                .contains("standing-orders.v1")
+                .contains("overrides.v1")
                 .doesNotHaveDuplicates();
     }
 
@@ -28,8 +28,8 @@ class TopicsTest {
         assertThat(topics.all()).filteredOn(topic -> topic.partitions() == 1)
                 .containsExactlyInAnyOrder(topics.policies(), topics.failoverTransitions(), topics.serviceStates(),
                         topics.decisionInputs(), topics.decisions(), topics.problems(), topics.dataComparisons(),
-                        topics.alerts(), topics.notifications(), topics.alertDeliveries(), topics.standingOrders(),
-                        topics.oneTimeOrders(), topics.drills(), topics.clusterHistory());
+                        topics.alerts(), topics.notifications(), topics.alertDeliveries(), topics.overrides(),
+                        topics.operatorCommands(), topics.drills(), topics.clusterHistory());
         assertThat(topics.all()).filteredOn(topic -> topic.partitions() != 1)
                 .allSatisfy(topic -> assertThat(topic.partitions()).isEqualTo(12));
     }

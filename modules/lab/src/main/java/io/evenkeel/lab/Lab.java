@@ -200,7 +200,8 @@ public final class Lab implements AutoCloseable {
      */
     private static List<String> arm(AdminSession session) throws InterruptedException {
         try {
-            var _ = session.orders().confirmOrders(new Attribution(Author.typed("lab"), "the lab has started"));
+            var _ = session.operatorActions()
+                    .confirmOverrides(new Attribution(Author.typed("lab"), "the lab has started"));
             return List.of();
         } catch (CommandRejectedException | ReadFailedException | KafkaException notYet) {
             return List.of(String.valueOf(notYet.getMessage()));
@@ -410,7 +411,7 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Repeats the command while a gate blocks it. After a failover with doubts about the data, it also confirms the
+     * Repeats the command while a gate blocks it. After a failover with caveats about the data, it also confirms the
      * rewind, as an operator must.
      */
     private void awaitCommand(String... words) {

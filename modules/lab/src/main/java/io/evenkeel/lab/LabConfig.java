@@ -48,7 +48,7 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                 kafka:
                   bootstrapServers: %s%s
                   replicationFactor: %d
-                  stateFolder: %s
+                  stateDirectory: %s
                   properties: {%s}
                 schemaRegistry:
                   url: %s
@@ -86,7 +86,7 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                   replaceWithin: 5m
                   replaceCoolDown: 0s
                   limits: {perHour: 100}
-                  brake: {incidents: 100}
+                  circuitBreaker: {incidents: 100}
                   storm: {coolDown: 5s}
                   facts: {use: required}
                 actions:
@@ -134,12 +134,12 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
     private List<String> indices() {
         String lag = ifShort(", maxLag: 30s");
         var indices = new ArrayList<>(
-                List.of("{name: %s, filledBy: replication%s}".formatted(Indices.REPLICATED_INDICES, lag),
-                        "{name: %s, filledBy: replication%s}".formatted(Indices.DRILL_INDEX, lag),
-                        "{name: %s, filledBy: queue, partitions: 3%s}".formatted(Indices.PRODUCTS_INDEX, lag),
-                        "{name: %s, filledBy: queue, partitions: 1%s}".formatted(Indices.QUEUED_DRILL_INDEX, lag)));
+                List.of("{name: %s, syncedBy: replication%s}".formatted(Indices.REPLICATED_INDICES, lag),
+                        "{name: %s, syncedBy: replication%s}".formatted(Indices.DRILL_INDEX, lag),
+                        "{name: %s, syncedBy: queue, partitions: 3%s}".formatted(Indices.PRODUCTS_INDEX, lag),
+                        "{name: %s, syncedBy: queue, partitions: 1%s}".formatted(Indices.QUEUED_DRILL_INDEX, lag)));
         if (external) {
-            indices.add("{name: %s, filledBy: external, timeField: %s, maxLag: 10s}".formatted(Indices.ORDERS_INDEX,
+            indices.add("{name: %s, syncedBy: external, timeField: %s, maxLag: 10s}".formatted(Indices.ORDERS_INDEX,
                     Indices.TIME_FIELD));
         }
         return indices;
@@ -152,7 +152,7 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
     private String probes() {
         String probe = "{interval: %s, timeout: %s}".formatted(Durations.text(pace.probeInterval()),
                 Durations.text(pace.probeTimeout()));
-        String health = "{failureThreshold: 3, recoveryThreshold: 2, minimumHealthy: 2s, flapping: {halfLife: 10s},"
+        String health = "{failureThreshold: 3, successThreshold: 2, minimumHealthy: 2s, flapping: {halfLife: 10s},"
                 + " staleAfter: %s, slowAfter: %s, startupGrace: %s}".formatted(scaled(10), scaled(3), scaled(60));
         return switch (times) {
             case SHORT -> "\n    probe: " + probe + "\n    health: " + health;

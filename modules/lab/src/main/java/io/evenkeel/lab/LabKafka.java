@@ -51,13 +51,13 @@ final class LabKafka implements AutoCloseable {
             }
             // The agents of the lab share one user.
             for (var vantage : LabPlan.VANTAGES) {
-                for (var right : RequiredAcls.ofAgent(vantage.name(), new Topics())) {
-                    secured.users().grant(right.acls(EvenkeelProcesses.user(Role.AGENT)));
+                for (var grant : RequiredAcls.ofAgent(vantage.name(), new Topics())) {
+                    secured.users().grant(grant.acls(EvenkeelProcesses.user(Role.AGENT)));
                 }
             }
             // A drill queues writes.
-            for (var right : RequiredAcls.of(Role.PRODUCER, new Topics())) {
-                secured.users().grant(right.acls(EvenkeelProcesses.user(Role.OPERATOR)));
+            for (var grant : RequiredAcls.of(Role.PRODUCER, new Topics())) {
+                secured.users().grant(grant.acls(EvenkeelProcesses.user(Role.OPERATOR)));
             }
         } catch (Exception failed) {
             throw new LabException("can't create a user on Kafka: " + failed.getMessage(), failed);

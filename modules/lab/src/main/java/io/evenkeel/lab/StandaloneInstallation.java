@@ -82,7 +82,7 @@ public final class StandaloneInstallation implements AutoCloseable {
                   - name: %s
                     primary: primary
                     standby: standby
-                    indices: [{name: '%s', filledBy: replication, maxLag: 5m}]
+                    indices: [{name: '%s', syncedBy: replication, maxLag: 5m}]
                     dns: {strategy: health-check, healthCheckId: %s, hostedZoneId: %s, recordName: %s, resolver: "%s"}
                 """.formatted(name, pattern, check, made.hostedZoneId(), dnsName,
                 "127.0.0.1:" + dns.address().getPort()));

@@ -125,7 +125,7 @@ final class Deployment implements AutoCloseable {
                 new AwsProvision(aws.uri(), RRType.A, List.of(DIRECT_PRIMARY), DIRECT_STANDBY).addName(alarm, name);
         String resolver = "127.0.0.1:" + dns.address().getPort();
         return """
-                kafka: {bootstrapServers: "%s", stateFolder: %s}
+                kafka: {bootstrapServers: "%s", stateDirectory: %s}
                 schemaRegistry: {url: "http://127.0.0.1:%d", autoRegister: true}
                 vantages: [{name: a, zone: us-east-1a}, {name: b, zone: us-east-1b}, {name: c, zone: us-east-1c}]
                 clusters: [%s]

@@ -268,7 +268,7 @@ final class ProtectGuideClientIT {
                 Files.writeString(file,
                         Files.readString(file).replaceAll("(?m)^(standalone|agent): .*\\n", "") + text
                                 .replace("kafka: {",
-                                        "kafka: {replicationFactor: 1, stateFolder: " + home.resolve("state") + ", ")
+                                        "kafka: {replicationFactor: 1, stateDirectory: " + home.resolve("state") + ", ")
                                 .replace("agent: {", "agent: {metrics: {port: 0}, "));
             } else {
                 runBlock(text);

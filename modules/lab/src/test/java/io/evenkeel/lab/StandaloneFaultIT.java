@@ -55,7 +55,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class StandaloneFaultIT {
 
-    private static final Pattern ORDERS = Pattern.compile(".*(orders|policies|action-outcomes|__cluster_metadata).*");
+    private static final Pattern KEPT_LOGS =
+            Pattern.compile(".*(overrides|operator-commands|policies|action-outcomes|__cluster_metadata).*");
     private static final long SEED = Long.getLong("seed", 1);
 
     @AutoClose
@@ -142,18 +143,18 @@ final class StandaloneFaultIT {
     /** Worse than a power loss, because the broker fsyncs most of these logs too. */
     @Test
     @Order(4)
-    void itContinuesWithItsOrdersAfterAllOtherLogsHaveLostTheirTails() throws IOException {
+    void itContinuesWithItsOverridesAfterAllOtherLogsHaveLostTheirTails() throws IOException {
         site.succeed("hold standby --reason survives");
-        var before = site.status().orders().stream().map(OverrideRow::id).toList();
+        var before = site.status().overrides().stream().map(OverrideRow::id).toList();
         site.kill();
-        for (var log : listLogs(name -> !ORDERS.matcher(name).matches())) {
+        for (var log : listLogs(name -> !KEPT_LOGS.matcher(name).matches())) {
             truncate(log, random.nextInt(400));
         }
 
         site.start();
         Indices.call(site.primary.url(), "PUT", "/shop/_doc/after-truncation", "{}");
 
-        assertThat(site.awaitStatus(_ -> true).orders()).extracting(OverrideRow::id).hasSize(2).isEqualTo(before);
+        assertThat(site.awaitStatus(_ -> true).overrides()).extracting(OverrideRow::id).hasSize(2).isEqualTo(before);
         site.succeed("release standby");
         site.awaitProtected("primary");
         patiently().until(() -> ids(site.standby).contains("after-truncation"));
@@ -218,7 +219,7 @@ final class StandaloneFaultIT {
     @Test
     @Order(6)
     void thereAndBackWithTenKillsLosesNoAcknowledgedWrite() throws InterruptedException {
-        var orders = site.status().orders();
+        var overrides = site.status().overrides();
         var ledger = ConcurrentHashMap.<String>newKeySet();
         try (var application = Executors.newSingleThreadScheduledExecutor()) {
             var _ = application.scheduleWithFixedDelay(() -> write(ledger), 0, 250, TimeUnit.MILLISECONDS);
@@ -252,7 +253,7 @@ final class StandaloneFaultIT {
         assertThat(ledger).hasSizeGreaterThan(100);
         assertThat(ids(site.primary)).as("seed %d", SEED).containsAll(ledger);
         patiently().until(() -> ids(site.standby).equals(ids(site.primary)));
-        assertThat(site.status().orders()).isEqualTo(orders);
+        assertThat(site.status().overrides()).isEqualTo(overrides);
         assertThat(site.aws.journal().calls("UpdateHealthCheck")).as("one move in each direction").hasSize(2);
     }
 
@@ -286,7 +287,7 @@ final class StandaloneFaultIT {
         Indices.call(site.primary.url(), "PUT", "/shop/_doc/after-loss", "{}");
         patiently().until(() -> ids(site.standby).contains("after-loss"));
         assertThat(countWrites(site.standby)).as("nothing is copied again").isEqualTo(copied + 1);
-        site.awaitAlert(AlertName.ORDERS_LOST, _ -> true);
+        site.awaitAlert(AlertName.OVERRIDES_LOST, _ -> true);
         assertThat(site.status().services().getFirst().failover().readiness()).isEqualTo(ServiceRow.Readiness.DRY_RUN);
 
         site.loseDirectory();
@@ -323,9 +324,9 @@ final class StandaloneFaultIT {
 
     @Test
     @Order(8)
-    void anEmptiedLogOfOrdersCountsAsAnEmptyDirectory() throws IOException {
+    void anEmptiedLogOfOverridesCountsAsAnEmptyDirectory() throws IOException {
         site.kill();
-        for (var log : listLogs(name -> name.contains("standing-orders") || name.contains("decision-state"))) {
+        for (var log : listLogs(name -> name.contains("overrides") || name.contains("decision-state"))) {
             truncate(log, Integer.MAX_VALUE);
         }
         site.aws.faults().makeUnreachable(LabPlan.REGION);

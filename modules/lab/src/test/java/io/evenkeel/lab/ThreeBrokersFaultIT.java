@@ -247,7 +247,7 @@ final class ThreeBrokersFaultIT {
                 "Kafka version:|Kafka ACLs were checked");
         long before = noise.call();
 
-        assertThat(before).as("new clients and checks of rights").isPositive();
+        assertThat(before).as("new clients and checks of ACLs").isPositive();
         await().during(Duration.ofSeconds(35))
                 .atMost(Duration.ofSeconds(45))
                 .pollInterval(Duration.ofSeconds(5))

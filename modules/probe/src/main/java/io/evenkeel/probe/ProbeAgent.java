@@ -4,9 +4,9 @@ import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.probe.discovery.AutoScalingGroups;
-import io.evenkeel.probe.doubt.IsolationDetector;
-import io.evenkeel.probe.doubt.PauseDetector;
 import io.evenkeel.probe.endpoint.HealthEndpoint;
+import io.evenkeel.probe.reliability.IsolationDetector;
+import io.evenkeel.probe.reliability.PauseDetector;
 import io.evenkeel.probe.schedule.ProbeSchedule;
 import io.evenkeel.probe.schedule.ResultOutbox;
 import java.util.ArrayList;
@@ -68,10 +68,10 @@ public final class ProbeAgent implements AutoCloseable {
         this.extraSchedule = ProbeSchedule.start(settings.vantage().name());
         var pauses = new PauseDetector(System.nanoTime());
         this.heartbeat = pauses.start();
-        var selfDoubt = new IsolationDetector(System.nanoTime());
-        this.references = new ReferenceProbes(settings, selfDoubt);
+        var isolation = new IsolationDetector(System.nanoTime());
+        this.references = new ReferenceProbes(settings, isolation);
         this.reporter =
-                new ResultReporter(settings.vantage(), settings.agent(), outbox, selfDoubt, pauses, System::nanoTime);
+                new ResultReporter(settings.vantage(), settings.agent(), outbox, isolation, pauses, System::nanoTime);
         this.targets = new ProbedTargets(settings, groups, bus, schedule, reporter);
     }
 

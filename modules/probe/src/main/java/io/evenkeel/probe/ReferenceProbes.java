@@ -1,7 +1,7 @@
 package io.evenkeel.probe;
 
-import io.evenkeel.probe.doubt.IsolationDetector;
-import io.evenkeel.probe.doubt.Reference;
+import io.evenkeel.probe.reliability.IsolationDetector;
+import io.evenkeel.probe.reliability.Reference;
 import io.evenkeel.probe.schedule.ProbeSchedule;
 import java.net.URI;
 import java.time.Duration;
@@ -18,12 +18,12 @@ final class ReferenceProbes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReferenceProbes.class);
 
     private final AgentSettings settings;
-    private final IsolationDetector doubt;
+    private final IsolationDetector isolation;
     private final Reference reference = new Reference();
 
-    ReferenceProbes(AgentSettings settings, IsolationDetector doubt) {
+    ReferenceProbes(AgentSettings settings, IsolationDetector isolation) {
         this.settings = settings;
-        this.doubt = doubt;
+        this.isolation = isolation;
     }
 
     void start(ProbeSchedule schedule) {
@@ -57,6 +57,6 @@ final class ReferenceProbes implements AutoCloseable {
                 .addKeyValue("reference", address)
                 .addKeyValue("reachable", reachable)
                 .log();
-        doubt.record(address.toString(), null, !reachable, pace.interval(), System.nanoTime());
+        isolation.record(address.toString(), null, !reachable, pace.interval(), System.nanoTime());
     }
 }

@@ -12,9 +12,9 @@ import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.core.probe.ProbeResult.Purpose;
 import io.evenkeel.core.probe.ProbeResult.Timing;
 import io.evenkeel.core.probe.ProbeSource;
-import io.evenkeel.probe.doubt.IsolationDetector;
-import io.evenkeel.probe.doubt.PauseDetector;
 import io.evenkeel.probe.node.Baselines;
+import io.evenkeel.probe.reliability.IsolationDetector;
+import io.evenkeel.probe.reliability.PauseDetector;
 import io.evenkeel.probe.schedule.ResultOutbox;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -49,7 +49,7 @@ final class ResultReporter {
     private static final Set<FailureReason> RESPONSES =
             EnumSet.of(FailureReason.DISK, FailureReason.SLOW, FailureReason.OVERLOADED);
 
-    private static final long DOUBT_ENDS_AFTER_NANOS = Duration.ofSeconds(5).toNanos();
+    private static final long RELIABLE_AFTER_NANOS = Duration.ofSeconds(5).toNanos();
 
     /**
      * Maximum number of consecutive results per target that are discarded because of pauses. More than this means that
@@ -61,11 +61,11 @@ final class ResultReporter {
     private final String agent;
     private final String bootId = UUID.randomUUID().toString();
     private final ResultOutbox outbox;
-    private final IsolationDetector selfDoubt;
+    private final IsolationDetector isolation;
     private final PauseDetector pauses;
     private final LongSupplier nanoTime;
-    private final AtomicBoolean doubting = new AtomicBoolean();
-    private volatile long doubtedAt;
+    private final AtomicBoolean isUnreliable = new AtomicBoolean();
+    private volatile long unreliableAt;
     // The sequence number of each target's last result. It is kept when a target is removed, so that a target that
     // returns continues its sequence within this boot ID.
     private final Map<String, AtomicLong> counters = new ConcurrentHashMap<>();
@@ -80,12 +80,12 @@ final class ResultReporter {
      *
      * @param nanoTime the agent's monotonic clock. The other arguments must use the same clock
      */
-    ResultReporter(Vantage vantage, String agent, ResultOutbox outbox, IsolationDetector selfDoubt,
+    ResultReporter(Vantage vantage, String agent, ResultOutbox outbox, IsolationDetector isolation,
             PauseDetector pauses, LongSupplier nanoTime) {
         this.vantage = vantage;
         this.agent = agent;
         this.outbox = outbox;
-        this.selfDoubt = selfDoubt;
+        this.isolation = isolation;
         this.pauses = pauses;
         this.nanoTime = nanoTime;
     }
@@ -144,7 +144,7 @@ final class ResultReporter {
         if (discards(key, pace, healthy, span)) {
             return outcome;
         }
-        recordForDoubt(key, cluster, pace, !responded(outcome), span);
+        recordForIsolation(key, cluster, pace, !responded(outcome), span);
         LOG.atDebug()
                 .setMessage("node probed")
                 .addKeyValue("node", target.node())
@@ -154,7 +154,7 @@ final class ResultReporter {
         // A confirmation and a scheduled probe may finish at the same time. Their results must be sent in the order of
         // their sequence numbers.
         synchronized (numbering) {
-            var source = count(key, healthy, doubt(cluster, pace, healthy, stopped));
+            var source = count(key, healthy, unreliableReason(cluster, pace, healthy, stopped));
             outbox.offer(span.ended(), age -> new NodeProbed(target.node(), target.incarnation(), source, purpose,
                     outcome, span.timing(age, pace.interval())));
         }
@@ -177,9 +177,9 @@ final class ResultReporter {
         if (discards(key, cluster.pace(), view.healthy(), span)) {
             return view;
         }
-        recordForDoubt(key, cluster, cluster.pace(), view.nodesAnswered() == 0, span);
+        recordForIsolation(key, cluster, cluster.pace(), view.nodesAnswered() == 0, span);
         if (view.nodesAnswered() == 0) {
-            selfDoubt.recordSilence(key);
+            isolation.recordSilence(key);
         }
         LOG.atDebug()
                 .setMessage("cluster probed")
@@ -187,7 +187,7 @@ final class ResultReporter {
                 .addKeyValue("view", view)
                 .log();
         synchronized (numbering) {
-            var source = count(key, view.healthy(), doubt(cluster, cluster.pace(), view.healthy(), stopped));
+            var source = count(key, view.healthy(), unreliableReason(cluster, cluster.pace(), view.healthy(), stopped));
             outbox.offer(span.ended(), age -> new ClusterProbed(cluster.cluster(), source, purpose, view,
                     span.timing(age, cluster.pace().clusterInterval())));
         }
@@ -209,8 +209,9 @@ final class ResultReporter {
         };
     }
 
-    private void recordForDoubt(String target, ClusterSettings cluster, ProbePace pace, boolean failing, Span span) {
-        selfDoubt.record(target, cluster.cluster().value(), failing, pace.interval(), span.ended());
+    private void recordForIsolation(String target, ClusterSettings cluster, ProbePace pace, boolean failing,
+            Span span) {
+        isolation.record(target, cluster.cluster().value(), failing, pace.interval(), span.ended());
     }
 
     /**
@@ -236,20 +237,21 @@ final class ResultReporter {
         return stopped.compareTo(!healthy && shortTimeout ? pace.timeout() : HealthDefaults.MAX_LATENESS) > 0;
     }
 
-    private @Nullable String doubt(ClusterSettings cluster, ProbePace pace, boolean healthy, Duration stopped) {
+    private @Nullable String unreliableReason(ClusterSettings cluster, ProbePace pace, boolean healthy,
+            Duration stopped) {
         if (isSpoiled(pace, healthy, stopped)) {
             return String.format(Locale.ROOT, "was stopped for %.1f s", stopped.toMillis() / 1000.0);
         }
-        return healthy ? null : selfDoubt.reason(cluster.cluster().value());
+        return healthy ? null : isolation.reason(cluster.cluster().value());
     }
 
-    private ProbeSource count(String target, boolean healthy, @Nullable String doubt) {
+    private ProbeSource count(String target, boolean healthy, @Nullable String unreliableReason) {
         probes.incrementAndGet();
         if (!healthy) {
             failures.incrementAndGet();
         }
-        logDoubt(healthy, doubt);
-        return source(target, doubt);
+        logReliability(healthy, unreliableReason);
+        return source(target, unreliableReason);
     }
 
     /**
@@ -257,20 +259,23 @@ final class ResultReporter {
      * message needs a healthy result at least 5 s after the last unreliable one. Otherwise the results of several
      * clusters, or of probes that started before a pause, would make the log flap.
      */
-    private void logDoubt(boolean healthy, @Nullable String doubt) {
-        if (doubt != null) {
-            doubtedAt = nanoTime.getAsLong();
-            if (doubting.compareAndSet(false, true)) {
-                LOG.atWarn().setMessage("agent marks its results as unreliable").addKeyValue("reason", doubt).log();
+    private void logReliability(boolean healthy, @Nullable String unreliableReason) {
+        if (unreliableReason != null) {
+            unreliableAt = nanoTime.getAsLong();
+            if (isUnreliable.compareAndSet(false, true)) {
+                LOG.atWarn()
+                        .setMessage("agent marks its results as unreliable")
+                        .addKeyValue("reason", unreliableReason)
+                        .log();
             }
-        } else if (healthy && doubting.get() && nanoTime.getAsLong() - doubtedAt > DOUBT_ENDS_AFTER_NANOS
-                && doubting.compareAndSet(true, false)) {
+        } else if (healthy && isUnreliable.get() && nanoTime.getAsLong() - unreliableAt > RELIABLE_AFTER_NANOS
+                && isUnreliable.compareAndSet(true, false)) {
             LOG.atInfo().setMessage("agent's results are no longer unreliable").log();
         }
     }
 
-    private ProbeSource source(String target, @Nullable String doubt) {
+    private ProbeSource source(String target, @Nullable String unreliableReason) {
         long counter = counters.computeIfAbsent(target, _ -> new AtomicLong()).incrementAndGet();
-        return new ProbeSource(vantage.name(), vantage.zone(), agent, bootId, counter, doubt);
+        return new ProbeSource(vantage.name(), vantage.zone(), agent, bootId, counter, unreliableReason);
     }
 }

@@ -133,13 +133,14 @@ final class AgentResultsTest {
         start(null, List.of(URI.create("tcp://127.0.0.1:" + reference.port()), URI.create(reference.url())),
                 cluster("search", Map.of("n1", dead())));
         await().untilAsserted(() -> assertThat(results(NodeProbed.class)).hasSizeGreaterThan(3));
-        assertThat(results(NodeProbed.class).getLast().source().doubt()).isNull();
+        assertThat(results(NodeProbed.class).getLast().source().unreliableReason()).isNull();
 
         reference.die();
 
-        await().untilAsserted(() -> assertThat(results(NodeProbed.class).getLast().source().doubt())
+        await().untilAsserted(() -> assertThat(results(NodeProbed.class).getLast().source().unreliableReason())
                 .isEqualTo("2 of 2 targets of other clusters fail"));
-        await().untilAsserted(() -> assertThat(results(ClusterProbed.class).getLast().source().doubt()).isNotEmpty());
+        await().untilAsserted(
+                () -> assertThat(results(ClusterProbed.class).getLast().source().unreliableReason()).isNotEmpty());
     }
 
     private void start(@Nullable String localNode, List<URI> references, ClusterSettings cluster) {

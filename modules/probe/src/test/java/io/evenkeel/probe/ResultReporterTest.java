@@ -17,9 +17,9 @@ import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.core.probe.ProbeResult.Purpose;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.probe.discovery.DiscoverySettings;
-import io.evenkeel.probe.doubt.IsolationDetector;
-import io.evenkeel.probe.doubt.PauseDetector;
 import io.evenkeel.probe.http.Credentials;
+import io.evenkeel.probe.reliability.IsolationDetector;
+import io.evenkeel.probe.reliability.PauseDetector;
 import io.evenkeel.probe.schedule.ResultOutbox;
 import java.time.Duration;
 import java.util.List;
@@ -101,7 +101,7 @@ final class ResultReporterTest {
         probe("a", "n1", () -> SILENT);
 
         await().untilAsserted(() -> assertThat(reasons()).containsExactly("healthy", "READ_TIMEOUT: no answer"));
-        assertThat(results).allMatch(result -> result.source().doubt() == null);
+        assertThat(results).allMatch(result -> result.source().unreliableReason() == null);
     }
 
     @Test
@@ -110,12 +110,12 @@ final class ResultReporterTest {
             probe("a", "n1", () -> stopped(Duration.ofMillis(2100), SILENT));
         }
 
-        await().untilAsserted(() -> assertThat(results).extracting(result -> result.source().doubt())
+        await().untilAsserted(() -> assertThat(results).extracting(result -> result.source().unreliableReason())
                 .containsExactly("was stopped for 2.1 s"));
     }
 
     @Test
-    void anAgentThatIsCutOffDoubtsItselfBeforeItsNextProbesOfNodes() {
+    void anAgentThatIsCutOffDistrustsItselfBeforeItsNextProbesOfNodes() {
         List.of("a", "b").forEach(cluster -> probe(cluster, "n1", () -> HEALTHY));
         for (String cluster : List.of("a", "b")) {
             reporter.probeCluster(cluster(cluster), Purpose.SCHEDULED, Duration.ZERO, () -> new ClusterView(1, 0,
@@ -123,7 +123,7 @@ final class ResultReporterTest {
         }
 
         await().untilAsserted(() -> assertThat(results).hasSize(4));
-        assertThat(results.getLast().source().doubt()).isEqualTo("2 of 2 targets of other clusters fail");
+        assertThat(results.getLast().source().unreliableReason()).isEqualTo("2 of 2 targets of other clusters fail");
     }
 
     @Test
@@ -134,18 +134,18 @@ final class ResultReporterTest {
         probe("b", "n2", () -> HEALTHY);
         probe("a", "n1", () -> SILENT);
 
-        await().untilAsserted(() -> assertThat(results).extracting(result -> result.source().doubt())
+        await().untilAsserted(() -> assertThat(results).extracting(result -> result.source().unreliableReason())
                 .containsExactly(null, null, "2 of 2 targets of other clusters fail", null, null));
     }
 
     @Test
-    void anUnhealthyResponseEndsTheDoubt() {
+    void anUnhealthyResponseMakesTheAgentReliableAgain() {
         probe("b", "n1", () -> new Outcome.Failure(FailureReason.OVERLOADED, "HTTP 429"));
         probe("b", "n2", () -> SILENT);
         probe("a", "n1", () -> SILENT);
 
         await().untilAsserted(() -> assertThat(results).hasSize(3)
-                .allSatisfy(result -> assertThat(result.source().doubt()).isNull()));
+                .allSatisfy(result -> assertThat(result.source().unreliableReason()).isNull()));
     }
 
     @Test

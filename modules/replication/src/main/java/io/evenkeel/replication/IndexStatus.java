@@ -24,7 +24,7 @@ public record IndexStatus(String index, State state, Progress progress, @Nullabl
     /** The state of an index. The names are printed by {@code --output json}. */
     public enum State {
         /** The index has not caught up since this process started. */
-        FILLING,
+        SYNCING,
         /** The index has caught up: apart from the lag, the copy has all documents and the definition of the source. */
         FOLLOWING,
         /** The index is being replicated, but documents are rejected or the definition of the copy differs. */

@@ -155,13 +155,13 @@ final class IndexWorker {
             case Step.AwaitSuccessor _,
                     Step.Retire _,
                     Step.FinishRetiring _ -> State.DELETED;
-            case Step.Follow _ -> progress.completeAsOf() == null ? State.FILLING : State.FOLLOWING;
+            case Step.Follow _ -> progress.completeAsOf() == null ? State.SYNCING : State.FOLLOWING;
             case Step.Close _ -> State.CLOSED;
             case Step.Create _,
                     Step.Open _,
                     Step.Refuse _,
                     Step.Stop _,
-                    Step.Wait _ -> State.FILLING;
+                    Step.Wait _ -> State.SYNCING;
         };
     }
 
@@ -279,7 +279,7 @@ final class IndexWorker {
      */
     boolean isSettled(Step step, IndexStatus status) {
         return switch (status.state()) {
-            case FILLING, FOLLOWING -> status.hasCaughtUpWith(aliasesSince);
+            case SYNCING, FOLLOWING -> status.hasCaughtUpWith(aliasesSince);
             case INCOMPLETE -> status.hasCaughtUpWith(aliasesSince) && !wasRunning && !mayResync;
             case DELETED -> step instanceof Step.AwaitSuccessor;
             case WAITING -> givesUp.hasPassed() || hasEffect(findFailure(step), Effect.WAIT);

@@ -32,7 +32,7 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
 
     /** What replication would do with an index. The names are printed by {@code --output json}. */
     public enum Action {
-        CREATE, CONTINUE, CLOSED, REFILL, RETIRE, WAIT, REFUSE, STOP
+        CREATE, CONTINUE, CLOSED, RESYNC, RETIRE, WAIT, REFUSE, STOP
     }
 
     /**
@@ -76,12 +76,12 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
                 action = switch (failure.effect()) {
                     case RETRY, YIELD, WAIT -> Action.WAIT;
                     case REFUSE -> Action.REFUSE;
-                    case STOP -> source != null && mayResync.test(name) ? Action.REFILL : Action.STOP;
+                    case STOP -> source != null && mayResync.test(name) ? Action.RESYNC : Action.STOP;
                 };
             }
             entries.put(Selection.label(name), new Entry(Selection.label(name), action, documents,
                     action == Action.CONTINUE ? findChangedSettings(clusters, step) : List.of(), failure));
-            if (List.of(Action.CREATE, Action.CONTINUE, Action.CLOSED, Action.REFILL).contains(action)) {
+            if (List.of(Action.CREATE, Action.CONTINUE, Action.CLOSED, Action.RESYNC).contains(action)) {
                 copied.add(name);
             }
         }

@@ -85,7 +85,7 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
      */
     public Optional<Instant> findOldestOfAll(Function<IndexStatus.Progress, @Nullable Instant> asOf) {
         if (polledAt == null || indices.isEmpty()
-                || count(State.FILLING) + count(State.REFUSED) + count(State.STOPPED) > 0) {
+                || count(State.SYNCING) + count(State.REFUSED) + count(State.STOPPED) > 0) {
             return Optional.empty();
         }
         return findFollowing().isEmpty() ? Optional.of(polledAt) : findOldest(asOf);

@@ -317,7 +317,7 @@ public final class Replicator implements AutoCloseable {
             steps.put(each.getKey(), switch (own.state()) {
                 case STOPPED -> new Step.Stop(requireNonNull(own.failure()));
                 case REFUSED -> new Step.Refuse(requireNonNull(own.failure()));
-                case FILLING, FOLLOWING, INCOMPLETE, CLOSED, DELETED, WAITING -> step;
+                case SYNCING, FOLLOWING, INCOMPLETE, CLOSED, DELETED, WAITING -> step;
             });
             worker.work(step, own, rules);
         }

@@ -40,7 +40,7 @@ public final class SyncMeter {
      */
     public synchronized Optional<SyncProgress> measure(ReplicationStatus status, long documents, Instant now) {
         if (status.failure() != null
-                || status.indices().stream().noneMatch(index -> index.state() == IndexStatus.State.FILLING)) {
+                || status.indices().stream().noneMatch(index -> index.state() == IndexStatus.State.SYNCING)) {
             task = null;
             return Optional.empty();
         }

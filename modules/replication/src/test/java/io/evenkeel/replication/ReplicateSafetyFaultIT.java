@@ -66,7 +66,7 @@ final class ReplicateSafetyFaultIT extends ShopFixture {
 
     @ParameterizedTest
     @CsvSource({"PUT, own", "PUT, 3", "DELETE, 3"})
-    void aForeignWriteStopsItsIndexUntilAPersonRefillsIt(String method, String id) {
+    void aForeignWriteStopsItsIndexUntilAnOperatorResyncsIt(String method, String id) {
         replication.createAndCatchUp(10);
         shop.call(STANDBY, method, "/@/_doc/" + id, method.equals("PUT") ? "{'price': 7}" : "");
         var before = shop.documents(STANDBY, "@");
@@ -167,7 +167,7 @@ final class ReplicateSafetyFaultIT extends ShopFixture {
     }
 
     @Test
-    void afterAKillInTheFirstFillItContinuesWhereItWas() throws Exception {
+    void afterAKillInTheInitialSyncItContinuesWhereItWas() throws Exception {
         shop.create("@", 1, "");
         shop.write("@", IntStream.range(0, 20_000), 1);
         try (var proxy = new FaultyProxy(shop.target)) {

@@ -44,7 +44,7 @@ final class ReplicationStatusTest {
     /** Case 241. */
     @ParameterizedTest
     @CsvSource({"FOLLOWING, true", "INCOMPLETE, true", "WAITING, true", "CLOSED, true", "DELETED, true",
-            "FILLING, false", "REFUSED, false", "STOPPED, false"})
+            "SYNCING, false", "REFUSED, false", "STOPPED, false"})
     void anIndexThatIsNotCopiedLeavesNoLagForAllIndices(IndexStatus.State state, boolean hasLag) {
         var status = status(index(IndexStatus.State.FOLLOWING), index(state));
 

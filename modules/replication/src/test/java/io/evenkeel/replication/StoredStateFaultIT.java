@@ -162,11 +162,11 @@ final class StoredStateFaultIT extends ShopFixture {
             var reversed = new Clusters(new ReplicatedCluster(standby), new ReplicatedCluster(primary), 1,
                     InstantSource.system());
             var rewind = new Rewind(reversed, service, new Selection(List.of(shop.name), Set.of()), _ -> {});
-            var doubt = rewind.plan(List.of(), Progress.NONE, () -> {}).findDoubt();
-            if (doubt.isEmpty()) {
+            var reason = rewind.plan(List.of(), Progress.NONE, () -> {}).findConfirmationReason();
+            if (reason.isEmpty()) {
                 rewind.run(Rewind.saving(Instant.now()), () -> {});
             }
-            return doubt;
+            return reason;
         }
     }
 

@@ -26,7 +26,7 @@ final class SyncMeterTest {
     }
 
     private Optional<String> sync(int second, long documents, long copied, long writes) {
-        return measure(second, documents, index(IndexStatus.State.FILLING, copied, writes));
+        return measure(second, documents, index(IndexStatus.State.SYNCING, copied, writes));
     }
 
     @Test
@@ -58,10 +58,10 @@ final class SyncMeterTest {
     void aStoppedIndexIsNoBacklogAndAnIndexThatFollowsIsNoSync() {
         var stopped = index(IndexStatus.State.STOPPED, 0, 1_000_000);
         for (int second = 0; second < 5; second++) {
-            measure(second, second * 10L, index(IndexStatus.State.FILLING, second * 10L, 200), stopped);
+            measure(second, second * 10L, index(IndexStatus.State.SYNCING, second * 10L, 200), stopped);
         }
 
-        assertThat(measure(5, 50, index(IndexStatus.State.FILLING, 50, 200), stopped))
+        assertThat(measure(5, 50, index(IndexStatus.State.SYNCING, 50, 200), stopped))
                 .contains("25 %, 10 documents/s, about 15 s left");
         assertThat(measure(6, 60, index(IndexStatus.State.FOLLOWING, 60, 200), stopped)).isEmpty();
     }
@@ -69,12 +69,12 @@ final class SyncMeterTest {
     @Test
     void aNewIndexThatHasNoStatisticsYetDoesNotLookLikeAGrowingBacklog() {
         var following = index(IndexStatus.State.FOLLOWING, 100, 100);
-        measure(0, 0, following, index(IndexStatus.State.FILLING, 0, 0));
-        measure(1, 1, following, index(IndexStatus.State.FILLING, 0, 0));
-        measure(2, 2, following, index(IndexStatus.State.FILLING, 0, 900));
-        measure(3, 102, following, index(IndexStatus.State.FILLING, 100, 900));
+        measure(0, 0, following, index(IndexStatus.State.SYNCING, 0, 0));
+        measure(1, 1, following, index(IndexStatus.State.SYNCING, 0, 0));
+        measure(2, 2, following, index(IndexStatus.State.SYNCING, 0, 900));
+        measure(3, 102, following, index(IndexStatus.State.SYNCING, 100, 900));
 
-        assertThat(measure(6, 402, following, index(IndexStatus.State.FILLING, 400, 900)))
+        assertThat(measure(6, 402, following, index(IndexStatus.State.SYNCING, 400, 900)))
                 .contains("50 %, 100 documents/s, about 5.0 s left");
     }
 

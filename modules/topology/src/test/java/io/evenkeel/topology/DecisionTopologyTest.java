@@ -34,9 +34,9 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Tick;
@@ -105,14 +105,14 @@ class DecisionTopologyTest {
     @Test
     void aReleasedHoldIsATombstoneThatReachesTheRules() throws Exception {
         try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, SOURCE).get())) {
-            var hold = new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse(CLUSTER.value()),
+            var hold = new OperatorOverride.Hold(new OperatorOverride.Terms("1", Subject.parse(CLUSTER.value()),
                     Author.verified("alex"), "deploy", T0, new Expiry.At(T0.plusSeconds(3_600))), false);
-            driver.write(TOPICS.standingOrders(), hold, T0);
+            driver.write(TOPICS.overrides(), hold, T0);
             twoDataNodesOneDown(driver);
             driver.tick(T0, T0.plusSeconds(60));
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).isEmpty();
             driver.write(TOPICS.healthProgress(), new HealthProgress(0, T0.plusSeconds(61)), T0.plusSeconds(61));
-            driver.writeBytes(TOPICS.standingOrders(), hold.key(), null, T0.plusSeconds(61));
+            driver.writeBytes(TOPICS.overrides(), hold.key(), null, T0.plusSeconds(61));
             driver.tick(T0.plusSeconds(61), T0.plusSeconds(66));
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).hasSize(1);
         }
@@ -147,7 +147,7 @@ class DecisionTopologyTest {
     }
 
     @Test
-    void aBrakeThatTripsItselfIsPublishedAndAPersonResumesIt() throws Exception {
+    void aCircuitBreakerThatTripsItselfIsPublishedAndAPersonResumesIt() throws Exception {
         try (var driver = new DrivenTopology(state, serdes -> new DecisionTopology(TOPICS, serdes, SOURCE).get())) {
             twoDataNodesOneDown(driver);
             driver.write(TOPICS.clusterTransitions(), standbyIs(ClusterState.HEALTHY), T0);
@@ -158,9 +158,9 @@ class DecisionTopologyTest {
             driver.tick(T0, T0.plusSeconds(5));
             assertThat(driver.read(TOPICS.actionRequests(), ActionRequest.class)).hasSize(1);
             assertThat(driver.read(TOPICS.decisions(), Decision.class))
-                    .anyMatch(decision -> decision.subject().equals("*/brake"));
-            driver.write(TOPICS.oneTimeOrders(),
-                    OneTimeOrder.resumption("1", Subject.everything(), Author.verified("ann"), "looked", T0),
+                    .anyMatch(decision -> decision.subject().equals("*/circuit-breaker"));
+            driver.write(TOPICS.operatorCommands(),
+                    OperatorCommand.resumption("1", Subject.everything(), Author.verified("ann"), "looked", T0),
                     T0.plusSeconds(7));
             driver.write(TOPICS.healthProgress(),
                     new HealthProgress(Partitioning.SPREAD.forCluster(STANDBY), T0.plusSeconds(7)), T0.plusSeconds(7));

@@ -10,9 +10,9 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeSource;
@@ -57,13 +57,13 @@ class ForeignRecordsTest {
         }
     }
 
-    /** Orders have no schema, so they are not among the samples. */
+    /** Overrides and operator commands have no schema, so they are not among the samples. */
     private static List<Object> events() {
         var events = new ArrayList<>(SampleEvents.events());
-        events.add(new StandingOrder.Arm(new StandingOrder.Terms("1", Subject.everything(), Author.verified("stranger"),
-                "", Samples.T0, Expiry.never())));
-        events.add(
-                OneTimeOrder.resumption("id", Subject.parse("primary"), Author.verified("stranger"), "", Samples.T0));
+        events.add(new OperatorOverride.Arm(new OperatorOverride.Terms("1", Subject.everything(),
+                Author.verified("stranger"), "", Samples.T0, Expiry.never())));
+        events.add(OperatorCommand.resumption("id", Subject.parse("primary"), Author.verified("stranger"), "",
+                Samples.T0));
         return events;
     }
 

@@ -50,7 +50,9 @@ final class Samples {
     static final DecisionPolicy DECISION = new DecisionPolicy("r1", true, Duration.ofSeconds(5), Duration.ofSeconds(5),
             Duration.ofMinutes(30), Duration.ofMinutes(15), 3, new FailoverPolicy(Duration.ZERO, false, false, null),
             List.of(new DecisionPolicy.Service(new ServiceId("search"), CLUSTER, new ClusterId("standby"))),
-            SafetyPolicy.defaults().with(new SafetyPolicy.Brake(1, Duration.ofMinutes(10))).with(FactUse.OPTIONAL));
+            SafetyPolicy.defaults()
+                    .with(new SafetyPolicy.CircuitBreaker(1, Duration.ofMinutes(10)))
+                    .with(FactUse.OPTIONAL));
 
     static final PolicySet POLICIES = new PolicySet(HEALTH, new TreeMap<>(), DECISION);
     static final PolicySource SOURCE = PolicySource.fixed(POLICIES);

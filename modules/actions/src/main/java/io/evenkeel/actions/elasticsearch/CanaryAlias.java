@@ -1,10 +1,10 @@
 package io.evenkeel.actions.elasticsearch;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.actions.FallbackAlias;
+import io.evenkeel.actions.FallbackAliasClient;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Implements the fallback alias as an alias of the canary index in Elasticsearch. It keeps using one address and its
  * connection until a read fails there.
  */
-public final class CanaryAlias implements FallbackAlias {
+public final class CanaryAlias implements FallbackAliasClient {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -37,7 +37,7 @@ public final class CanaryAlias implements FallbackAlias {
     private final List<URI> urls;
     private @Nullable ClusterSession session;
     private List<String> canaries = List.of();
-    private List<String> marked = List.of();
+    private List<String> aliased = List.of();
 
     /**
      * Gives access to a service's fallback alias in one cluster. The constructor sends no request.
@@ -47,7 +47,7 @@ public final class CanaryAlias implements FallbackAlias {
     public CanaryAlias(AdminAccess access, String canary, ServiceId service, Uuids uuids) {
         this.access = access;
         this.canary = canary;
-        this.alias = Mark.alias(service);
+        this.alias = FallbackAlias.name(service);
         this.uuids = uuids;
         urls = new ArrayList<>(access.urls());
     }
@@ -78,16 +78,16 @@ public final class CanaryAlias implements FallbackAlias {
         if (!uuids.isOwn().test(uuid)) {
             // Remove the fallback alias from an unknown cluster. If it was rebuilt from a snapshot, it has the old
             // alias, but no agent checks its data.
-            if (uuids.isUnknown().test(uuid) && !marked.isEmpty()) {
+            if (uuids.isUnknown().test(uuid) && !aliased.isEmpty()) {
                 var _ = remove();
             }
             throw new CallFailedException(
                     new CallResult.NoResponse("an address of " + access.cluster() + " leads to another cluster"));
         }
-        return canaries.isEmpty() && marked.isEmpty()
+        return canaries.isEmpty() && aliased.isEmpty()
                 ? new Unread(
                         new CallResult.Denied("the admin user sees no index " + canary + " on " + access.cluster()))
-                : new Seen(!marked.isEmpty(), identity);
+                : new Seen(!aliased.isEmpty(), identity);
     }
 
     /**
@@ -96,7 +96,7 @@ public final class CanaryAlias implements FallbackAlias {
      */
     private String readIndices(ClusterSession on) throws CallFailedException {
         var indices = getIndices(on);
-        marked = names(indices, name -> indices.path(name).path("aliases").has(alias));
+        aliased = names(indices, name -> indices.path(name).path("aliases").has(alias));
         canaries = names(indices, name -> name.equals(canary) || indices.path(name).path("aliases").has(canary));
         return canaries.stream().map(name -> indices.path(name).path("settings")).toList().toString();
     }
@@ -131,7 +131,7 @@ public final class CanaryAlias implements FallbackAlias {
 
     @Override
     public CallResult remove() {
-        return change("remove", Map.of("indices", marked, "alias", alias));
+        return change("remove", Map.of("indices", aliased, "alias", alias));
     }
 
     private CallResult change(String action, Map<String, Object> what) {

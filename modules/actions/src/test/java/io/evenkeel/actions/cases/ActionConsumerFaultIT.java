@@ -11,8 +11,8 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.kafka.DeadLetters;
 import io.evenkeel.events.testing.RealParts;
@@ -108,17 +108,15 @@ final class ActionConsumerFaultIT {
 
     @Test
     void aHoldOrAHoldFileRefuses() throws Exception {
-        parts.send(world.topics.standingOrders(),
-                new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("primary"), Author.verified("ann"),
-                        "test", Instant.now(), new Expiry.At(Instant.now().plusSeconds(600))), false));
+        parts.send(world.topics.overrides(),
+                new OperatorOverride.Hold(new OperatorOverride.Terms("1", Subject.parse("primary"),
+                        Author.verified("ann"), "test", Instant.now(), new Expiry.At(Instant.now().plusSeconds(600))),
+                        false));
         try (var consumer = world.consumer()) {
             consumer.start();
             world.request("r1", "group-1", "i-1");
             world.awaitStatuses("r1", Status.STARTED, Status.REFUSED);
-            parts.publisher()
-                    .sendTombstone(world.topics.standingOrders(), "hold/primary", 0)
-                    .toCompletableFuture()
-                    .get();
+            parts.publisher().sendTombstone(world.topics.overrides(), "hold/primary", 0).toCompletableFuture().get();
             Files.createFile(home.resolve("HOLD"));
             world.request("r2", "group-1", "i-2");
             world.awaitStatuses("r2", Status.STARTED, Status.REFUSED);

@@ -69,7 +69,7 @@ final class ActionStepsFaultIT {
     @Test
     void twoProcessesARebalanceAndAKillInTheMiddleAndAReplayComeToOneEffectAndOneEndEach() throws Exception {
         try (var shared = new SharedRequests(world, "shared", 36)) {
-            shared.orderHold("one");
+            shared.requestPause("one");
             var one = world.process("one", shared.worlds());
             shared.ask(1, 12);
             shared.awaitClaims(11);

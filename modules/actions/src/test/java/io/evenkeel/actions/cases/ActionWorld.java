@@ -56,7 +56,7 @@ final class ActionWorld implements AutoCloseable {
     ActionWorld(RealParts parts, Path home) throws InterruptedException {
         this.parts = parts;
         this.home = home;
-        parts.createTopics(List.of(topics.actionRequests(), topics.actionOutcomes(), topics.standingOrders(),
+        parts.createTopics(List.of(topics.actionRequests(), topics.actionOutcomes(), topics.overrides(),
                 topics.decisionInputs(), topics.deadLetters(), topics.alerts()));
     }
 

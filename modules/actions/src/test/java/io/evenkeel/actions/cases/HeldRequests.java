@@ -25,7 +25,7 @@ final class HeldRequests implements AutoCloseable {
     private static final Duration LOOK_EVERY = Duration.ofMillis(200);
 
     private final ProcessWorld world;
-    private final Path orders;
+    private final Path steps;
     private final Map<HeldStep, ActionRequest> requests = new EnumMap<>(HeldStep.class);
     private final Map<HeldStep, ActionWorld> topics = new EnumMap<>(HeldStep.class);
     private final Map<HeldStep, HeldCalls> calls = new EnumMap<>(HeldStep.class);
@@ -33,7 +33,7 @@ final class HeldRequests implements AutoCloseable {
     /** @param process the name under which the process to be held will be started */
     HeldRequests(ProcessWorld world, String process) throws Exception {
         this.world = world;
-        this.orders = world.steps(process);
+        this.steps = world.steps(process);
         var shared = world.topics();
         for (var step : HeldStep.values()) {
             topics.put(step, step.isAlone() ? world.topics() : shared);
@@ -79,7 +79,7 @@ final class HeldRequests implements AutoCloseable {
         await().atMost(LIMIT).pollInterval(Duration.ofMillis(10)).untilAsserted(() -> {
             assertThat(calls).allSatisfy((step, held) -> assertThat(held.arrived()).as(step.words).isPositive());
             for (var step : HeldStep.values()) {
-                step.kafka.ifPresent(kafka -> assertThat(orders.resolve(kafka.reached(key(step)))).exists());
+                step.kafka.ifPresent(kafka -> assertThat(steps.resolve(kafka.reached(key(step)))).exists());
             }
         });
     }
@@ -87,7 +87,7 @@ final class HeldRequests implements AutoCloseable {
     private void holdAndAsk(HeldStep step) throws Exception {
         step.moment.ifPresent(moment -> calls.put(step, world.hold(request(step), step.action, moment)));
         if (step.kafka.isPresent()) {
-            Files.createFile(orders.resolve(step.kafka.get().order(key(step))));
+            Files.createFile(steps.resolve(step.kafka.get().pause(key(step))));
         }
         ask(step);
     }
@@ -121,7 +121,7 @@ final class HeldRequests implements AutoCloseable {
         calls.values().forEach(HeldCalls::letGo);
         for (var step : HeldStep.values()) {
             if (step.kafka.isPresent()) {
-                Files.delete(orders.resolve(step.kafka.get().order(key(step))));
+                Files.delete(steps.resolve(step.kafka.get().pause(key(step))));
             }
         }
         await().atMost(LIMIT).untilAsserted(() -> assertThat(calls).allSatisfy((step, held) -> {

@@ -12,12 +12,12 @@ enum KafkaStep {
     END_WRITTEN;
 
     /** The file that tells a process to hold a request of this serial key here; it goes on when the file is gone. */
-    String order(String serialKey) {
+    String pause(String serialKey) {
         return name() + "." + serialKey;
     }
 
     /** The file by which it tells that it does. */
     String reached(String serialKey) {
-        return order(serialKey) + ".reached";
+        return pause(serialKey) + ".reached";
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KafkaSteps implements ProducerInterceptor<byte[], byte[]> {
 
-    /** The key of the folder for the files that order and tell. */
+    /** The key of the directory for the files that request and report a pause. */
     static final String DIRECTORY = "evenkeel.test.steps";
 
     private static final Map<String, Integer> SENT = new ConcurrentHashMap<>();
@@ -57,14 +57,14 @@ public final class KafkaSteps implements ProducerInterceptor<byte[], byte[]> {
 
     private void hold(KafkaStep step, String key) {
         var serialKey = key.substring(0, key.indexOf('/'));
-        var order = directory.resolve(step.order(serialKey));
-        if (Files.exists(order)) {
+        var pause = directory.resolve(step.pause(serialKey));
+        if (Files.exists(pause)) {
             try {
                 Files.writeString(directory.resolve(step.reached(serialKey)), "");
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            while (Files.exists(order)) {
+            while (Files.exists(pause)) {
                 LockSupport.parkNanos(5_000_000);
             }
         }

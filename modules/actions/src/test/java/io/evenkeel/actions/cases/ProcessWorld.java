@@ -132,7 +132,7 @@ final class ProcessWorld implements AutoCloseable {
         };
     }
 
-    /** Where a process of this name looks for orders to hold. */
+    /** Where a process of this name looks for requests to pause. */
     Path steps(String process) throws IOException {
         return Files.createDirectories(home().resolve(process + ".steps"));
     }

@@ -8,8 +8,8 @@ import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -59,12 +59,12 @@ final class SharedRequests implements AutoCloseable {
      * The process is to stop right before it writes the first request's end. It writes no other end and no claim
      * meanwhile: who asks for it to claim something then sees it leave its group.
      */
-    void orderHold(String process) throws IOException {
-        Files.createFile(world.steps(process).resolve(KafkaStep.END_HANDED_OVER.order(first)));
+    void requestPause(String process) throws IOException {
+        Files.createFile(world.steps(process).resolve(KafkaStep.END_HANDED_OVER.pause(first)));
     }
 
     void letGo(String process) throws IOException {
-        Files.delete(world.steps(process).resolve(KafkaStep.END_HANDED_OVER.order(first)));
+        Files.delete(world.steps(process).resolve(KafkaStep.END_HANDED_OVER.pause(first)));
     }
 
     /** Returns when so many of the requests are claimed. */
@@ -98,9 +98,9 @@ final class SharedRequests implements AutoCloseable {
     Instant holdAll() throws Exception {
         var now = Instant.now();
         world.parts()
-                .send(topics.topics.standingOrders(),
-                        new StandingOrder.Hold(
-                                new StandingOrder.Terms("1", Subject.parse(ActionProcess.PRIMARY.value()),
+                .send(topics.topics.overrides(),
+                        new OperatorOverride.Hold(
+                                new OperatorOverride.Terms("1", Subject.parse(ActionProcess.PRIMARY.value()),
                                         Author.verified("test"), "stop", now, new Expiry.At(now.plusSeconds(600))),
                                 false));
         return Instant.now();

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.actions.Effect;
-import io.evenkeel.actions.FallbackAlias;
+import io.evenkeel.actions.FallbackAliasClient;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.action.Command.ClusterTask;
@@ -49,7 +49,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Write blocks, allocation exclusions and marks on a real node, beside those that people have set. */
+/** Write blocks, allocation exclusions and fallback aliases on a real node, beside those that people have set. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
 @Tag("modules")
@@ -139,17 +139,17 @@ final class ClusterTasksFaultIT {
         return call("GET", "/_cluster/settings?flat_settings=true", "");
     }
 
-    private FallbackAlias mark(String canary, boolean isOwn, boolean isUnknown) {
+    private FallbackAliasClient aliasClient(String canary, boolean isOwn, boolean isUnknown) {
         var access = new AdminAccess(REAL, List.of(URI.create("http://127.0.0.1:1"), node.url()),
                 RequestCredentials.NONE, () -> tls);
         return new CanaryAlias(access, canary, SERVICE,
                 new CanaryAlias.Uuids(uuid -> isOwn && !uuid.isEmpty(), _ -> isUnknown));
     }
 
-    private static FallbackAlias.Seen read(FallbackAlias mark) {
-        var found = mark.read();
-        assertThat(found).isInstanceOf(FallbackAlias.Seen.class);
-        return (FallbackAlias.Seen) found;
+    private static FallbackAliasClient.Seen read(FallbackAliasClient alias) {
+        var found = alias.read();
+        assertThat(found).isInstanceOf(FallbackAliasClient.Seen.class);
+        return (FallbackAliasClient.Seen) found;
     }
 
     private int countThrough(String name) {
@@ -158,61 +158,61 @@ final class ClusterTasksFaultIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"canary-1", "canary"})
-    void theMarkIsSetAndRemovedOnAnIndexOrAnAliasDespiteAWriteBlock(String canary) {
+    void theFallbackAliasIsSetAndRemovedOnAnIndexOrAnAliasDespiteAWriteBlock(String canary) {
         call("PUT", "/canary-1", "{'aliases': {'canary': {}}}");
         call("PUT", "/canary-1/_block/write", "");
-        try (var mark = mark(canary, true, false)) {
-            var before = read(mark);
+        try (var alias = aliasClient(canary, true, false)) {
+            var before = read(alias);
             assertThat(before.present()).isFalse();
 
-            assertThat(mark.set()).isInstanceOf(CallResult.Done.class);
-            assertThat(read(mark)).isEqualTo(new FallbackAlias.Seen(true, before.canary()));
+            assertThat(alias.set()).isInstanceOf(CallResult.Done.class);
+            assertThat(read(alias)).isEqualTo(new FallbackAliasClient.Seen(true, before.canary()));
             assertThat(countThrough("evenkeel-readable-search")).isOne();
-            assertThat(countThrough("*-search")).as("patterns do not match the mark").isZero();
+            assertThat(countThrough("*-search")).as("patterns do not match the fallback alias").isZero();
 
-            assertThat(mark.remove()).isInstanceOf(CallResult.Done.class);
-            assertThat(read(mark)).isEqualTo(before);
+            assertThat(alias.remove()).isInstanceOf(CallResult.Done.class);
+            assertThat(read(alias)).isEqualTo(before);
             assertThat(countThrough("evenkeel-readable-search")).isZero();
         }
     }
 
     @Test
-    void aMarkThatAPersonHasSetOnAnotherIndexIsFoundAndRemoved() {
+    void anAliasThatAPersonHasSetOnAnotherIndexIsFoundAndRemoved() {
         call("PUT", "/canary-2", "{'aliases': {'evenkeel-readable-search': {}}}");
-        try (var mark = mark("canary-1", true, false)) {
-            assertThat(read(mark).present()).isTrue();
-            assertThat(mark.remove()).isInstanceOf(CallResult.Done.class);
+        try (var alias = aliasClient("canary-1", true, false)) {
+            assertThat(read(alias).present()).isTrue();
+            assertThat(alias.remove()).isInstanceOf(CallResult.Done.class);
 
-            assertThat(mark.read()).isEqualTo(
-                    new FallbackAlias.Unread(new CallResult.Denied("the admin user sees no index canary-1 on real")));
+            assertThat(alias.read()).isEqualTo(new FallbackAliasClient.Unread(
+                    new CallResult.Denied("the admin user sees no index canary-1 on real")));
         }
     }
 
     @Test
-    void aRestoreOfTheCanaryBringsTheMarkBackAndIsNoticed() {
+    void aRestoreOfTheCanaryBringsTheFallbackAliasBackAndIsNoticed() {
         call("PUT", "/canary-1", "{'aliases': {'evenkeel-readable-search': {}}}");
         call("PUT", "/_snapshot/backup", "{'type': 'fs', 'settings': {'location': 'backup'}}");
         call("PUT", "/_snapshot/backup/first?wait_for_completion=true", "{'indices': 'canary-1'}");
-        try (var mark = mark("canary-1", true, false)) {
-            var before = read(mark);
-            mark.remove();
+        try (var alias = aliasClient("canary-1", true, false)) {
+            var before = read(alias);
+            alias.remove();
 
             call("POST", "/canary-1/_close", "");
             call("POST", "/_snapshot/backup/first/_restore?wait_for_completion=true", "");
 
-            assertThat(read(mark).present()).isTrue();
-            assertThat(read(mark).canary()).isNotEqualTo(before.canary());
+            assertThat(read(alias).present()).isTrue();
+            assertThat(read(alias).canary()).isNotEqualTo(before.canary());
         }
     }
 
     @Test
-    void anUnknownClusterLosesTheMarkAndAnotherConfiguredOneKeepsIt() {
+    void anUnknownClusterLosesTheFallbackAliasAndAnotherConfiguredOneKeepsIt() {
         call("PUT", "/canary-1", "{'aliases': {'evenkeel-readable-search': {}}}");
-        try (var other = mark("canary-1", false, false); var unknown = mark("canary-1", false, true)) {
-            assertThat(other.read()).isInstanceOf(FallbackAlias.Unread.class);
+        try (var other = aliasClient("canary-1", false, false); var unknown = aliasClient("canary-1", false, true)) {
+            assertThat(other.read()).isInstanceOf(FallbackAliasClient.Unread.class);
             assertThat(countThrough("evenkeel-readable-search")).isOne();
 
-            assertThat(unknown.read()).isInstanceOf(FallbackAlias.Unread.class);
+            assertThat(unknown.read()).isInstanceOf(FallbackAliasClient.Unread.class);
             assertThat(countThrough("evenkeel-readable-search")).isZero();
         }
     }

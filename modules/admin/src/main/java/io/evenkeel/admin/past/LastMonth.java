@@ -7,8 +7,8 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.notification.Notification;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
@@ -124,18 +124,18 @@ public final class LastMonth {
     }
 
     private Stream<PastEntry> movesAndApprovals(List<ServiceUptime> services) {
-        var orders = new HashMap<String, OneTimeOrder>();
+        var commands = new HashMap<String, OperatorCommand>();
         var approvals = new ArrayList<Approval>();
-        for (var order : readAll(topics.oneTimeOrders())) {
-            if (order.instruction() instanceof Instruction.Switch move) {
-                orders.put(move.incident(), order);
+        for (var command : readAll(topics.operatorCommands())) {
+            if (command.instruction() instanceof Instruction.Switch move) {
+                commands.put(move.incident(), command);
             }
-            Approval.of(order).ifPresent(approvals::add);
+            Approval.of(command).ifPresent(approvals::add);
         }
         var moves = services.stream()
                 .flatMap(service -> service.moves()
                         .stream()
-                        .map(move -> PastEntry.of(move, orders.get(move.incident()),
+                        .map(move -> PastEntry.of(move, commands.get(move.incident()),
                                 service.findApproval(move, approvals), service)));
         return Stream.concat(moves, approvals.stream().map(PastEntry::of));
     }

@@ -3,7 +3,7 @@ package io.evenkeel.admin.past;
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.IncidentId;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.operator.OperatorCommand;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -48,23 +48,23 @@ public record PastEntry(Kind kind, String title, List<String> subjects, Instant 
     /**
      * Creates the history entry for a failover or a switchover, including the outage that preceded it.
      *
-     * @param order the operator command that caused the move; null if there was none
+     * @param command the operator command that caused the move; null if there was none
      * @param approval the approval that allowed the failover; null if there was none
      */
-    static PastEntry of(FailoverTransition move, @Nullable OneTimeOrder order, @Nullable Approval approval,
+    static PastEntry of(FailoverTransition move, @Nullable OperatorCommand command, @Nullable Approval approval,
             ServiceUptime uptime) {
         var service = uptime.service();
         var incident = IncidentId.parse(String.valueOf(move.incident()))
                 .orElseGet(() -> new IncidentId(service.id().value(), move.at()));
         // The incident id of a failover names the failed cluster, whereas that of a switch names the service.
-        boolean isFailover = order == null && !incident.subject().equals(service.id().value());
+        boolean isFailover = command == null && !incident.subject().equals(service.id().value());
         String moved = service.id() + " moved to " + move.active();
         String title =
                 isFailover ? "Evenkeel moved " + service.id() + " to " + move.active() : moved + ", without Evenkeel";
         String by = null;
-        if (order != null) {
-            by = order.by().toString();
-            title = moved + ": " + order.reason();
+        if (command != null) {
+            by = command.by().toString();
+            title = moved + ": " + command.reason();
         } else if (approval != null) {
             by = approval.by();
             title = moved + ", approved by " + by;

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record FleetStatus(DataAge age, String policy, @JsonIgnore List<String> stalls,
         @JsonIgnore @Nullable ProblemReported start, List<AlertRow> alerts, List<ServiceRow> services,
-        List<QueueRow> queues, List<ReplicationRow> replications, List<ActionRow> inProgress, List<OverrideRow> orders,
-        List<ClusterRow> clusters, @Nullable ActionRow lastAction) {
+        List<QueueRow> queues, List<ReplicationRow> replications, List<ActionRow> inProgress,
+        List<OverrideRow> overrides, List<ClusterRow> clusters, @Nullable ActionRow lastAction) {
 
     /**
      * Reads the current status.
@@ -51,7 +51,7 @@ public record FleetStatus(DataAge age, String policy, @JsonIgnore List<String> s
         var clusters = ClusterRow.list(fleet, decision);
         return new FleetStatus(age, policy.revision(), fleet.stalls().stream().map(ProblemReported::title).toList(),
                 fleet.start().orElse(null), alerts, services, QueueRow.list(decision), ReplicationRow.list(decision),
-                ActionRow.inProgress(decision.state()), fleet.orders().all().stream().map(OverrideRow::of).toList(),
+                ActionRow.inProgress(decision.state()), fleet.overrides().all().stream().map(OverrideRow::of).toList(),
                 clusters, fleet.lastAction().map(ActionRow::ended).orElse(null));
     }
 
@@ -79,13 +79,13 @@ public record FleetStatus(DataAge age, String policy, @JsonIgnore List<String> s
                 itsServices, filter(queues, queue -> queue.cluster().equals(cluster)),
                 filter(replications, replication -> names.contains(replication.service())),
                 filter(inProgress, action -> action.subjects().contains(cluster)),
-                filter(orders, order -> mayCover(order, names)), row,
+                filter(overrides, override -> mayCover(override, names)), row,
                 lastAction != null && lastAction.subjects().contains(cluster) ? lastAction : null));
     }
 
-    private static boolean mayCover(OverrideRow order, Set<String> names) {
-        return order.subject() instanceof Subject.Matching
-                || names.contains(order.subject().withoutAction().withoutNode().toString());
+    private static boolean mayCover(OverrideRow override, Set<String> names) {
+        return override.subject() instanceof Subject.Matching
+                || names.contains(override.subject().withoutAction().withoutNode().toString());
     }
 
     private static <T> List<T> filter(List<T> rows, Predicate<T> wanted) {

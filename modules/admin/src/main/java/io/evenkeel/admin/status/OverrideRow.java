@@ -2,7 +2,7 @@ package io.evenkeel.admin.status;
 
 import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
@@ -16,13 +16,14 @@ import org.jspecify.annotations.Nullable;
  * @param verified whether the name in {@code by} is verified, so that programs need not parse that text
  * @param until null if the override never expires
  */
-public record OverrideRow(@Nullable String id, StandingOrder.Kind kind, boolean silencing, Subject subject, Author by,
-        boolean verified, String reason, Instant setAt, @Nullable Instant until, String releaseCommand) {
+public record OverrideRow(@Nullable String id, OperatorOverride.Kind kind, boolean silencing, Subject subject,
+        Author by, boolean verified, String reason, Instant setAt, @Nullable Instant until, String releaseCommand) {
 
-    public static OverrideRow of(StandingOrder order) {
-        return new OverrideRow(order.id(), order.kind(), order instanceof StandingOrder.Hold hold && hold.silencing(),
-                order.subject(), order.by(), order.by().verified(), order.reason(), order.setAt(),
-                order.expiresAt().orElse(null), CommandLine.of(Remedy.ending(order)));
+    public static OverrideRow of(OperatorOverride override) {
+        return new OverrideRow(override.id(), override.kind(),
+                override instanceof OperatorOverride.Hold hold && hold.silencing(), override.subject(), override.by(),
+                override.by().verified(), override.reason(), override.setAt(), override.expiresAt().orElse(null),
+                CommandLine.of(Remedy.ending(override)));
     }
 
     /** Returns the command that created the override, such as {@code hold --silence}. */

@@ -19,7 +19,7 @@ import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.SearchQuality;
-import io.evenkeel.core.order.OverridesInForce;
+import io.evenkeel.core.operator.OverridesInForce;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param changes the changes of the last hour, newest first
  */
 public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedAction> blocked, List<Service> services,
-        List<ActionRow> inProgress, List<OverrideRow> orders, SortedMap<String, List<String>> stops,
+        List<ActionRow> inProgress, List<OverrideRow> overrides, SortedMap<String, List<String>> stops,
         List<Cluster> clusters, List<Change> changes) {
 
     /**
@@ -192,7 +192,7 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
         var health = fleet.probedHealth(withoutNodes.collect(Collectors.toSet()), decision.asOf());
         return new Overview(new Summary(status.headline(), status.age().asOf(), status.policy()), status.alerts(),
                 blocked, status.services().stream().map(row -> Service.of(row, decision, status.queues())).toList(),
-                status.inProgress(), status.orders(),
+                status.inProgress(), status.overrides(),
                 new AutomaticStops(decision.state(), decision.policies().decision(), decision.asOf()).all(),
                 status.clusters().stream().map(row -> Cluster.of(row, health.get(row.name()), decision)).toList(),
                 changes);
@@ -200,8 +200,8 @@ public record Overview(Summary summary, List<AlertRow> alerts, List<BlockedActio
 
     private static boolean isArmed(DecisionSnapshot decision, Action action, List<String> armingNames,
             List<String> subjects) {
-        var orders = new OverridesInForce(decision.state().standingOrders().values(), decision.asOf());
-        return (decision.policies().decision().armed() || orders.arming(action, armingNames).isPresent())
-                && orders.disarming(action, subjects).isEmpty();
+        var overrides = new OverridesInForce(decision.state().storedOverrides().values(), decision.asOf());
+        return (decision.policies().decision().armed() || overrides.arming(action, armingNames).isPresent())
+                && overrides.disarming(action, subjects).isEmpty();
     }
 }

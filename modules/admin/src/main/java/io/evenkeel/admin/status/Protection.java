@@ -27,9 +27,9 @@ public record Protection(DataAge age, Map<String, ClusterState> clusters, List<S
     /**
      * The lag of the index that is furthest behind.
      *
-     * @param filledBy {@code queue}, {@code replication} or {@code external}
+     * @param syncedBy {@code queue}, {@code replication} or {@code external}
      */
-    public record Lag(String service, String cluster, String filledBy, long seconds) {}
+    public record Lag(String service, String cluster, String syncedBy, long seconds) {}
 
     /**
      * Reads the current protection.
@@ -73,7 +73,7 @@ public record Protection(DataAge age, Map<String, ClusterState> clusters, List<S
         });
         return List.copyOf(Stream.of(queued, replicated, external)
                 .flatMap(lags -> lags)
-                .collect(Collectors.toMap(lag -> List.of(lag.service(), lag.cluster(), lag.filledBy()), lag -> lag,
+                .collect(Collectors.toMap(lag -> List.of(lag.service(), lag.cluster(), lag.syncedBy()), lag -> lag,
                         BinaryOperator.maxBy(Comparator.comparingLong(Lag::seconds))))
                 .values());
     }

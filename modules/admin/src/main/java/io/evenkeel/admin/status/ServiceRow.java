@@ -68,11 +68,11 @@ public record ServiceRow(String name, String active, String other, boolean onPri
                 .map(run -> new LastDrill(run.drill(), run.status(), run.startedAt()))
                 .findFirst();
         var active = decision.state().activeOrPrimary(service);
-        var doubt = decision.doubts(service).stream().findFirst();
+        var risk = decision.risks(service).stream().findFirst();
         var failover = check(decision, service);
-        if (failover.isPossible() && doubt.isPresent()) {
+        if (failover.isPossible() && risk.isPresent()) {
             String approval = failover.readiness() == Readiness.NEEDS_APPROVAL ? "it needs your approval. Also: " : "";
-            failover = new Failover(Readiness.AT_RISK, approval + doubt.get().title(), null);
+            failover = new Failover(Readiness.AT_RISK, approval + risk.get().title(), null);
         }
         return new ServiceRow(service.id().value(), active.value(), service.other(active).value(),
                 active.equals(service.primary()), decision.state().cluster(active).state(), failover,

@@ -10,10 +10,10 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.notification.NotificationPolicy;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OrderRelease;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrderRecord;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideRecord;
+import io.evenkeel.core.operator.OverrideRelease;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Keys;
 import io.evenkeel.events.Partitioning;
@@ -87,7 +87,7 @@ public final class InMemoryLog implements EventLog, OperatorLog {
     }
 
     private Object decode(Object event) {
-        if (registryUp || event instanceof StandingOrderRecord || event instanceof OneTimeOrder) {
+        if (registryUp || event instanceof OverrideRecord || event instanceof OperatorCommand) {
             return event;
         }
         throw new RegistryUnavailableException("no registry");
@@ -102,32 +102,32 @@ public final class InMemoryLog implements EventLog, OperatorLog {
                 .add(new Stored(key, clock.instant(), value, decoder));
     }
 
-    public synchronized List<OneTimeOrder> oneTimeOrders() {
-        return records.getOrDefault(topics.oneTimeOrders().name(), List.of())
+    public synchronized List<OperatorCommand> operatorCommands() {
+        return records.getOrDefault(topics.operatorCommands().name(), List.of())
                 .stream()
-                .flatMap(record -> record.as(OneTimeOrder.class).event().stream())
+                .flatMap(record -> record.as(OperatorCommand.class).event().stream())
                 .toList();
     }
 
     @Override
-    public StandingOrder set(StandingOrder order) {
-        publish(topics.standingOrders(), order);
-        return order;
+    public OperatorOverride set(OperatorOverride override) {
+        publish(topics.overrides(), override);
+        return override;
     }
 
-    /** As another program might end an order. */
+    /** As another program might end an override. */
     public void publishTombstone(String key) {
-        append(topics.standingOrders(), key, null, bytes -> bytes);
+        append(topics.overrides(), key, null, bytes -> bytes);
     }
 
     @Override
-    public void release(OrderRelease release) {
-        publish(topics.standingOrders(), release);
+    public void release(OverrideRelease release) {
+        publish(topics.overrides(), release);
     }
 
     @Override
-    public void give(OneTimeOrder order) {
-        publish(topics.oneTimeOrders(), order);
+    public void give(OperatorCommand command) {
+        publish(topics.operatorCommands(), command);
     }
 
     @Override

@@ -56,7 +56,7 @@ public final class HttpPoster implements AutoCloseable {
                 .proxy(proxy);
         // With an authenticator, Java throws an exception for the status 401, which then looks like a temporary
         // failure.
-        this.client = (proxy.hasCredentials() ? builder.authenticator(proxy.login()) : builder).build();
+        this.client = (proxy.hasCredentials() ? builder.authenticator(proxy.authenticator()) : builder).build();
     }
 
     /**

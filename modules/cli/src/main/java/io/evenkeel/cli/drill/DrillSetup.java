@@ -98,7 +98,7 @@ final class DrillSetup implements AutoCloseable {
         }
         var unmeasured = Optional
                 .of("The drill does not measure the external replication. For that, let it copy " + EXTERNAL_INDEX
-                        + ", and add that index with filledBy: external.")
+                        + ", and add that index with syncedBy: external.")
                 .filter(_ -> hasExternal() && !indices.containsKey(WriteKind.EXTERNAL));
         return new DrillEnvironment(policy, access(), clients, unmeasured, queue.map(QueuedIndex::topic),
                 config.drills().clusters(), config.drills().simulatedAws().isPresent(),
@@ -113,7 +113,7 @@ final class DrillSetup implements AutoCloseable {
         if (!policy.replicated().isEmpty()) {
             if (policy.replicated().stream().noneMatch(index -> index.covers(INDEX))) {
                 throw refused(service.id() + " has replicated indices, so a drill needs its own. Add " + INDEX
-                        + " to its indices with filledBy: replication, and create it with 'evenkeel prepare'");
+                        + " to its indices with syncedBy: replication, and create it with 'evenkeel prepare'");
             }
             indices.put(WriteKind.REPLICATED, INDEX);
             if (service.direct().stream().anyMatch(index -> !index.isReplicated() && index.covers(EXTERNAL_INDEX))) {
@@ -124,7 +124,7 @@ final class DrillSetup implements AutoCloseable {
         }
         if (queue.isEmpty() && !policy.queues().isEmpty()) {
             throw refused(service.id() + " has queued writes, so a drill needs its own queued index. Add " + INDEX
-                    + "-queued to its indices with filledBy: queue, and create it with 'evenkeel prepare'");
+                    + "-queued to its indices with syncedBy: queue, and create it with 'evenkeel prepare'");
         }
         queue.ifPresent(index -> indices.put(WriteKind.QUEUED, index.name()));
         return indices;

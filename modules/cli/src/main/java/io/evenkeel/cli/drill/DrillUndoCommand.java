@@ -38,8 +38,8 @@ final class DrillUndoCommand implements Callable<Integer> {
             var open = session.fleet().drills().stream().filter(DrillRun::isOpen).toList();
             for (var run : open) {
                 undo(read, run);
-                session.orders().store(run.withUndo(null).withStatus(DrillRun.Status.ABORTED));
-                session.orders().note("ended the drill " + run.drill() + " of " + run.by(), by.author());
+                session.operatorActions().store(run.withUndo(null).withStatus(DrillRun.Status.ABORTED));
+                session.operatorActions().note("ended the drill " + run.drill() + " of " + run.by(), by.author());
                 out.println(Printable.line("The drill " + run.drill() + " of " + run.by() + " has ended"
                         + (run.undo() == null ? "." : ", and " + run.undo() + " of " + run.target() + " is undone.")));
                 if (session.fleet()

@@ -32,7 +32,7 @@ record ClusterReport(PrintWriter out, Instant now) {
                 + (why.zonesNeeded() > 1 ? " from " + why.zonesNeeded() + " zones" : ""));
         line("thresholds",
                 "failed after " + why.policy().failureThreshold() + " failures in a row, healthy after "
-                        + why.policy().recoveryThreshold() + " successes; after an outage also "
+                        + why.policy().successThreshold() + " successes; after an outage also "
                         + Durations.text(why.policy().minimumHealthy()) + " without a failure");
         line("policy", why.revision());
         line("next check", ReportTimes.relative(why.nextCheck(), now));
@@ -61,11 +61,11 @@ record ClusterReport(PrintWriter out, Instant now) {
     }
 
     private void vantages(ClusterExplanation why) {
-        var table = new TextTable("VANTAGE", "STATE", "SINCE", "LAST RESULT", "DOUBT");
+        var table = new TextTable("VANTAGE", "STATE", "SINCE", "LAST RESULT", "UNRELIABLE BECAUSE");
         why.vantages()
                 .forEach(watched -> table.row(watched.vantage(), watched.state().name(), watched.since().toString(),
                         ReportTimes.relative(watched.lastReportAt(), now),
-                        Objects.requireNonNullElse(watched.doubt(), "")));
+                        Objects.requireNonNullElse(watched.unreliableReason(), "")));
         out.println();
         table.print(out);
     }

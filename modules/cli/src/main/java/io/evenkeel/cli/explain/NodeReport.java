@@ -38,7 +38,7 @@ record NodeReport(PrintWriter out, Instant now) {
         line("node", "id " + (member.id() == null ? "unknown" : member.id()) + ", node.name " + member.name());
         line("votes needed", why.majority() + " of " + why.views().size() + " vantages"
                 + (why.zonesNeeded() > 1 ? " from " + why.zonesNeeded() + " zones" : ""));
-        line("recovery", "after " + why.policy().recoveryThreshold() + " successes in a row, and "
+        line("recovery", "after " + why.policy().successThreshold() + " successes in a row, and "
                 + Durations.text(why.policy().minimumHealthy()) + " without a failure");
         line("flapping", String.format(Locale.ROOT, "score %.1f; starts at %.1f, ends below %.1f", why.flapScore(),
                 why.policy().flapping().high(), why.policy().flapping().low()));
@@ -61,7 +61,7 @@ record NodeReport(PrintWriter out, Instant now) {
                     Objects.requireNonNullElse(view.threshold(), ""),
                     view.confirmations() == 0 ? "" : view.confirmations() + " of " + why.policy().confirmations(),
                     ReportTimes.relative(view.observedAt(), now),
-                    runs(view.history()) + (view.doubt() == null ? "" : "; not counted: " + view.doubt()));
+                    runs(view.history()) + (view.exclusion() == null ? "" : "; not counted: " + view.exclusion()));
         }
         out.println();
         table.print(out);

@@ -58,7 +58,7 @@ final class AclsCommand implements Callable<Integer> {
         } else {
             String name = role.name().toLowerCase(Locale.ROOT) + (vantage == null ? "" : "-" + vantage);
             String user = principal == null ? "User:" + name : principal;
-            acls.forEach(right -> out.println(right.command(user)));
+            acls.forEach(grant -> out.println(grant.command(user)));
         }
         return 0;
     }

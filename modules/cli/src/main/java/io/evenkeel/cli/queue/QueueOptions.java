@@ -63,7 +63,7 @@ final class QueueOptions extends ReportOptions {
     private List<QueuedIndex> select(List<QueuedIndex> indices, @Nullable String name) {
         if (indices.isEmpty()) {
             throw wrongUse(
-                    config.file() + " has no queued index. Add one to the indices of a service, with filledBy: queue");
+                    config.file() + " has no queued index. Add one to the indices of a service, with syncedBy: queue");
         }
         var selected = indices.stream()
                 .filter(index -> name == null || name.equals(index.name()) || name.equals(fullName(index)))

@@ -67,7 +67,7 @@ final class ReplicationDisplay {
     private Deadline nextLag = Deadline.after(Duration.ZERO);
     /** A new process needs a moment to read its positions. Until then, a complete copy would look empty. */
     private final Deadline startEnds = Deadline.after(LAG_EVERY);
-    private boolean wasFilling;
+    private boolean wasSyncing;
 
     ReplicationDisplay(CommandLine command, OutputOption output, List<String> patterns, boolean isOnce) {
         this.command = command;
@@ -103,11 +103,11 @@ final class ReplicationDisplay {
                 .map(Map.Entry::getValue)
                 .forEach(this::event);
         reported = Set.copyOf(findings.keySet());
-        var filling = status.indices().stream().filter(index -> index.state() == State.FILLING).toList();
+        var syncing = status.indices().stream().filter(index -> index.state() == State.SYNCING).toList();
         var sync = meter.measure(status, documents, now);
-        if (!filling.isEmpty() && status.failure() == null) {
-            showProgress(status, filling, sync);
-        } else if (wasFilling && status.failure() == null
+        if (!syncing.isEmpty() && status.failure() == null) {
+            showProgress(status, syncing, sync);
+        } else if (wasSyncing && status.failure() == null
                 && status.indices()
                         .stream()
                         .allMatch(index -> index.state() == State.FOLLOWING || index.state() == State.CLOSED)) {
@@ -118,18 +118,18 @@ final class ReplicationDisplay {
             command.getErr().flush();
             nextLag = Deadline.after(LAG_EVERY);
         }
-        wasFilling = !filling.isEmpty();
-        if (!isOnce && output.isJson() && nextLag.hasPassed() && (filling.isEmpty() || startEnds.hasPassed())) {
+        wasSyncing = !syncing.isEmpty();
+        if (!isOnce && output.isJson() && nextLag.hasPassed() && (syncing.isEmpty() || startEnds.hasPassed())) {
             output.printDocument(new String(Json.bytes(status), UTF_8));
             nextLag = Deadline.after(LAG_EVERY);
         }
     }
 
-    private void showProgress(ReplicationStatus status, List<IndexStatus> filling, Optional<SyncProgress> sync) {
+    private void showProgress(ReplicationStatus status, List<IndexStatus> syncing, Optional<SyncProgress> sync) {
         var all = status.indices().stream().map(IndexStatus::progress).toList();
         // An index that has not been created yet has no counts. Adding one per syncing index keeps the bar below 100%.
-        long writes = all.stream().mapToLong(IndexStatus.Progress::writes).sum() + filling.size();
-        bar.report("copying " + (filling.size() == 1 ? filling.getFirst().index() : "the indices"),
+        long writes = all.stream().mapToLong(IndexStatus.Progress::writes).sum() + syncing.size();
+        bar.report("copying " + (syncing.size() == 1 ? syncing.getFirst().index() : "the indices"),
                 all.stream().mapToLong(progress -> Math.min(progress.copiedWrites(), progress.writes())).sum(), writes,
                 sync.map(SyncProgress::describeRate));
     }
@@ -254,7 +254,7 @@ final class ReplicationDisplay {
                         ? "continue"
                         : "continue, and change " + String.join(", ", entry.changedSettings());
                 case CLOSED -> "nothing to copy: it is closed in the source, and its copy is complete";
-                case REFILL -> "keep what the target has as a hidden index, and resync";
+                case RESYNC -> "keep what the target has as a hidden index, and resync";
                 case RETIRE -> "keep the copy as a hidden index: the source has deleted its original";
                 case WAIT -> note(problems, entry, State.WAITING);
                 case REFUSE -> note(problems, entry, State.REFUSED);

@@ -131,7 +131,7 @@ public final class RewindCommand implements Callable<Integer> {
         plan.indices().forEach(entry -> table.row(entry.index(), switch (entry.action()) {
             case REWIND -> "save and undo " + Counts.exact(entry.undone(), "unreplicated write")
                     + (entry.reason() == null ? "" : ": " + entry.reason());
-            case REFILL -> "keep " + Counts.exact(entry.undone(), "document") + " as a hidden index, and copy what "
+            case RESYNC -> "keep " + Counts.exact(entry.undone(), "document") + " as a hidden index, and copy what "
                     + active + " has: " + entry.reason();
         }));
         options.print(table);

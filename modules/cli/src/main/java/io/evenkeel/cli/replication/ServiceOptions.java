@@ -28,7 +28,7 @@ final class ServiceOptions extends ReportOptions {
         var policy = services.stream()
                 .filter(each -> each.id().value().equals(name))
                 .findFirst()
-                .orElseThrow(() -> wrongUse("'" + name + "' is not a service with filledBy: replication in "
+                .orElseThrow(() -> wrongUse("'" + name + "' is not a service with syncedBy: replication in "
                         + config.file() + ". There are: "
                         + (services.isEmpty()
                                 ? "none"

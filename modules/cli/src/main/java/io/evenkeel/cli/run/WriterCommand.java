@@ -30,7 +30,7 @@ public final class WriterCommand implements Callable<Integer> {
         var settings = WriterSetup.forWriter(read);
         if (settings.copies().isEmpty() && WriterSetup.replicated(read).isEmpty()) {
             throw new ParameterException(spec.commandLine(), config.file()
-                    + ": a service must list a replicated or a queued index, such as indices: [{name: products, filledBy: replication}]");
+                    + ": a service must list a replicated or a queued index, such as indices: [{name: products, syncedBy: replication}]");
         }
         try (var signal = new ShutdownSignal()) {
             WriterProcess.run(read, settings, signal);

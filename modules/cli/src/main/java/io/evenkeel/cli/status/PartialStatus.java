@@ -31,7 +31,7 @@ record PartialStatus(Headline headline, @Nullable ActiveOverrides overrides) {
             return new PartialStatus(headline, null);
         }
         try {
-            return new PartialStatus(headline, fleet.orders());
+            return new PartialStatus(headline, fleet.overrides());
         } catch (ReadFailedException _) {
             return new PartialStatus(headline, null);
         }
@@ -42,7 +42,7 @@ record PartialStatus(Headline headline, @Nullable ActiveOverrides overrides) {
         var fields = new LinkedHashMap<String, Object>();
         fields.put("headline", headline);
         if (overrides != null) {
-            fields.put("orders", rows(overrides));
+            fields.put("overrides", rows(overrides));
         }
         return fields;
     }

@@ -8,7 +8,7 @@ import io.evenkeel.admin.status.OverrideRow;
 import io.evenkeel.admin.status.ServiceRow;
 import io.evenkeel.cli.TextTable;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Counts;
@@ -58,7 +58,7 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
         printQueues();
         printReplications();
         printProgress();
-        printOrders();
+        printOverrides();
         printClusters();
         if (detail == Detail.NODES) {
             status.clusters().forEach(this::printNodes);
@@ -78,9 +78,10 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
             out.print(" " + ready + " of " + status.services().size() + " services could fail over now.");
         }
         out.println();
-        long marked = status.services().stream().filter(ServiceRow::canFallBack).count();
-        if (marked > 0) {
-            out.println("Searches of " + marked + " of " + status.services().size() + " services could fall back now.");
+        long withFallback = status.services().stream().filter(ServiceRow::canFallBack).count();
+        if (withFallback > 0) {
+            out.println("Searches of " + withFallback + " of " + status.services().size()
+                    + " services could fall back now.");
         }
         status.clusters()
                 .stream()
@@ -204,10 +205,11 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
     }
 
     /** Prints the overrides. An arming that never expires is the normal state, so it is hidden by default. */
-    private void printOrders() {
-        var shown = status.orders()
+    private void printOverrides() {
+        var shown = status.overrides()
                 .stream()
-                .filter(row -> detail != Detail.PROBLEMS || row.kind() != StandingOrder.Kind.ARM || row.until() != null)
+                .filter(row -> detail != Detail.PROBLEMS || row.kind() != OperatorOverride.Kind.ARM
+                        || row.until() != null)
                 .toList();
         if (!shown.isEmpty() || detail == Detail.ALL) {
             printOverrides(out, shown, status.age().now());

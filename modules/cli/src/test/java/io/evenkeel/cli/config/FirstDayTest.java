@@ -45,7 +45,7 @@ class FirstDayTest {
             "strategy: health-check, | role: r, | strategy: must be cloudwatch-alarm or health-check. cloudwatch-alarm also",
             "health-check | weighted | health-check is faster, but needs the API of Route 53 in us-east-1",
             "checkData: false, | '' | nothing checks that b has the data. Add indices",
-            "checkData: false, | checkData: false, indices: [{name: a, filledBy: external, timeField: at}], | checkData: must not be false",
+            "checkData: false, | checkData: false, indices: [{name: a, syncedBy: external, timeField: at}], | checkData: must not be false",
             "id: a, | id: a, sigv4: {region: us-east-1}, | needs the endpoint of the domain as the only address",
             "id: a, | id: a, sigv4: {}, | must name the Region of the domain",
             "seeds: [\"http://a:9200\"] | endpoint: \"http://a\", autoScalingGroups: [g] | no node is watched or replaced",
@@ -96,7 +96,7 @@ class FirstDayTest {
     }
 
     @Test
-    void rightsAreOnlyPrintedForAConfiguredVantage() throws IOException {
+    void aclsAreOnlyPrintedForAConfiguredVantage() throws IOException {
         assertThat(call(0, FILE, "kafka acls --role agent --vantage a")).contains("User:agent-a");
         assertThat(call(2, FILE, "kafka acls --role agent --vantage typo"))
                 .contains("there is no vantage 'typo'", "There are: a")

@@ -12,7 +12,7 @@ import io.evenkeel.admin.status.ServiceRow;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.health.event.ClusterStatus;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.testing.SampleAlerts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -170,8 +170,8 @@ final class DashboardDataTest {
 
     @Test
     void theCommandThatAGateSuggestsOnNewTopicsEndsTheDryRun() {
-        pipeline.publish(InMemoryPipeline.TOPICS.standingOrders(),
-                StandingOrder.afterLoss("the topics are new", pipeline.now()));
+        pipeline.publish(InMemoryPipeline.TOPICS.overrides(),
+                OperatorOverride.afterLoss("the topics are new", pipeline.now()));
 
         pipeline.end(pipeline.call(1, "status --failover search")
                 .lines()

@@ -44,7 +44,7 @@ public final class FakeAgent {
                 - id: %s
                   seeds: ["http://127.0.0.1:1"]
                   probe: {interval: 2s, timeout: 1s}
-                  health: {failureThreshold: %d, recoveryThreshold: 1, minimumHealthy: 0s, staleAfter: 30m, flapping: {high: 1000, low: 999}}
+                  health: {failureThreshold: %d, successThreshold: 1, minimumHealthy: 0s, staleAfter: 30m, flapping: {high: 1000, low: 999}}
                 """
                 .formatted(id, failureThreshold);
     }

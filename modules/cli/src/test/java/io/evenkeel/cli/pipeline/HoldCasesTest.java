@@ -14,8 +14,8 @@ import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.health.IncidentId;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class HoldCasesTest {
 
-    private static final String BRAKE = "brake: {incidents: 1000}";
+    private static final String CIRCUIT_BREAKER = "circuitBreaker: {incidents: 1000}";
     private static final String ACT_AT_ONCE = "replaceAfter: 0s";
 
     @TempDir
@@ -60,7 +60,7 @@ final class HoldCasesTest {
                         """
                         .formatted(
                                 clusters.stream().map(id -> FakeAgent.clusterItem(id, 1)).collect(Collectors.joining()),
-                                ACT_AT_ONCE, BRAKE));
+                                ACT_AT_ONCE, CIRCUIT_BREAKER));
         agent = pipeline.agent();
         for (String cluster : clusters) {
             agent.findCluster(cluster);
@@ -83,7 +83,7 @@ final class HoldCasesTest {
                 "evenkeel.yaml", "evenkeel.yaml state", "shop state");
         subjects.forEach(wrong -> pipeline.call(2, "hold " + wrong + " --for 1h --silence --reason r"));
 
-        assertThat(pipeline.events(TOPICS.standingOrders())).isEmpty();
+        assertThat(pipeline.events(TOPICS.overrides())).isEmpty();
         dies("shop/d0");
         assertReplaced("shop/d0");
     }
@@ -135,7 +135,7 @@ final class HoldCasesTest {
         dies("shop/d0");
         primaryFails();
         pass(3);
-        String id = pipeline.fleet().orders().all().getFirst().id();
+        String id = pipeline.fleet().overrides().all().getFirst().id();
         List.of("release '*' --by bob --reason r", "release '*' --by ann", "release '*' --by ann --reason ' '",
                 "release '*' --id " + id, "release '*' --by ann --reason r --id ''",
                 "alerts unsilence '*' --by ann --reason r", "arm '*' --by ann --reason r --id " + id,
@@ -243,8 +243,8 @@ final class HoldCasesTest {
     }
 
     @Test
-    void theBrakeAndAHoldOfEverythingEndSeparately() throws IOException {
-        pipeline.putInForce(pipeline.fileWith(BRAKE, "brake: {incidents: 1}"));
+    void theCircuitBreakerAndAHoldOfEverythingEndSeparately() throws IOException {
+        pipeline.putInForce(pipeline.fileWith(CIRCUIT_BREAKER, "circuitBreaker: {incidents: 1}"));
         dies("standby/d0");
         assertReplaced("standby/d0");
         dies("shop/d0");
@@ -316,7 +316,9 @@ final class HoldCasesTest {
         assertThat(answer).doesNotContain("are not sent");
     }
 
-    /** Orders a replacement and a switch with all gates forced. The commands would wait for their end in real time. */
+    /**
+     * Requests a replacement and a switch with all gates forced. The commands would wait for their end in real time.
+     */
     private void force(String node) {
         readFacts(node);
         var within = Duration.ofHours(1);
@@ -343,8 +345,8 @@ final class HoldCasesTest {
     }
 
     private void give(Instruction.Start start) {
-        pipeline.publish(TOPICS.oneTimeOrders(),
-                OneTimeOrder.operation(start.incident(), start, Author.verified("eve"), "r", pipeline.now()));
+        pipeline.publish(TOPICS.operatorCommands(),
+                OperatorCommand.operation(start.incident(), start, Author.verified("eve"), "r", pipeline.now()));
     }
 
     private static NodeId id(String node) {

@@ -33,10 +33,10 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.TrafficCheck;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OrderRelease;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrderRecord;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideRecord;
+import io.evenkeel.core.operator.OverrideRelease;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.Keys;
 import io.evenkeel.events.Tick;
@@ -236,8 +236,8 @@ final class InMemoryPipeline implements AutoCloseable {
         catchUp();
     }
 
-    void publishTombstone(String orderKey) {
-        streams.append(TOPICS.standingOrders(), orderKey, null);
+    void publishTombstone(String overrideKey) {
+        streams.append(TOPICS.overrides(), overrideKey, null);
         catchUp();
     }
 
@@ -296,9 +296,9 @@ final class InMemoryPipeline implements AutoCloseable {
     }
 
     private void act(TopicSpec<?> topic, LogRecord<Object> record) {
-        if (topic.equals(TOPICS.standingOrders())) {
+        if (topic.equals(TOPICS.overrides())) {
             record.event()
-                    .map(StandingOrderRecord.class::cast)
+                    .map(OverrideRecord.class::cast)
                     .ifPresentOrElse(signals::put, () -> signals.release(record.key()));
         } else if (topic.equals(TOPICS.actionRequests())) {
             actions.carryOut((ActionRequest) record.event().orElseThrow(), brokerTime())
@@ -324,7 +324,7 @@ final class InMemoryPipeline implements AutoCloseable {
         return answer.text();
     }
 
-    /** Pastes the command that ends an order, as its answer prints it. */
+    /** Pastes the command that ends an override, as its answer prints it. */
     void end(String answer) {
         call(0, PrintedCommands.in(answer).toList().getLast().replace("NAME", "ann").replace("TEXT", "r"));
     }
@@ -392,19 +392,19 @@ final class InMemoryPipeline implements AutoCloseable {
         }
 
         @Override
-        public StandingOrder set(StandingOrder order) {
-            publish(TOPICS.standingOrders(), order);
-            return order.appendedAt(brokerTime());
+        public OperatorOverride set(OperatorOverride override) {
+            publish(TOPICS.overrides(), override);
+            return override.appendedAt(brokerTime());
         }
 
         @Override
-        public void release(OrderRelease release) {
-            publish(TOPICS.standingOrders(), release);
+        public void release(OverrideRelease release) {
+            publish(TOPICS.overrides(), release);
         }
 
         @Override
-        public void give(OneTimeOrder order) {
-            publish(TOPICS.oneTimeOrders(), order);
+        public void give(OperatorCommand operatorCommand) {
+            publish(TOPICS.operatorCommands(), operatorCommand);
         }
 
         @Override

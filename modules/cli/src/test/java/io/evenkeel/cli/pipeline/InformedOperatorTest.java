@@ -50,7 +50,7 @@ final class InformedOperatorTest {
                           - name: search
                             primary: primary
                             standby: standby
-                            indices: [{name: orders, filledBy: replication}]
+                            indices: [{name: orders, syncedBy: replication}]
                             dns: {strategy: health-check, healthCheckId: h, checkRecords: false}
                         decision: {armed: true, approval: [failover], standbyHealthyFor: 0s, failOverAfter: 20s, facts: {use: off}}
                         """

@@ -27,13 +27,13 @@ final class PartialStatusTest {
     @Test
     void aHoldIsListedBelowTheCause() {
         pipeline.call(0, "hold '*' --by ann --reason upgrade");
-        String id = pipeline.fleet().orders().all().getFirst().id();
+        String id = pipeline.fleet().overrides().all().getFirst().id();
 
         assertThat(pipeline.call(1, "status")).startsWith("UNKNOWN: ")
                 .containsPattern("hold \\* +never +.* ago +ann \\(not verified\\) +" + id + " +upgrade");
         var json = Json.tree(pipeline.call(1, "status --output json"));
         assertThat(json.at("/headline/verdict").asText()).isEqualTo("UNKNOWN");
-        assertThat(json.at("/orders/0/id").asText()).isEqualTo(id);
+        assertThat(json.at("/overrides/0/id").asText()).isEqualTo(id);
     }
 
     @Test

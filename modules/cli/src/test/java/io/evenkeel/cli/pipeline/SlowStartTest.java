@@ -43,7 +43,7 @@ final class SlowStartTest {
                   - name: search
                     primary: primary
                     standby: standby
-                    indices: [{name: shop, filledBy: replication, maxLag: 1m}]
+                    indices: [{name: shop, syncedBy: replication, maxLag: 1m}]
                     dns: {strategy: health-check, healthCheckId: h, checkRecords: false}
                 """.formatted(directory));
         agent = pipeline.agent();

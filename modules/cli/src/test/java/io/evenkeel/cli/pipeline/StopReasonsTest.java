@@ -12,7 +12,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.events.Tick;
 import io.evenkeel.server.doctor.Finding;
 import io.evenkeel.server.doctor.PipelineChecks;
@@ -47,13 +47,13 @@ final class StopReasonsTest {
         AutoCloseable begin() throws IOException;
     }
 
-    /** The switch does not compile until a new kind of order is listed. */
-    private Stream<Reason> reasons(StandingOrder.Kind kind, String subject, String action) {
+    /** The switch does not compile until a new kind of override is listed. */
+    private Stream<Reason> reasons(OperatorOverride.Kind kind, String subject, String action) {
         return switch (kind) {
-            case HOLD ->
-                Stream.of(order("hold " + subject), order("hold " + subject + " --silence"), order("hold '*'"));
+            case HOLD -> Stream.of(override("hold " + subject), override("hold " + subject + " --silence"),
+                    override("hold '*'"));
 
-            case DISARM -> Stream.of(order("disarm " + subject + " " + action));
+            case DISARM -> Stream.of(override("disarm " + subject + " " + action));
 
             case SILENCE, ARM -> Stream.empty();
         };
@@ -61,7 +61,7 @@ final class StopReasonsTest {
 
     private List<Reason> reasons(String subject, String action) {
         var reasons = new ArrayList<Reason>();
-        Stream.of(StandingOrder.Kind.values()).flatMap(kind -> reasons(kind, subject, action)).forEach(reasons::add);
+        Stream.of(OperatorOverride.Kind.values()).flatMap(kind -> reasons(kind, subject, action)).forEach(reasons::add);
         reasons.add(new Reason("dry run", () -> policy("armed: true", "armed: false")));
         reasons.add(new Reason("HOLD file", () -> {
             var file = Files.createFile(pipeline.holdFile());
@@ -78,7 +78,7 @@ final class StopReasonsTest {
                         clusters:
                         %s
                         services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
-                        decision: {armed: true, replaceAfter: 0s, standbyHealthyFor: 0s, failOverAfter: 0s, brake: {incidents: 1000}, facts: {use: off}}
+                        decision: {armed: true, replaceAfter: 0s, standbyHealthyFor: 0s, failOverAfter: 0s, circuitBreaker: {incidents: 1000}, facts: {use: off}}
                         """
                         .formatted(FakeAgent.clusterItem("primary", 1) + FakeAgent.clusterItem("standby", 1)));
         agent = pipeline.agent();
@@ -202,11 +202,11 @@ final class StopReasonsTest {
     }
 
     /** Its reason fits into a title and occurs nowhere else. Its answer has the command that ends it. */
-    private Reason order(String command) {
+    private Reason override(String command) {
         String reason = "x-" + command.substring(0, 3) + command.length();
         return new Reason(reason, () -> {
             String answer = pipeline.call(0, command + " --by ann --reason " + reason);
-            assertThat(pipeline.fleet().decision().state().standingOrders().values().toString()).contains(reason);
+            assertThat(pipeline.fleet().decision().state().storedOverrides().values().toString()).contains(reason);
             return () -> pipeline.end(answer);
         });
     }

@@ -33,8 +33,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 final class StopsTest {
 
-    private static final String BRAKE = "brake: {incidents: 1000}, ";
-    private static final String UNLIMITED = "limits: {atOnce: 1000, perZone: 1000}, " + BRAKE;
+    private static final String CIRCUIT_BREAKER = "circuitBreaker: {incidents: 1000}, ";
+    private static final String UNLIMITED = "limits: {atOnce: 1000, perZone: 1000}, " + CIRCUIT_BREAKER;
     private static final String ALWAYS = "standbyHealthyFor: 0s, failOverAfter: 0s, facts: {use: off}";
     private static final String LENIENT = "armed: true, approval: [failover], replaceAfter: 0s, " + UNLIMITED;
 
@@ -44,8 +44,8 @@ final class StopsTest {
     private InMemoryPipeline pipeline;
     private FakeAgent agent;
 
-    /** Orders by people. */
-    enum Order {
+    /** Overrides by operators. */
+    enum OverrideCase {
         HOLD("hold", "hold shop"),
         HOLD_OF_A_NODE("hold", "hold shop/d0"),
         HOLD_OF_EVERYTHING("hold", "hold '*'"),
@@ -56,7 +56,7 @@ final class StopsTest {
         private final String gate;
         private final String command;
 
-        Order(String gate, String command) {
+        OverrideCase(String gate, String command) {
             this.gate = gate;
             this.command = command;
         }
@@ -67,8 +67,8 @@ final class StopsTest {
         DRY_RUN("armed", "armed: false, replaceAfter: 0s, " + UNLIMITED),
         APPROVAL("approval", "armed: true, replaceAfter: 0s, approval: [replace], " + UNLIMITED),
         REPLACE_AFTER("replace-after", "armed: true, replaceAfter: 1h, " + UNLIMITED),
-        AT_ONCE("at-once", "armed: true, replaceAfter: 0s, limits: {atOnce: 1, perZone: 1000}, " + BRAKE),
-        PER_ZONE("per-zone", "armed: true, replaceAfter: 0s, limits: {atOnce: 1000, perZone: 1}, " + BRAKE);
+        AT_ONCE("at-once", "armed: true, replaceAfter: 0s, limits: {atOnce: 1, perZone: 1000}, " + CIRCUIT_BREAKER),
+        PER_ZONE("per-zone", "armed: true, replaceAfter: 0s, limits: {atOnce: 1000, perZone: 1}, " + CIRCUIT_BREAKER);
 
         private final String gate;
         private final String yaml;
@@ -135,10 +135,10 @@ final class StopsTest {
 
     @ParameterizedTest
     @EnumSource
-    void anOrderStopsAReplacementUntilItEnds(Order order) {
-        String answer = pipeline.call(0, order.command + " --by ann --reason r");
+    void anOverrideStopsAReplacementUntilItEnds(OverrideCase override) {
+        String answer = pipeline.call(0, override.command + " --by ann --reason r");
         dies("shop", "d0");
-        blocked("shop/d0", order.gate);
+        blocked("shop/d0", override.gate);
         assertThat(calls("shop", "d0")).isZero();
         pipeline.end(answer);
         assertIsReplaced("shop", "d0");
@@ -200,10 +200,10 @@ final class StopsTest {
     }
 
     @Test
-    void aPersonResumesABrakeThatHasTripped() throws IOException {
-        pipeline.putInForce(pipeline.fileWith(BRAKE, "brake: {incidents: 1}, "));
+    void aPersonResumesACircuitBreakerThatHasTripped() throws IOException {
+        pipeline.putInForce(pipeline.fileWith(CIRCUIT_BREAKER, "circuitBreaker: {incidents: 1}, "));
         dies("shop", "d0");
-        blocked("shop/d0", "brake");
+        blocked("shop/d0", "circuit-breaker");
         assertThat(pipeline.call(2, "release '*'")).contains("too many incidents", "evenkeel resume '*' --reason TEXT");
 
         pipeline.call(0, "resume '*' --reason r");
@@ -211,7 +211,7 @@ final class StopsTest {
     }
 
     @Test
-    void everyOrderAndEveryReleaseOfACommandHasAnAuthorWhoIsNotVerified() {
+    void everyOverrideAndEveryReleaseOfACommandHasAnAuthorWhoIsNotVerified() {
         for (String line : List.of("hold shop", "release shop", "disarm search", "arm search", "alerts silence shop",
                 "alerts unsilence shop", "disarm shop", "arm shop")) {
             pipeline.call(0, line + " --by ann --reason r");
@@ -228,12 +228,12 @@ final class StopsTest {
     @Test
     void aReleaseNeverEndsADisarm() {
         pipeline.call(0, "disarm shop --by ann --reason r");
-        String id = pipeline.fleet().orders().all().getFirst().id();
+        String id = pipeline.fleet().overrides().all().getFirst().id();
 
         assertThat(pipeline.call(2, "release shop --by ann")).contains("evenkeel arm shop --id " + id);
         pipeline.call(2, "release shop --id " + id);
 
-        assertThat(pipeline.fleet().orders().all()).hasSize(1);
+        assertThat(pipeline.fleet().overrides().all()).hasSize(1);
     }
 
     @Test
@@ -247,7 +247,7 @@ final class StopsTest {
         blocked("shop/d0", "armed");
 
         pipeline.end(ann);
-        assertThat(pipeline.fleet().orders().all()).isEmpty();
+        assertThat(pipeline.fleet().overrides().all()).isEmpty();
         assertIsReplaced("shop", "d0");
     }
 
@@ -258,7 +258,7 @@ final class StopsTest {
         for (String line : List.of("hold shop", "arm shop", "release '*'")) {
             assertThat(pipeline.call(2, line + " --by ann --reason TEXT")).contains("TEXT is only a placeholder");
         }
-        assertThat(pipeline.fleet().orders().all()).hasSize(1);
+        assertThat(pipeline.fleet().overrides().all()).hasSize(1);
     }
 
     @Test
@@ -281,7 +281,7 @@ final class StopsTest {
                 .contains("ann (not verified) holds everything")
                 .doesNotContain("add: --force");
 
-        pipeline.publishTombstone(pipeline.fleet().orders().all().getFirst().key());
+        pipeline.publishTombstone(pipeline.fleet().overrides().all().getFirst().key());
         dies("shop", "d0");
         blocked("shop/d0", "hold");
     }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.facts.MarkReading;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,25 +92,25 @@ final class WhatIfTest {
     }
 
     @Test
-    void theFallbackOfSearchesIsShownAsTheMarkWasSeen() throws IOException {
+    void theFallbackOfSearchesIsShownAsTheFallbackAliasWasSeen() throws IOException {
         assertThat(pipeline.call(0, "why search")).contains("searches could fall back now: unknown for spare: ");
 
-        seeMark(true);
+        seeAlias(true);
         assertThat(pipeline.call(0, "why search")).contains("searches could fall back now: yes, to spare: ");
 
-        // The hold wants the mark removed, but clients follow the alias.
+        // The hold wants the fallback alias removed, but clients follow the alias.
         assertThat(pipeline.call(0, "hold spare --reason upgrade")).contains("do not fall back to spare");
-        seeMark(true);
+        seeAlias(true);
         assertThat(json(0, "why search").at("/fallback/0/availability").asText()).isEqualTo("AVAILABLE");
 
-        seeMark(false);
+        seeAlias(false);
         assertThat(pipeline.call(1, "status")).containsPattern("search +no, not to spare: .*holds spare");
         assertThat(json(1, "status").at("/services/0/fallback/to").asText()).isEqualTo("spare");
     }
 
-    private void seeMark(boolean present) {
+    private void seeAlias(boolean present) {
         pipeline.publish(InMemoryPipeline.TOPICS.decisionInputs(),
-                new MarkReading(new ServiceId("search"), new ClusterId("spare"), present, null));
+                new FallbackAliasReading(new ServiceId("search"), new ClusterId("spare"), present, null));
         pipeline.pass(Duration.ofSeconds(2));
     }
 

@@ -39,7 +39,7 @@ final class PrepareCommandTest {
                     primary: primary
                     standby: standby
                     dns: {strategy: health-check, healthCheckId: h, checkRecords: false}
-                    indices: [{name: shop, filledBy: replication}, {name: evenkeel-drill, filledBy: replication}]
+                    indices: [{name: shop, syncedBy: replication}, {name: evenkeel-drill, syncedBy: replication}]
                 """.formatted(primary, directory.resolve("agent.password"), adminOfPrimary));
         var printed = new StringWriter();
         var out = new PrintWriter(printed, true);
@@ -68,7 +68,7 @@ final class PrepareCommandTest {
     }
 
     @Test
-    void aLoginForTwoRolesGetsAWarning() throws IOException {
+    void aUserForTwoRolesGetsAWarning() throws IOException {
         assertThat(prepare(0)).doesNotContain("warning");
         adminOfPrimary = ", admin: {user: agent, password: {file: %s}}".formatted(directory.resolve("agent.password"));
 

@@ -25,8 +25,8 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.SearchQuality;
 import io.evenkeel.core.health.event.Voters;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,9 +45,9 @@ class StatusReportTest {
     private Instant asOf = NOW.minusMillis(800);
     private final List<AlertRow> alerts = new ArrayList<>();
     private final List<ActionRow> inProgress = new ArrayList<>();
-    private final List<OverrideRow> orders = new ArrayList<>();
-    private final List<ServiceRow> services = new ArrayList<>(List
-            .of(new ServiceRow("logs", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY, markOn("logs-b"), null)));
+    private final List<OverrideRow> overrides = new ArrayList<>();
+    private final List<ServiceRow> services = new ArrayList<>(List.of(
+            new ServiceRow("logs", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY, aliasOn("logs-b"), null)));
     private final List<ClusterRow> clusters =
             new ArrayList<>(List.of(cluster("logs-a", ClusterState.HEALTHY, NodeState.UP)));
 
@@ -60,14 +60,14 @@ class StatusReportTest {
                 null);
     }
 
-    private static FallbackRow markOn(String cluster) {
-        return new FallbackRow(cluster, Availability.AVAILABLE, "it has the mark");
+    private static FallbackRow aliasOn(String cluster) {
+        return new FallbackRow(cluster, Availability.AVAILABLE, "it has the fallback alias");
     }
 
     private FleetStatus status() {
         var last = new ActionRow("", "replace logs-a/n9", List.of("logs-a"), NOW.minus(Duration.ofDays(3)), "");
         return new FleetStatus(new DataAge(asOf, NOW), "3f9c01", List.of(), null, alerts, services, queues,
-                replications, inProgress, orders, clusters, last);
+                replications, inProgress, overrides, clusters, last);
     }
 
     private String text() {
@@ -77,7 +77,7 @@ class StatusReportTest {
     private void failSearch(@Nullable String suppressed) {
         var waiting = new Failover(Readiness.BLOCKED, "search-b healthy for 21 s of 60 s", NOW.plusSeconds(39));
         services.add(new ServiceRow("search", "search-a", "search-b", true, ClusterState.FAILED, waiting,
-                markOn("search-b"), null));
+                aliasOn("search-b"), null));
         clusters.add(cluster("search-a", ClusterState.FAILED, NodeState.DOWN));
         alerts.add(new AlertRow("search-a@1", Alert.Severity.PAGE, "search-a is FAILED", "search-a", FAILED_AT, "ann",
                 suppressed, "evenkeel why search-a@1", "runbook"));
@@ -99,7 +99,7 @@ class StatusReportTest {
     @EnumSource(names = "READY", mode = EnumSource.Mode.EXCLUDE)
     void theFirstLineNamesAServiceThatIsNotProtected(Readiness readiness) {
         services.add(new ServiceRow("shop", "logs-a", "logs-b", true, ClusterState.HEALTHY,
-                new Failover(readiness, "ann holds shop", null), markOn("logs-b"), null));
+                new Failover(readiness, "ann holds shop", null), aliasOn("logs-b"), null));
 
         assertThat(status().headline().text()).startsWith("OK: ").endsWith(switch (readiness) {
             case UNCHECKED -> "The data of shop is not checked.";
@@ -114,12 +114,12 @@ class StatusReportTest {
         services.add(new ServiceRow("shop", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY,
                 new FallbackRow("logs-b", Availability.UNAVAILABLE, "orders is missing"), null));
         services.add(new ServiceRow("wiki", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY,
-                new FallbackRow("logs-b", Availability.UNKNOWN, "the login is refused"), null));
+                new FallbackRow("logs-b", Availability.UNKNOWN, "the credentials are rejected"), null));
 
         assertThat(text()).contains("Searches of 1 of 3 services could fall back now.", """
                 SEARCHES OF  FALL BACK NOW
                 shop         no, not to logs-b: orders is missing
-                wiki         unknown for logs-b: the login is refused
+                wiki         unknown for logs-b: the credentials are rejected
                 """);
     }
 
@@ -155,7 +155,7 @@ class StatusReportTest {
         alerts.add(new AlertRow("search-a/n1@1", Alert.Severity.WARN, "", "search-a", FAILED_AT, null, "explained", "",
                 "runbook"));
         inProgress.add(new ActionRow("", "replace logs-a/n2", List.of("logs-a"), NOW.minusSeconds(14), "requested"));
-        orders.add(OverrideRow.of(new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("logs-b"),
+        overrides.add(OverrideRow.of(new OperatorOverride.Hold(new OperatorOverride.Terms("1", Subject.parse("logs-b"),
                 Author.verified("ann"), "upgrade", NOW, new Expiry.At(NOW.plusSeconds(600))), false)));
 
         assertThat(text()).isEqualTo("""
@@ -171,7 +171,7 @@ class StatusReportTest {
                 1 other is served by the primary and could fail over now
 
                 SEARCHES OF  FALL BACK NOW
-                search       yes, to search-b: it has the mark
+                search       yes, to search-b: it has the fallback alias
 
                 IN PROGRESS        SINCE  STEP
                 replace logs-a/n2  14 s   requested

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public enum GateName {
     RULE_ERROR("Evenkeel must have had no internal error for this cluster"),
-    BRAKE("The circuit breaker, which stops all replacements after too many failures, must not have tripped"),
+    CIRCUIT_BREAKER("The circuit breaker, which stops all replacements after too many failures, must not have tripped"),
     HOLD("There must be no hold on this subject"),
     EVIDENCE("The failure must still be present"),
     FAILURE_CLASS("The kind of failure must prove that the node is dead"),

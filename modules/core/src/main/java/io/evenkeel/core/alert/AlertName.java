@@ -99,7 +99,7 @@ public enum AlertName {
     /** A zone fails as a whole. */
     ZONE_IMPAIRED("ZoneImpaired"),
     /** Too many nodes needed a replacement, so the circuit breaker has stopped all replacements. */
-    BRAKE_TRIPPED("BrakeTripped"),
+    CIRCUIT_BREAKER_TRIPPED("CircuitBreakerTripped"),
     /** A part of {@code run} makes no progress. {@link Labels#PART} names it. */
     PIPELINE_STALLED("PipelineStalled"),
     /** Evenkeel cannot evaluate any cluster. */
@@ -109,13 +109,13 @@ public enum AlertName {
     /** The configuration file of a {@code run} process differs from the active policy. */
     POLICY_DIFFERS("PolicyDiffers"),
     /** A {@code run} process lacks Kafka ACLs that it needs. */
-    RIGHTS_MISSING("RightsMissing"),
+    ACLS_MISSING("AclsMissing"),
     /** A {@code run} process cannot reach the schema registry. */
     REGISTRY_DOWN("RegistryDown"),
     /** The hold file exists on the host of a {@code run} process, so that process takes no action. */
     HOLD_FILE("HoldFile"),
     /** Overrides may have been lost, so Evenkeel is in dry run. */
-    ORDERS_LOST("OrdersLost"),
+    OVERRIDES_LOST("OverridesLost"),
     /** A standalone process has lost its data, and Route 53 does not confirm the stored direction of replication. */
     DIRECTION_UNKNOWN("DirectionUnknown"),
     /** A topic has a cleanup policy that loses records. */
@@ -170,7 +170,7 @@ public enum AlertName {
     }
 
     /** Returns whether the alert suggests that the cluster {@code to} could not take over the service, now or soon. */
-    public static boolean doubtsFailover(Alert alert, ServiceId service, ClusterId to) {
+    public static boolean endangersFailover(Alert alert, ServiceId service, ClusterId to) {
         // For replicated indices, DocumentsDiffer names no cluster, because only the copy can be wrong.
         boolean isAboutCopy = isOneOf(alert, DOCUMENTS_DIFFER) && alert.label(Labels.CLUSTER).isEmpty();
         return (alert.label(Labels.SERVICE).equals(service.value()) && (isAboutCopy || isOneOf(alert, WRITES_BLOCKED,

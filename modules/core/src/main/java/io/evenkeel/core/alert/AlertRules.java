@@ -9,7 +9,7 @@ import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.Stop;
 import io.evenkeel.core.health.IncidentId;
-import io.evenkeel.core.order.OverrideKeys;
+import io.evenkeel.core.operator.OverrideKeys;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -55,7 +55,7 @@ import java.util.TreeMap;
 public final class AlertRules {
 
     /**
-     * How long OrdersLost waits before it fires. An operator who starts Evenkeel on new topics can end the dry run
+     * How long OverridesLost waits before it fires. An operator who starts Evenkeel on new topics can end the dry run
      * within this time, and is then not paged.
      */
     private static final Duration ARMED_WITHIN = Duration.ofSeconds(90);
@@ -115,7 +115,7 @@ public final class AlertRules {
             case DecisionInput.QueueRead(var reading) -> step.state().comparisons().add(reading, step.now());
             case DecisionInput.DefinitionsRead(var reading) -> step.state().comparisons().add(reading, step.now());
             case DecisionInput.ReplicationRead(var reading) -> new DataAlerts(step).on(reading);
-            case DecisionInput.MarkRead(var reading) -> new ClusterAlerts(step).on(reading);
+            case DecisionInput.FallbackAliasRead(var reading) -> new ClusterAlerts(step).on(reading);
             case DecisionInput.Ticked() -> {
                 new NodeAlerts(step).onTick();
                 new StopAlerts(step).onTick();
@@ -125,25 +125,25 @@ public final class AlertRules {
                 new SelfMonitoringAlerts(step).onTick();
                 new StartRules(step).onTick();
                 step.state()
-                        .lostOrders()
+                        .lostOverrides()
                         .values()
                         .stream()
-                        .filter(order -> order.setAt().plus(ARMED_WITHIN).isBefore(step.now()))
-                        .forEach(order -> onProblem(RunProblems.ordersLost(order.reason())));
+                        .filter(override -> override.setAt().plus(ARMED_WITHIN).isBefore(step.now()))
+                        .forEach(override -> onProblem(RunProblems.overridesLost(override.reason())));
             }
-            case DecisionInput.StandingOrderSet(var order) -> {
-                if (order.key().equals(OverrideKeys.AFTER_LOSS)) {
-                    step.state().lostOrders().put(order.key(), order);
+            case DecisionInput.OverrideSet(var override) -> {
+                if (override.key().equals(OverrideKeys.AFTER_LOSS)) {
+                    step.state().lostOverrides().put(override.key(), override);
                 }
             }
-            case DecisionInput.StandingOrderReleased(var key) -> {
-                if (step.state().lostOrders().contains(key)) {
-                    step.state().lostOrders().remove(key);
-                    onProblem(ProblemReported.resolved(AlertName.ORDERS_LOST, "orders",
+            case DecisionInput.OverrideReleased(var key) -> {
+                if (step.state().lostOverrides().contains(key)) {
+                    step.state().lostOverrides().remove(key);
+                    onProblem(ProblemReported.resolved(AlertName.OVERRIDES_LOST, "overrides",
                             "An operator has ended the dry run"));
                 }
             }
-            case DecisionInput.OneTimeOrderGiven _,
+            case DecisionInput.OperatorCommandGiven _,
                     DecisionInput.FactsRead _,
                     DecisionInput.RuleFailed _ -> {
                 // These inputs matter only if they change a decision, and the decision arrives as its own input.

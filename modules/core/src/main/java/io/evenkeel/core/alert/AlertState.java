@@ -11,7 +11,7 @@ import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.HealthWatermarks;
 import io.evenkeel.core.decision.state.RuleClock;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.state.Table;
@@ -42,10 +42,10 @@ public final class AlertState {
     private final Table<OperationProgress> replacements = tables.table("replacement", OperationProgress.class);
 
     private final Table<KnownMove> moves = tables.table("move", KnownMove.class);
-    private final Table<Boolean> fallbackAliases = tables.table("mark", Boolean.class);
+    private final Table<Boolean> fallbackAliases = tables.table("fallback-alias", Boolean.class);
     private final Table<Instant> begun = tables.table("begun", Instant.class);
     private final Table<String> holdFiles = tables.table("obstacle", String.class);
-    private final Table<StandingOrder> lostOrders = tables.table("lost-orders", StandingOrder.class);
+    private final Table<OperatorOverride> lostOverrides = tables.table("lost-overrides", OperatorOverride.class);
     private final Table<KnownDrill> drills = tables.table("drill", KnownDrill.class);
     private final Comparisons comparisons = new Comparisons(tables);
     private final HealthWatermarks watermarks;
@@ -84,8 +84,8 @@ public final class AlertState {
      * The disarm override that Evenkeel sets when it suspects that overrides were lost. Empty once that disarm is
      * released.
      */
-    Table<StandingOrder> lostOrders() {
-        return lostOrders;
+    Table<OperatorOverride> lostOverrides() {
+        return lostOverrides;
     }
 
     /** The open drills, by id. */

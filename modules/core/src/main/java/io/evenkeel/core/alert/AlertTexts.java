@@ -44,7 +44,7 @@ final class AlertTexts {
                 "Affected clusters: " + clusters(affected), first.reason());
     }
 
-    static AlertText doubted(List<KnownVantage> affected, AlertPolicy policy) {
+    static AlertText unreliable(List<KnownVantage> affected, AlertPolicy policy) {
         var first = affected.getFirst();
         if (policy.isStandalone()) {
             return AlertText.of("Evenkeel does not trust its own probes, and ignores their failures",
@@ -158,7 +158,7 @@ final class AlertTexts {
         return "If the instances are lost, let Evenkeel replace them: " + CommandLine.of(new Remedy.Resume(subject));
     }
 
-    static AlertText braked(String incident, StopCause stop) {
+    static AlertText circuitBreakerTripped(String incident, StopCause stop) {
         return AlertText.of("Evenkeel has stopped all replacements: " + stop.finding(),
                 new Remedy.ExplainIncident(incident), "Services still fail over. No node is replaced until you run: "
                         + CommandLine.of(new Remedy.Resume(Subject.everything())));

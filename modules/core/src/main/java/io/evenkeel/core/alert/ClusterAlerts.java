@@ -10,7 +10,7 @@ import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.facts.MarkReading;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterCause;
@@ -121,7 +121,7 @@ final class ClusterAlerts {
         }
     }
 
-    void on(MarkReading reading) {
+    void on(FallbackAliasReading reading) {
         var status = state.services().get(reading.service().value());
         if (reading.present() != null) {
             state.fallbackAliases().put(key(reading.service(), reading.cluster()), reading.present());
@@ -286,7 +286,8 @@ final class ClusterAlerts {
 
     private Problem degraded(KnownCluster cluster, ClusterTexts texts) {
         var searches = cluster.searches();
-        if (searches != null && searches.finding().harmsClients() && cluster.cause() != ClusterCause.LOGINS_FAIL) {
+        if (searches != null && searches.finding().harmsClients()
+                && cluster.cause() != ClusterCause.AUTHENTICATION_FAILS) {
             var name = searches.finding() == Finding.FAILING ? AlertName.SEARCHES_FAILING : AlertName.SEARCHES_SLOW;
             return problem(cluster, name,
                     texts.hasClients() && !awaitsDecision(cluster) && !mayBeOvertaken(cluster)
@@ -298,7 +299,7 @@ final class ClusterAlerts {
         boolean hasLostCanary = cluster.cause() == ClusterCause.CANARY_REFUSED && cluster.from() != ClusterState.UNKNOWN
                 && step.outlastsRestart(cluster.since());
         boolean mayLackData = hasLostCanary || (cluster.isRecovering() && cluster.refusesSearch());
-        boolean pages = cluster.cause() == ClusterCause.LOGINS_FAIL || (mayLackData && texts.hasClients());
+        boolean pages = cluster.cause() == ClusterCause.AUTHENTICATION_FAILS || (mayLackData && texts.hasClients());
         return problem(cluster, AlertName.CLUSTER_DEGRADED, pages ? Severity.PAGE : Severity.WARN, texts.degraded());
     }
 
@@ -368,12 +369,12 @@ final class ClusterAlerts {
                         && !known.isLost(),
                 state.allowsSwitch(service.id()), decision(service, cluster),
                 state.comparisons().describeReadOnly(service, other),
-                service.describeUnchecked(other).or(() -> describeDoubts(service, other, known, own)),
+                service.describeUnchecked(other).or(() -> describeCaveats(service, other, known, own)),
                 state.comparisons().outages().countRecoveries(cluster, step.now().minus(RELAPSE_WITHIN)) > 1);
     }
 
     /** @param left the cluster that traffic would move away from */
-    private Optional<String> describeDoubts(Service service, ClusterId cluster, @Nullable KnownCluster known,
+    private Optional<String> describeCaveats(Service service, ClusterId cluster, @Nullable KnownCluster known,
             @Nullable KnownCluster left) {
         var data = state.comparisons().about(service, cluster, step.now());
         var lastWrites = Stream.ofNullable(left)

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
 
     /** The data of at most this many services is described, so that the lines after them still fit. */
-    private static final int MAX_DOUBTS = 3;
+    private static final int MAX_CAVEATS = 3;
 
     private List<ServiceUse> served() {
         return uses.stream().filter(ServiceUse::isServed).toList();
@@ -73,13 +73,13 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
             return AlertText.of(
                     Titles.services(unproved) + " may still be down. Traffic was moved to " + others(unproved),
                     new Remedy.Explain(Subject.of(use.service())), "No search through its DNS name has succeeded yet",
-                    use.doubts().orElse(""), reason());
+                    use.caveats().orElse(""), reason());
         }
         var readOnly = withoutWrites();
         if (readOnly.isPresent()) {
             var use = readOnly.get();
             return AlertText.of(use.service() + " can search on " + use.other() + ", but its writes fail. "
-                    + cluster.cluster() + " is down", why(), use.readOnly().orElse(""), use.doubts().orElse(""),
+                    + cluster.cluster() + " is down", why(), use.readOnly().orElse(""), use.caveats().orElse(""),
                     reason());
         }
         if (isSurvived()) {
@@ -94,7 +94,7 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
         boolean isOne = moved.size() == 1;
         var lines = new ArrayList<>(List.of(
                 "If " + others(moved) + " fails too, " + ServiceUse.names(moved) + (isOne ? " is" : " are") + " down"));
-        moved.stream().flatMap(use -> use.doubts().stream()).limit(MAX_DOUBTS).forEach(lines::add);
+        moved.stream().flatMap(use -> use.caveats().stream()).limit(MAX_CAVEATS).forEach(lines::add);
         lines.add(reason());
         return AlertText.of(Titles.services(moved) + (isOne ? " works" : " work") + " again, on " + others(moved)
                 + ". Nothing protects " + (isOne ? "it" : "them") + " until " + cluster.cluster() + " is repaired",
@@ -117,8 +117,8 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
         var described = FailoverTexts.mostUrgent(served, this::texts);
         served.stream()
                 .filter(use -> !use.equals(described) || use.decision().filter(KnownDecision::lacksData).isEmpty())
-                .flatMap(use -> use.doubts().stream())
-                .limit(MAX_DOUBTS)
+                .flatMap(use -> use.caveats().stream())
+                .limit(MAX_CAVEATS)
                 .forEach(lines::add);
         lines.add(reason());
         return AlertText.of(
@@ -220,14 +220,14 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                     "Evenkeel cannot verify this, and does not move traffic. Check whether your clients are served",
                     reason());
         }
-        if (cluster.isRecovering() && cluster.cause() != ClusterCause.LOGINS_FAIL) {
+        if (cluster.isRecovering() && cluster.cause() != ClusterCause.AUTHENTICATION_FAILS) {
             return AlertText.of(cluster.cluster() + " works again. Evenkeel watches it until it is stable", reason());
         }
         return switch (cluster.cause()) {
-            case LOGINS_FAIL -> AlertText.of(
+            case AUTHENTICATION_FAILS -> AlertText.of(
                     "Authentication fails on " + cluster.cluster() + ": it cannot verify any API key", why(),
                     "Start the nodes that have the security index. Evenkeel does not move traffic for this", reason());
-            case LOGIN_REFUSED -> AlertText.of(
+            case CREDENTIALS_REJECTED -> AlertText.of(
                     cluster.cluster() + " rejects Evenkeel's credentials, so Evenkeel cannot check its searches", why(),
                     "Your clients may be unaffected. Renew the API key or the password that the probes use", reason());
             case CANARY_REFUSED ->
@@ -256,8 +256,8 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                                 + " proxy";
                     case NEVER_ANSWERED ->
                         "Most vantage points have never had a response from it. Check its addresses and the firewall";
-                    case NONE, CANARY_REFUSED, STATUS_REFUSED, LOGIN_REFUSED, LOGINS_FAIL, SEARCHES, REPLACED, RED,
-                            UNANSWERED ->
+                    case NONE, CANARY_REFUSED, STATUS_REFUSED, CREDENTIALS_REJECTED, AUTHENTICATION_FAILS, SEARCHES,
+                            REPLACED, RED, UNANSWERED ->
                         "Too few probe results arrive. To find out why: " + CommandLine.of(new Remedy.Diagnose());
                 }, reason());
     }

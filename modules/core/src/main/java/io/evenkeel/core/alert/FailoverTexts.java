@@ -136,7 +136,7 @@ record FailoverTexts(boolean isMoving, String sentence, String shortSentence, Li
             lines.add("Before you approve, check that applications cannot reach the cluster either:"
                     + " on one of their hosts, 'curl -km 5 URL' must get no response from Elasticsearch");
             lines.add("If you approve, the writes that have not reached " + use.other() + " yet are missing there");
-        } else if (KnownDecision.isOrder(first) && lasting.size() == 1) {
+        } else if (KnownDecision.needsOperator(first) && lasting.size() == 1) {
             lines.add("If you release the " + first.gate() + ", Evenkeel waits for the failover delay,"
                     + " and moves traffic to " + use.other());
         }

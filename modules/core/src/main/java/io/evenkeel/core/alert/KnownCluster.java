@@ -38,7 +38,7 @@ public record KnownCluster(ClusterId cluster, ClusterState from, ClusterState st
 
     /** Returns whether the cluster rejects the test search, in which case nothing shows whether clients are served. */
     boolean refusesSearch() {
-        return cause == ClusterCause.CANARY_REFUSED || cause == ClusterCause.LOGIN_REFUSED;
+        return cause == ClusterCause.CANARY_REFUSED || cause == ClusterCause.CREDENTIALS_REJECTED;
     }
 
     /**

@@ -26,7 +26,7 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
         @Nullable String approval, Instant at) {
 
     /** The gates that block until an operator resets the circuit breaker or the hold ends. */
-    private static final Set<GateName> ORDERS = Set.of(GateName.BRAKE, GateName.HOLD);
+    private static final Set<GateName> NEED_OPERATOR = Set.of(GateName.CIRCUIT_BREAKER, GateName.HOLD);
 
     public KnownDecision {
         blocks = List.copyOf(blocks);
@@ -107,8 +107,8 @@ public record KnownDecision(String incident, Verdict verdict, List<GateAnswer> b
         return block.gate().isDryRun() && block.remedies().stream().noneMatch(Remedy.Release.class::isInstance);
     }
 
-    static boolean isOrder(GateAnswer block) {
-        return ORDERS.contains(block.gate());
+    static boolean needsOperator(GateAnswer block) {
+        return NEED_OPERATOR.contains(block.gate());
     }
 
     /** Returns when the last of the waiting gates will pass, or empty if no gate waits for a known time. */

@@ -74,8 +74,8 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, List<String> 
         var first = lasting.getFirst();
         lines.add(node.reason());
         // Other nodes still serve users, so there is time to ask the operator who stopped the replacement.
-        boolean ordered = KnownDecision.isOrder(first);
-        if (ordered && !first.remedies().isEmpty()) {
+        boolean needsOperator = KnownDecision.needsOperator(first);
+        if (needsOperator && !first.remedies().isEmpty()) {
             lines.add("To let Evenkeel replace it: " + CommandLine.of(first.remedies()));
         }
         String cause = KnownDecision.isOnlyDryRun(first)
@@ -83,7 +83,7 @@ record NodeTexts(KnownNode node, @Nullable KnownDecision decision, List<String> 
                 : first.detail();
 
         return AlertText.of(node.node() + " is down and is NOT replaced: " + cause, lines,
-                ordered || first.remedies().isEmpty() ? List.of(why()) : first.remedies());
+                needsOperator || first.remedies().isEmpty() ? List.of(why()) : first.remedies());
     }
 
     AlertText recovering() {

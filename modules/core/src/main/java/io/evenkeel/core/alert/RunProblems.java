@@ -2,7 +2,7 @@ package io.evenkeel.core.alert;
 
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.facts.MarkReading;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.time.Durations;
@@ -38,9 +38,9 @@ public final class RunProblems {
     /** @param grants the commands that grant the missing Kafka ACLs; empty if none is missing */
     public static ProblemReported acls(String host, String grants) {
         if (grants.isEmpty()) {
-            return ProblemReported.resolved(AlertName.RIGHTS_MISSING, host, "All required Kafka ACLs are granted");
+            return ProblemReported.resolved(AlertName.ACLS_MISSING, host, "All required Kafka ACLs are granted");
         }
-        return ProblemReported.firing(AlertName.RIGHTS_MISSING, host, Severity.PAGE,
+        return ProblemReported.firing(AlertName.ACLS_MISSING, host, Severity.PAGE,
                 "Evenkeel on " + host + " lacks Kafka ACLs, so it may fail to act or to alert",
                 List.of("To grant them: " + grants), new Remedy.Diagnose());
     }
@@ -220,7 +220,7 @@ public final class RunProblems {
     }
 
     /** @param isStuck whether the problem in the reading prevents a required change to the fallback alias */
-    public static ProblemReported mark(MarkReading reading, boolean isStuck) {
+    public static ProblemReported fallbackAlias(FallbackAliasReading reading, boolean isStuck) {
         String source = reading.service() + "/" + reading.cluster();
         if (!isStuck) {
             return ProblemReported.resolved(AlertName.FALLBACK_ALIAS_STUCK, source,
@@ -238,12 +238,12 @@ public final class RunProblems {
     }
 
     /** @param evidence why Evenkeel suspects that overrides were lost */
-    public static ProblemReported ordersLost(String evidence) {
-        return ProblemReported.firing(AlertName.ORDERS_LOST, "orders", Severity.PAGE,
+    public static ProblemReported overridesLost(String evidence) {
+        return ProblemReported.firing(AlertName.OVERRIDES_LOST, "overrides", Severity.PAGE,
                 "Evenkeel is in dry run until you arm it, because overrides may have been lost",
                 List.of("First repeat each 'evenkeel hold' and 'evenkeel disarm' that you still need",
                         "Reason: " + evidence),
-                Remedy.CONFIRM_ORDERS);
+                Remedy.CONFIRM_OVERRIDES);
     }
 
     /**
@@ -261,16 +261,16 @@ public final class RunProblems {
     /**
      * Reports or resolves that it is unknown in which direction to replicate.
      *
-     * @param doubts one sentence per service; empty once the direction is confirmed
+     * @param unconfirmed one sentence per service; empty once the direction is confirmed
      */
-    public static ProblemReported unknownDirection(List<String> doubts) {
-        if (doubts.isEmpty()) {
+    public static ProblemReported unknownDirection(List<String> unconfirmed) {
+        if (unconfirmed.isEmpty()) {
             return ProblemReported.resolved(AlertName.DIRECTION_UNKNOWN, "replication",
                     "The direction of replication is confirmed");
         }
         return ProblemReported.firing(AlertName.DIRECTION_UNKNOWN, "replication", Severity.PAGE,
                 "Evenkeel neither replicates nor fails over: it does not know which cluster has the current data",
-                Stream.concat(doubts.stream(),
+                Stream.concat(unconfirmed.stream(),
                         Stream.of(
                                 "Evenkeel has set a hold. If you release it, replication copies from the"
                                         + " cluster that the DNS name points to, and overwrites the other cluster",

@@ -73,7 +73,7 @@ final class SelfMonitoringAlerts {
                 Severity.WARN,
                 Labels.of(silent ? AlertName.VANTAGE_SILENT : AlertName.VANTAGE_UNRELIABLE, Labels.VANTAGE,
                         first.vantage().name(), Labels.ZONE, first.vantage().zone()),
-                silent ? AlertTexts.silent(affected, step.policy()) : AlertTexts.doubted(affected, step.policy()),
+                silent ? AlertTexts.silent(affected, step.policy()) : AlertTexts.unreliable(affected, step.policy()),
                 first.since()));
     }
 

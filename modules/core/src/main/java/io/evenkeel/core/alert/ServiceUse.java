@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
  * @param allowsSwitch whether all gates allow a planned switch to the passive cluster
  * @param decision the decision on a failover away from this cluster
  * @param readOnly why the other cluster rejects writes
- * @param doubts what is wrong with the other cluster, or a note that its data is not checked
+ * @param caveats what is wrong with the other cluster, or a note that its data is not checked
  * @param keepsFailing whether this cluster has recently failed and recovered several times
  */
 record ServiceUse(ServiceId service, ClusterId other, ClusterState otherState, boolean isServed, boolean hasFailedOver,
         boolean isProved, boolean fallsBack, boolean allowsSwitch, Optional<KnownDecision> decision,
-        Optional<String> readOnly, Optional<String> doubts, boolean keepsFailing) {
+        Optional<String> readOnly, Optional<String> caveats, boolean keepsFailing) {
 
     /** Returns whether the state of the cluster is a reason to move the traffic of this service. */
     boolean hasReasonToMove() {

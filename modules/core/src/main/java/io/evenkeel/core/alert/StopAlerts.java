@@ -44,8 +44,8 @@ final class StopAlerts {
                                     .map(NodeId::name)
                                     .toList()));
             case ZONE -> raiseSoon(stop, zoneLabels(scope), AlertTexts.impaired(stop.incident(), cause));
-            case BRAKE -> raise(stop, Severity.PAGE, Labels.of(AlertName.BRAKE_TRIPPED),
-                    AlertTexts.braked(stop.incident(), cause));
+            case CIRCUIT_BREAKER -> raise(stop, Severity.PAGE, Labels.of(AlertName.CIRCUIT_BREAKER_TRIPPED),
+                    AlertTexts.circuitBreakerTripped(stop.incident(), cause));
             case RULE_ERROR -> raise(stop, Severity.PAGE, Labels.of(AlertName.RULE_ERROR, Labels.CLUSTER, scope),
                     AlertTexts.ruleError(scope, cause.finding()));
             case FACTS_MISSING -> raise(stop, Severity.WARN, Labels.of(AlertName.FACTS_MISSING, Labels.CLUSTER, scope),

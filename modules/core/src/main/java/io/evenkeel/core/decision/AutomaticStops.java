@@ -4,7 +4,7 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.operator.OperatorCommand;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ public record AutomaticStops(DecisionState state, DecisionPolicy policy, Instant
         var all = new TreeMap<String, List<String>>();
         var subjects = new ArrayList<Subject>();
         state.clusters().values().forEach(cluster -> subjects.add(Subject.of(cluster.cluster())));
-        state.freezes().values().forEach(freeze -> subjects.add(freeze.orderSubject()));
+        state.freezes().values().forEach(freeze -> subjects.add(freeze.resumeSubject()));
         subjects.forEach(subject -> all.put(subject.toString(), of(subject)));
         all.values().removeIf(List::isEmpty);
         return all;
@@ -32,11 +32,11 @@ public record AutomaticStops(DecisionState state, DecisionPolicy policy, Instant
     public List<String> of(Subject subject) {
         var stops = new ArrayList<String>();
         for (var freeze : state.freezes().values()) {
-            if (freeze.orderSubject().equals(subject) && !freeze.resumed()) {
+            if (freeze.resumeSubject().equals(subject) && !freeze.resumed()) {
                 stops.add(switch (freeze.kind()) {
                     case STORM -> "a storm";
                     case ZONE -> "an impaired zone";
-                    case BRAKE -> "too many incidents";
+                    case CIRCUIT_BREAKER -> "too many incidents";
                 });
             }
         }
@@ -56,7 +56,7 @@ public record AutomaticStops(DecisionState state, DecisionPolicy policy, Instant
 
     private boolean isInReplaceCoolDown(Subject cluster) {
         var since = state.clock().gaps().before(now, policy.safety().replaceCoolDown());
-        var resumedAt = state.resumption(cluster).map(OneTimeOrder::givenAt).orElse(since);
+        var resumedAt = state.resumption(cluster).map(OperatorCommand::givenAt).orElse(since);
         var from = resumedAt.isAfter(since) ? resumedAt : since;
         return state.recentActions()
                 .values()

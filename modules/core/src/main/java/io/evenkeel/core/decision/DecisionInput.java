@@ -6,7 +6,7 @@ import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DefinitionReading;
-import io.evenkeel.core.facts.MarkReading;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -14,8 +14,8 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.VantageTransition;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,14 +34,14 @@ public sealed interface DecisionInput {
 
     record OutcomeReported(ActionOutcome outcome) implements DecisionInput {}
 
-    record StandingOrderSet(StandingOrder order) implements DecisionInput {}
+    record OverrideSet(OperatorOverride override) implements DecisionInput {}
 
     /**
      * An override was released.
      *
-     * @param key the {@link StandingOrder#key()} of the override
+     * @param key the {@link OperatorOverride#key()} of the override
      */
-    record StandingOrderReleased(String key) implements DecisionInput {}
+    record OverrideReleased(String key) implements DecisionInput {}
 
     /**
      * An agent has read facts about a cluster.
@@ -78,9 +78,9 @@ public sealed interface DecisionInput {
 
     record TrafficChecked(TrafficCheck check) implements DecisionInput {}
 
-    record MarkRead(MarkReading reading) implements DecisionInput {}
+    record FallbackAliasRead(FallbackAliasReading reading) implements DecisionInput {}
 
-    record OneTimeOrderGiven(OneTimeOrder order) implements DecisionInput {}
+    record OperatorCommandGiven(OperatorCommand command) implements DecisionInput {}
 
     /** A rule threw an exception while it processed an input about this cluster. */
     record RuleFailed(ClusterId cluster, String error) implements DecisionInput {}
@@ -126,11 +126,11 @@ public sealed interface DecisionInput {
                     QueueRead _,
                     DefinitionsRead _,
                     ReplicationRead _,
-                    MarkRead _,
+                    FallbackAliasRead _,
                     OutcomeReported _,
-                    StandingOrderSet _,
-                    StandingOrderReleased _,
-                    OneTimeOrderGiven _,
+                    OverrideSet _,
+                    OverrideReleased _,
+                    OperatorCommandGiven _,
                     HealthProgressed _,
                     Ticked _ ->
                 Optional.empty();

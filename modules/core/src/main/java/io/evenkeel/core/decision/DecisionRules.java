@@ -9,7 +9,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.EndedStop;
 import io.evenkeel.core.decision.state.Isolation;
-import io.evenkeel.core.decision.state.KnownMark;
+import io.evenkeel.core.decision.state.KnownFallbackAlias;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.remedy.CommandLine;
@@ -109,7 +109,7 @@ public final class DecisionRules {
             case DecisionInput.Ticked() -> now.getEpochSecond() % TICKS_APART == 0;
             case DecisionInput.NodeChanged _,
                     DecisionInput.FactsRead _,
-                    DecisionInput.MarkRead _ -> false;
+                    DecisionInput.FallbackAliasRead _ -> false;
             case DecisionInput _ -> input.about().map(service::uses).orElse(true);
         };
     }
@@ -135,9 +135,9 @@ public final class DecisionRules {
                 advanceWatermark(state, transition.cluster(), transition.at());
             }
             case DecisionInput.OutcomeReported(var outcome) -> new Operations(step).onOutcome(outcome);
-            case DecisionInput.StandingOrderSet(var order) -> state.put(order);
-            case DecisionInput.StandingOrderReleased(var key) -> new OperatorInputs(step).onReleased(key);
-            case DecisionInput.OneTimeOrderGiven(var order) -> new OperatorInputs(step).onOneTimeOrder(order);
+            case DecisionInput.OverrideSet(var override) -> state.put(override);
+            case DecisionInput.OverrideReleased(var key) -> new OperatorInputs(step).onReleased(key);
+            case DecisionInput.OperatorCommandGiven(var command) -> new OperatorInputs(step).onOperatorCommand(command);
             case DecisionInput.FactsRead(var facts, var vantage, var receivedAt) -> {
                 var before = state.facts(facts.cluster()).facts();
                 state.put(state.facts(facts.cluster()).with(facts, receivedAt).withVote(vantage, facts));
@@ -150,7 +150,7 @@ public final class DecisionRules {
             case DecisionInput.DefinitionsRead(var reading) -> state.comparisons().add(reading, step.now());
             case DecisionInput.ReplicationRead(var reading) -> state.comparisons().add(reading, step.now());
             case DecisionInput.TrafficChecked(var check) -> new TrafficChecks(step).on(check);
-            case DecisionInput.MarkRead(var reading) -> state.put(new KnownMark(reading, step.now()));
+            case DecisionInput.FallbackAliasRead(var reading) -> state.put(new KnownFallbackAlias(reading, step.now()));
             case DecisionInput.RuleFailed(var cluster, var error) -> isolate(step, cluster, error);
             case DecisionInput.HealthProgressed(var progress) ->
                 state.watermarks().advance(progress.partition(), progress.evaluatedUpTo());

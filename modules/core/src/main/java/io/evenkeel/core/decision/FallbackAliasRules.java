@@ -6,13 +6,13 @@ import io.evenkeel.core.data.DataVerdict;
 import io.evenkeel.core.data.KnownQueue;
 import io.evenkeel.core.data.KnownReplication;
 import io.evenkeel.core.data.Strictness;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.gate.GateContext;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.state.MarkHistory;
+import io.evenkeel.core.decision.state.FallbackAliasHistory;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.time.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,14 +23,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a cluster of a service should have the fallback alias ({@link Mark}), which allows clients to send
- * their searches there. The first matching line wins:
+ * Decides whether a cluster of a service should have the fallback alias ({@link FallbackAlias}), which allows clients
+ * to send their searches there. The first matching line wins:
  *
  * <pre>
  * REMOVE  a hold names the cluster or the service
- * REMOVE  the cluster is in doubt: it has an outage, has lost data, breaks searches, stays behind,
+ * REMOVE  the cluster is distrusted: it has an outage, has lost data, breaks searches, stays behind,
  *         or has been active for 10 min
- * REMOVE  the cluster was in doubt, and the standby and catch-up gates have not passed since
+ * REMOVE  the cluster was distrusted, and the standby and catch-up gates have not passed since
  * REMOVE  the cluster is passive, and the lag of a queue exceeds its limit by a minute
  * REMOVE  the cluster is passive, and the writer is about to close a copy briefly
  * LEAVE   the cluster is active, its data is not checked, or one of those two gates does not pass
@@ -54,7 +54,7 @@ final class FallbackAliasRules {
 
     private final Service service;
     private final ClusterId cluster;
-    private final GateContext.OrderedSwitch move;
+    private final GateContext.ManualSwitch move;
     private final Comparisons comparisons;
     private final DataVerdict data;
     private final @Nullable Instant checkedAt;
@@ -62,14 +62,14 @@ final class FallbackAliasRules {
     private FallbackAliasRules(DecisionStep step, Service service, ClusterId cluster) {
         this.service = service;
         this.cluster = cluster;
-        move = new GateContext.OrderedSwitch(step.state(), step.policy(), service, service.other(cluster), step.now());
+        move = new GateContext.ManualSwitch(step.state(), step.policy(), service, service.other(cluster), step.now());
         comparisons = step.state().comparisons();
         data = judge(service, step.now());
         checkedAt = comparisons.checkedAt(service, cluster).orElse(null);
     }
 
     /** Returns one decision for each cluster of the service. */
-    static List<Mark> decide(DecisionStep step, Service service, ClusterId active) {
+    static List<FallbackAlias> decide(DecisionStep step, Service service, ClusterId active) {
         return List.of(new FallbackAliasRules(step, service, service.primary()).decide(active),
                 new FallbackAliasRules(step, service, service.standby()).decide(active));
     }
@@ -80,48 +80,49 @@ final class FallbackAliasRules {
                 .judge(move.source().state() == ClusterState.HEALTHY ? Strictness.FALLBACK : Strictness.LEAVE_FAILED);
     }
 
-    private Mark decide(ClusterId active) {
+    private FallbackAlias decide(ClusterId active) {
         // This updates the history, so it must also run during a hold.
         var distrust = updateHistory(active);
-        var hold = hold(Predicate.not(StandingOrder.Hold::coversEverything));
+        var hold = hold(Predicate.not(OperatorOverride.Hold::coversEverything));
         if (hold.isPresent()) {
-            return Mark.remove(cluster, hold.get());
+            return FallbackAlias.remove(cluster, hold.get());
         }
         if (distrust.isPresent()) {
-            return Mark.remove(cluster, distrust.get());
+            return FallbackAlias.remove(cluster, distrust.get());
         }
         if (cluster.equals(active)) {
-            return Mark.leave(cluster, cluster + " is the active cluster");
+            return FallbackAlias.leave(cluster, cluster + " is the active cluster");
         }
         if (hasStalledQueue()) {
-            return Mark.remove(cluster, data.detail());
+            return FallbackAlias.remove(cluster, data.detail());
         }
         var closing = comparisons.replication(service, cluster).flatMap(KnownReplication::describeClosing);
         if (closing.isPresent()) {
-            return Mark.remove(cluster, closing.get());
+            return FallbackAlias.remove(cluster, closing.get());
         }
         var obstacle = obstacle();
         if (obstacle.isPresent()) {
-            return Mark.leave(cluster, obstacle.get());
+            return FallbackAlias.leave(cluster, obstacle.get());
         }
         if (checkedAt == null) {
-            return Mark.leave(cluster, "the data of " + cluster + " was never compared");
+            return FallbackAlias.leave(cluster, "the data of " + cluster + " was never compared");
         }
-        return new Mark(cluster, Mark.Wish.SET, cluster + " has the data of " + active, checkedAt);
+        return new FallbackAlias(cluster, FallbackAlias.Wish.SET, cluster + " has the data of " + active, checkedAt);
     }
 
     /** Updates what the rules remember about the cluster, and returns why its data cannot be trusted now. */
     private Optional<String> updateHistory(ClusterId active) {
         String key = service.id() + "/" + cluster;
-        var before = Objects.requireNonNullElse(move.state().markHistories().get(key), MarkHistory.NONE);
+        var before =
+                Objects.requireNonNullElse(move.state().fallbackAliasHistories().get(key), FallbackAliasHistory.NONE);
         var activeSince = cluster.equals(active) ? Objects.requireNonNullElse(before.activeSince(), move.now()) : null;
         var passedAt = data instanceof DataVerdict.CaughtUp && checkedAt != null ? checkedAt : before.passedAt();
         var distrust = findProblem(activeSince, passedAt);
-        if (distrust.isEmpty() && before.doubtedAt() != null) {
-            distrust = unproven(before.doubtedAt());
+        if (distrust.isEmpty() && before.distrustedAt() != null) {
+            distrust = unproven(before.distrustedAt());
         }
-        var doubtedAt = distrust.isEmpty() ? null : Objects.requireNonNullElse(before.doubtedAt(), move.now());
-        move.state().markHistories().put(key, new MarkHistory(activeSince, passedAt, doubtedAt));
+        var distrustedAt = distrust.isEmpty() ? null : Objects.requireNonNullElse(before.distrustedAt(), move.now());
+        move.state().fallbackAliasHistories().put(key, new FallbackAliasHistory(activeSince, passedAt, distrustedAt));
         return distrust;
     }
 
@@ -173,8 +174,8 @@ final class FallbackAliasRules {
 
     /**
      * Returns whether the lag of a queued index in this cluster is far above {@code maxLag}. Such a lag keeps growing
-     * while no comparison succeeds. It removes the fallback alias without putting the cluster in doubt, because only a
-     * successful comparison could clear that doubt.
+     * while no comparison succeeds. It removes the fallback alias without distrusting the cluster, because only a
+     * successful comparison could restore the trust.
      */
     private boolean hasStalledQueue() {
         for (var queue : service.queues()) {
@@ -193,16 +194,16 @@ final class FallbackAliasRules {
     }
 
     /**
-     * Returns why a cluster that was in doubt, for example after an outage, may not have the fallback alias again yet.
-     * If the service has no data checks, it is enough that the cluster is healthy, so that an operator can set the
+     * Returns why a cluster that was distrusted, for example after an outage, may not have the fallback alias again
+     * yet. If the service has no data checks, it is enough that the cluster is healthy, so that an operator can set the
      * alias again.
      */
-    private Optional<String> unproven(Instant doubtedAt) {
+    private Optional<String> unproven(Instant distrustedAt) {
         var blocking = blockingGate();
         if (blocking.isPresent()) {
             return blocking;
         }
-        if (checkedAt != null && checkedAt.isBefore(doubtedAt)) {
+        if (checkedAt != null && checkedAt.isBefore(distrustedAt)) {
             return Optional.of("the data of " + cluster + " has not been checked again yet");
         }
         return Optional.empty();
@@ -229,15 +230,15 @@ final class FallbackAliasRules {
         if (move.clusters().stream().anyMatch(each -> move.state().isolations().contains(each.value()))) {
             return Optional.of("a rule of Evenkeel has failed");
         }
-        var hold = hold(StandingOrder.Hold::coversEverything);
+        var hold = hold(OperatorOverride.Hold::coversEverything);
         if (hold.isPresent()) {
             return hold;
         }
         return blockingGate();
     }
 
-    private Optional<String> hold(Predicate<StandingOrder.Hold> kind) {
-        for (var hold : move.orders().holding(List.of(service.id().value(), cluster.value()))) {
+    private Optional<String> hold(Predicate<OperatorOverride.Hold> kind) {
+        for (var hold : move.overrides().holding(List.of(service.id().value(), cluster.value()))) {
             if (kind.test(hold)) {
                 return Optional.of(hold.by() + " holds " + (hold.coversEverything() ? "everything" : hold.subject()));
             }

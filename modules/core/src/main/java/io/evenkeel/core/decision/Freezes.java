@@ -13,7 +13,7 @@ import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.decision.state.Freeze.Kind;
 import io.evenkeel.core.decision.state.NodeCount;
 import io.evenkeel.core.decision.state.NodeSituation;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.operator.OperatorCommand;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
@@ -122,9 +122,9 @@ final class Freezes {
      * incident that exceeds the limit gets no action.
      */
     boolean tripsCircuitBreaker(Fault fault) {
-        var brake = step.policy().safety().brake();
-        var since = step.state().clock().gaps().before(step.now(), brake.window());
-        var resumedAt = step.state().resumption(Subject.everything()).map(OneTimeOrder::givenAt).orElse(since);
+        var circuitBreaker = step.policy().safety().circuitBreaker();
+        var since = step.state().clock().gaps().before(step.now(), circuitBreaker.window());
+        var resumedAt = step.state().resumption(Subject.everything()).map(OperatorCommand::givenAt).orElse(since);
         var from = resumedAt.isAfter(since) ? resumedAt : since;
         var counted = new HashSet<>(List.of(fault.incident()));
         for (var action : step.state().recentActions().values()) {
@@ -133,15 +133,16 @@ final class Freezes {
             }
         }
         int incidents = counted.size();
-        if (incidents <= brake.incidents()) {
+        if (incidents <= circuitBreaker.incidents()) {
             return false;
         }
-        var freeze = Freeze.brake(step.now());
-        var cause = StopCause.brake(incidents + " incidents needed a replacement within " + brake.window().toSeconds()
-                + " s in all clusters, at most " + brake.incidents() + " are allowed");
+        var freeze = Freeze.circuitBreaker(step.now());
+        var cause = StopCause.circuitBreaker(
+                incidents + " incidents needed a replacement within " + circuitBreaker.window().toSeconds()
+                        + " s in all clusters, at most " + circuitBreaker.incidents() + " are allowed");
         step.state().put(freeze);
         step.publish(freeze.incident(), cause, Stop.Status.IMPOSED, "circuit breaker tripped: " + cause.finding()
-                + "; Evenkeel replaces no node until: " + CommandLine.of(new Remedy.Resume(freeze.orderSubject())));
+                + "; Evenkeel replaces no node until: " + CommandLine.of(new Remedy.Resume(freeze.resumeSubject())));
         return true;
     }
 
@@ -163,7 +164,7 @@ final class Freezes {
                     "storm: " + freeze.cause().finding() + "; no node of " + freeze.subject() + " is replaced until "
                             + words(step.policy().safety().storm().coolDown())
                             + " after the storm subsides. To replace them now, one by one: "
-                            + CommandLine.of(new Remedy.Resume(freeze.orderSubject())));
+                            + CommandLine.of(new Remedy.Resume(freeze.resumeSubject())));
         } else {
             publish(freeze, Stop.Status.IMPOSED, "zone impaired: " + freeze.cause().finding()
                     + "; no node there is replaced. " + "Move traffic out of the zone by hand (zonal shift)");
@@ -191,15 +192,17 @@ final class Freezes {
      */
     void resume(Subject subject, String reason) {
         for (var freeze : step.state().freezes().values()) {
-            if (!freeze.orderSubject().equals(subject) || freeze.resumed()) {
+            if (!freeze.resumeSubject().equals(subject) || freeze.resumed()) {
                 continue;
             }
             switch (freeze.kind()) {
                 case STORM -> resume(freeze, failing(step.state().cluster(new ClusterId(freeze.subject()))));
                 case ZONE -> resume(freeze, new TreeSet<>());
-                case BRAKE -> {
+                case CIRCUIT_BREAKER -> {
                     step.state().freezes().remove(freeze.key());
-                    step.state().endedStops().put(EndedStop.BRAKE, new EndedStop(EndedStop.BRAKE, step.now()));
+                    step.state()
+                            .endedStops()
+                            .put(EndedStop.CIRCUIT_BREAKER, new EndedStop(EndedStop.CIRCUIT_BREAKER, step.now()));
                 }
             }
             publish(freeze, Stop.Status.ENDED, reason);

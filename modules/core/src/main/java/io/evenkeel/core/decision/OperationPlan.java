@@ -9,9 +9,9 @@ import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.gate.UnblockGates;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
@@ -29,30 +29,30 @@ import org.jspecify.annotations.Nullable;
  * @param steps the steps of the operation; never empty
  * @param warnings what the operator should know beforehand, one sentence each
  */
-public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.Start start, List<GateAnswer> gates,
+public record OperationPlan(GateContext.@Nullable Manual context, Instruction.Start start, List<GateAnswer> gates,
         List<OperationStep> steps, List<String> warnings) {
 
     /** Computes the plan without changing the state. */
-    public static OperationPlan of(DecisionState state, DecisionPolicy policy, OneTimeOrder order,
+    public static OperationPlan of(DecisionState state, DecisionPolicy policy, OperatorCommand command,
             Instruction.Start start, Instant now) {
         var plan = start instanceof Instruction.Replace replace
-                ? ofNode(state, policy, order.id(), replace, now)
+                ? ofNode(state, policy, command.id(), replace, now)
                 : ofService(state, policy, start, now);
         var gates = new ArrayList<GateAnswer>();
         for (var gate : plan.gates()) {
             boolean isForced = !gate.isYes() && start.forced().contains(gate.gate()) && plan.canForce(gate.gate());
-            gates.add(isForced ? force(gate, order) : gate);
+            gates.add(isForced ? force(gate, command) : gate);
         }
         return new OperationPlan(plan.context(), start, List.copyOf(gates), plan.steps(), plan.warnings());
     }
 
-    private static OperationPlan ofNode(DecisionState state, DecisionPolicy policy, String orderId,
+    private static OperationPlan ofNode(DecisionState state, DecisionPolicy policy, String commandId,
             Instruction.Replace start, Instant now) {
         for (var cluster : state.clusters().values()) {
             for (var node : cluster.nodes().values()) {
                 if (node.expected() && node.target().node().toString().equals(start.subject())
                         && node.target().incarnation().equals(start.instance())) {
-                    return ofReplacement(new GateContext.OrderedReplacement(state, policy, node, orderId, now), start);
+                    return ofReplacement(new GateContext.ManualReplacement(state, policy, node, commandId, now), start);
                 }
             }
         }
@@ -73,12 +73,12 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
                     OperationStep.MOVING_TRAFFIC);
         }
         if (!(start instanceof Instruction.Switch move)) {
-            return ofUnblock(new GateContext.OrderedSwitch(state, policy, service, known.status().active(), now), start,
+            return ofUnblock(new GateContext.ManualSwitch(state, policy, service, known.status().active(), now), start,
                     known.status());
         }
         for (var to : List.of(service.primary(), service.standby())) {
             if (to.value().equals(move.to())) {
-                return ofSwitch(new GateContext.OrderedSwitch(state, policy, service, service.other(to), now), move);
+                return ofSwitch(new GateContext.ManualSwitch(state, policy, service, service.other(to), now), move);
             }
         }
         String why = service.id() + " has the clusters " + service.primary() + " and " + service.standby() + ", not '"
@@ -88,8 +88,10 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
 
     /** Returns whether an operator may force this gate. A hold on everything can never be forced. */
     public boolean canForce(GateName gate) {
-        boolean isAllHeld = context != null
-                && context.orders().holding(context.subjects()).stream().anyMatch(StandingOrder.Hold::coversEverything);
+        boolean isAllHeld = context != null && context.overrides()
+                .holding(context.subjects())
+                .stream()
+                .anyMatch(OperatorOverride.Hold::coversEverything);
         return start.forceable().contains(gate) && !(gate == GateName.HOLD && isAllHeld);
     }
 
@@ -116,7 +118,7 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
 
     /** Says how to let this gate pass without a loss. If there is such a way, offer it instead of forcing the gate. */
     public Optional<String> describeRepair(GateName gate) {
-        return gate == GateName.CATCH_UP && context instanceof GateContext.OrderedSwitch move
+        return gate == GateName.CATCH_UP && context instanceof GateContext.ManualSwitch move
                 ? move.describeRepair()
                 : Optional.empty();
     }
@@ -128,14 +130,14 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
 
     /** Returns the gates that the pre-flight check skips. */
     List<GateName> waived() {
-        if (context instanceof GateContext.OrderedReplacement node) {
+        if (context instanceof GateContext.ManualReplacement node) {
             return node.isDead()
                     ? withForced(GateName.VOTING_CONFIGURATION, GateName.ALLOCATION)
                     : withForced(GateName.EVIDENCE, GateName.MEMBERSHIP, GateName.DISK_HEADROOM);
         }
         // If the switch skips the write block only because the old cluster is dead, keep the evidence gate: that
         // cluster must still be dead when Route 53 is called.
-        if (context instanceof GateContext.OrderedSwitch move && move.service().checksData()
+        if (context instanceof GateContext.ManualSwitch move && move.service().checksData()
                 && !steps.contains(OperationStep.CATCHING_UP) && !start.forced().contains(GateName.CATCH_UP)) {
             return start.forced();
         }
@@ -152,7 +154,7 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
         return new OperationPlan(null, start, List.of(GateAnswer.no(gate, why)), List.of(step), List.of());
     }
 
-    private static OperationPlan ofReplacement(GateContext.OrderedReplacement node, Instruction.Start start) {
+    private static OperationPlan ofReplacement(GateContext.ManualReplacement node, Instruction.Start start) {
         var steps = new ArrayList<>(List.of(OperationStep.MARKING_UNHEALTHY, OperationStep.TERMINATING,
                 OperationStep.LAUNCHING, OperationStep.JOINING));
         if (node.drains()) {
@@ -162,7 +164,7 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
         return new OperationPlan(node, start, Gates.answers(node), steps, List.of());
     }
 
-    private static OperationPlan ofUnblock(GateContext.OrderedSwitch move, Instruction.Start start,
+    private static OperationPlan ofUnblock(GateContext.ManualSwitch move, Instruction.Start start,
             ServiceStatus status) {
         var gates = UnblockGates.answers(move, status);
         var warnings = new ArrayList<String>();
@@ -171,7 +173,7 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
         return new OperationPlan(move, start, gates, List.of(OperationStep.UNBLOCKING), warnings);
     }
 
-    private static OperationPlan ofSwitch(GateContext.OrderedSwitch move, Instruction.Switch start) {
+    private static OperationPlan ofSwitch(GateContext.ManualSwitch move, Instruction.Switch start) {
         var unblocked = whyNotBlocked(move, start);
         var steps = SwitchRules.steps(move, unblocked.isEmpty());
         String unblock = CommandLine.of(new Remedy.Unblock(move.service().id()));
@@ -189,11 +191,12 @@ public record OperationPlan(GateContext.@Nullable Ordered context, Instruction.S
         return new OperationPlan(move, start, gates, steps, warnings);
     }
 
-    private static GateAnswer force(GateAnswer gate, OneTimeOrder order) {
-        return GateAnswer.yes(gate.gate(), "forced by " + order.by() + " (" + order.reason() + "): " + gate.detail());
+    private static GateAnswer force(GateAnswer gate, OperatorCommand command) {
+        return GateAnswer.yes(gate.gate(),
+                "forced by " + command.by() + " (" + command.reason() + "): " + gate.detail());
     }
 
-    private static Optional<String> whyNotBlocked(GateContext.OrderedSwitch move, Instruction.Start start) {
+    private static Optional<String> whyNotBlocked(GateContext.ManualSwitch move, Instruction.Start start) {
         var from = move.state().cluster(move.from());
         if (!move.service().checksData()) {
             return Optional.of(move.service().id() + " lists no indices");

@@ -19,8 +19,8 @@ import io.evenkeel.core.decision.operation.Operation.Replacement;
 import io.evenkeel.core.decision.operation.Operation.Switch;
 import io.evenkeel.core.decision.operation.OperationCause;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,28 +42,27 @@ final class Operations {
      * Starts the operation of an operator command, or refuses it. A command is decided once and immediately: it never
      * waits for a gate.
      */
-    void start(OneTimeOrder order, Instruction.Start start) {
-        var plan = OperationPlan.of(step.state(), step.policy(), order, start, step.now());
+    void start(OperatorCommand operatorCommand, Instruction.Start start) {
+        var plan = OperationPlan.of(step.state(), step.policy(), operatorCommand, start, step.now());
         var context = plan.context();
         if (context == null || plan.blocking().isPresent()) {
-            refuse(order, plan);
+            refuse(operatorCommand, plan);
             return;
         }
 
         String forced = start.forced().isEmpty() ? "" : ", who forces " + start.forced();
-        String reason = "ordered by " + order.by() + forced + ": " + order.reason();
-        var cause = new OperationCause.ByOrder(start.incident(), reason,
-                new Mandate(order.by(), order.givenAt(), plan.waived()));
+        String reason = "requested by " + operatorCommand.by() + forced + ": " + operatorCommand.reason();
+        var cause = new OperationCause.ByOperator(start.incident(), reason,
+                new Mandate(operatorCommand.by(), operatorCommand.givenAt(), plan.waived()));
         Operation operation = switch (context) {
-            case GateContext.OrderedSwitch move when start instanceof Instruction.Switch ordered ->
-                new SwitchRules(step).start(order.id(), cause, move, plan.steps().contains(OperationStep.CATCHING_UP),
-                        ordered.within());
-            case GateContext.OrderedSwitch move ->
-                new CleanupRules(step).unblock(cause, move.service().id(), move.to());
-            case GateContext.OrderedReplacement node when node.drains()
-                    && start instanceof Instruction.Replace ordered ->
-                new ReplacementRules(step).startDraining(order.id(), cause, node, ordered.within());
-            case GateContext.OrderedReplacement node -> new ReplacementRules(step).start(order.id(), cause, node);
+            case GateContext.ManualSwitch move when start instanceof Instruction.Switch manual ->
+                new SwitchRules(step).start(operatorCommand.id(), cause, move,
+                        plan.steps().contains(OperationStep.CATCHING_UP), manual.within());
+            case GateContext.ManualSwitch move -> new CleanupRules(step).unblock(cause, move.service().id(), move.to());
+            case GateContext.ManualReplacement node when node.drains() && start instanceof Instruction.Replace manual ->
+                new ReplacementRules(step).startDraining(operatorCommand.id(), cause, node, manual.within());
+            case GateContext.ManualReplacement node ->
+                new ReplacementRules(step).start(operatorCommand.id(), cause, node);
         };
         // The state may have changed since the operator saw the plan.
         String risk = operation instanceof Switch move && !move.catchesUp() ? ". Writes may be lost" : "";
@@ -71,10 +70,10 @@ final class Operations {
         step.report(operation, OperationProgress.Status.IN_PROGRESS, operation.step().text());
     }
 
-    private void refuse(OneTimeOrder order, OperationPlan plan) {
+    private void refuse(OperatorCommand operatorCommand, OperationPlan plan) {
         var gate = plan.blocking().orElseThrow();
 
-        String reason = "the command of " + order.by() + " is refused. " + gate.gate() + ": " + gate.detail();
+        String reason = "the command of " + operatorCommand.by() + " is refused. " + gate.gate() + ": " + gate.detail();
         publish(Verdict.REFUSE, reason, plan, null);
     }
 
@@ -126,8 +125,8 @@ final class Operations {
             return Optional.of("timed out after " + seconds + " s: "
                     + (progress.finding() == null ? progress.step().text() : progress.finding()));
         }
-        return GateAnswer.describeFirstBlocking(
-                Gates.onOrders(operation.command(), operation.cause().mandate(), step.state().orders(), step.now()));
+        return GateAnswer.describeFirstBlocking(Gates.onOverrides(operation.command(), operation.cause().mandate(),
+                step.state().overrides(), step.now()));
     }
 
     void publishRequests() {

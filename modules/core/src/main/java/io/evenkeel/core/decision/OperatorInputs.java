@@ -2,9 +2,9 @@ package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.Stop;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -31,25 +31,25 @@ final class OperatorInputs {
     }
 
     void onReleased(String key) {
-        step.state().orders().stream().filter(order -> order.key().equals(key)).forEach(this::end);
+        step.state().overrides().stream().filter(override -> override.key().equals(key)).forEach(this::end);
     }
 
-    private void end(StandingOrder order) {
-        step.state().standingOrders().remove(order.key());
-        var expiry = order.expiresAt().orElse(step.now());
-        step.state().end(order, expiry.isBefore(step.now()) ? expiry : step.now());
+    private void end(OperatorOverride override) {
+        step.state().storedOverrides().remove(override.key());
+        var expiry = override.expiresAt().orElse(step.now());
+        step.state().end(override, expiry.isBefore(step.now()) ? expiry : step.now());
     }
 
-    void onOneTimeOrder(OneTimeOrder order) {
-        if (!order.activeAt(step.now()) || step.state().isDone(order)) {
+    void onOperatorCommand(OperatorCommand command) {
+        if (!command.activeAt(step.now()) || step.state().isDone(command)) {
             return;
         }
-        switch (order.instruction()) {
-            case Instruction.Approve approval -> approve(order, approval);
-            case Instruction.Resume resume -> resume(order, resume);
+        switch (command.instruction()) {
+            case Instruction.Approve approval -> approve(command, approval);
+            case Instruction.Resume resume -> resume(command, resume);
             case Instruction.Start start -> {
-                step.state().finish(order);
-                new Operations(step).start(order, start);
+                step.state().finish(command);
+                new Operations(step).start(command, start);
             }
             case Instruction.Acknowledge _,
                     Instruction.Note _ -> {
@@ -58,22 +58,22 @@ final class OperatorInputs {
         }
     }
 
-    private void approve(OneTimeOrder order, Instruction.Approve approval) {
+    private void approve(OperatorCommand command, Instruction.Approve approval) {
         for (var fault : step.state().faults().values()) {
             if (fault.incident().equals(approval.incident()) && fault.subject().equals(approval.subject())) {
                 step.state().put(fault.approved(step.now()));
             }
         }
-        step.state().put(order, approval);
+        step.state().put(command, approval);
     }
 
-    private void resume(OneTimeOrder order, Instruction.Resume resume) {
+    private void resume(OperatorCommand command, Instruction.Resume resume) {
         var subject = resume.subject();
-        if (subject.equals(Subject.everything()) && step.state().brake().isEmpty()) {
+        if (subject.equals(Subject.everything()) && step.state().circuitBreaker().isEmpty()) {
             // Storing the resumption would reset the incident count of a circuit breaker that has not tripped.
             return;
         }
-        String reason = "resumed by " + order.by() + ": " + order.reason();
+        String reason = "resumed by " + command.by() + ": " + command.reason();
         new Freezes(step).resume(subject, reason);
         new ReplacementRules(step).resume(subject.toString(), reason);
         var isolation = step.state().isolations().get(subject.toString());
@@ -81,27 +81,27 @@ final class OperatorInputs {
             step.state().isolations().remove(subject.toString());
             step.publish(isolation.incident(), isolation.cause(), Stop.Status.ENDED, reason);
         }
-        step.state().put(order, resume);
+        step.state().put(command, resume);
     }
 
     void expire() {
-        step.state().orders().stream().filter(order -> !order.activeAt(step.now())).forEach(this::end);
+        step.state().overrides().stream().filter(override -> !override.activeAt(step.now())).forEach(this::end);
         var gaps = step.state().clock().gaps();
         step.state().endedStops().removeIf(ended -> gaps.after(ended.at(), ENDED_STOPS_KEPT).isBefore(step.now()));
-        step.state().oneTimeOrders().removeIf(this::isOver);
+        step.state().operatorCommands().removeIf(this::isOver);
         var kept = longestMemory();
         step.state().recentActions().removeIf(action -> gaps.after(action.at(), kept).isBefore(step.now()));
     }
 
-    private boolean isOver(OneTimeOrder order) {
-        return order.instruction() instanceof Instruction.Resume
-                ? order.givenAt().plus(RESUMED_FOR).isBefore(step.now())
-                : !order.activeAt(step.now());
+    private boolean isOver(OperatorCommand command) {
+        return command.instruction() instanceof Instruction.Resume
+                ? command.givenAt().plus(RESUMED_FOR).isBefore(step.now())
+                : !command.activeAt(step.now());
     }
 
     /** Returns how long recent actions are kept: the longest period over which any gate counts them. */
     private Duration longestMemory() {
         var safety = step.policy().safety();
-        return Collections.max(List.of(HOUR, safety.brake().window(), safety.replaceCoolDown()));
+        return Collections.max(List.of(HOUR, safety.circuitBreaker().window(), safety.replaceCoolDown()));
     }
 }

@@ -4,9 +4,9 @@ import io.evenkeel.core.action.Action;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.order.OverridesInForce;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OperatorOverride.Kind;
+import io.evenkeel.core.operator.OverridesInForce;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -31,13 +31,14 @@ public record OverrideScope(List<String> stopped, List<String> possible) {
 
     private record Line(boolean stopped, String text) {}
 
-    public static OverrideScope of(StandingOrder order, Collection<ClusterId> clusters, Collection<Service> services) {
-        var subject = order.subject().withoutAction();
+    public static OverrideScope of(OperatorOverride override, Collection<ClusterId> clusters,
+            Collection<Service> services) {
+        var subject = override.subject().withoutAction();
         // Label matchers, which silences use, can match anything.
         boolean isEverything = subject.equals(Subject.everything()) || subject instanceof Subject.Matching;
-        var lines = new ArrayList<>(isEverything ? everything(order) : lines(order, subject, clusters, services));
-        services.forEach(service -> route53(order, service).ifPresent(lines::add));
-        if (order.kind() == Kind.HOLD) {
+        var lines = new ArrayList<>(isEverything ? everything(override) : lines(override, subject, clusters, services));
+        services.forEach(service -> route53(override, service).ifPresent(lines::add));
+        if (override.kind() == Kind.HOLD) {
             services.forEach(service -> searches(subject, service).ifPresent(lines::add));
         }
         return new OverrideScope(texts(lines, true), texts(lines, false));
@@ -61,62 +62,63 @@ public record OverrideScope(List<String> stopped, List<String> possible) {
      * Describes whether Route 53's own checks may still move traffic. Empty unless the override stops the failover of a
      * service with a metric, because Route 53 has no checks for other services.
      */
-    private static Optional<Line> route53(StandingOrder order, Service service) {
+    private static Optional<Line> route53(OperatorOverride override, Service service) {
         var names = List.of(service.id().value(), service.primary().value(), service.standby().value());
-        if (service.metric() == null || !stops(order, Action.FAIL_OVER, names)) {
+        if (service.metric() == null || !stops(override, Action.FAIL_OVER, names)) {
             return Optional.empty();
         }
         if (!service.hasRoute53Checks()) {
             return Optional.of(new Line(true, "Route 53 does not move " + service.id() + " by itself"));
         }
         return Optional.of(new Line(false, "Route 53's own checks may still move " + service.id()
-                + (order.kind() == Kind.DISARM ? "" : " in dry run or while Evenkeel is down")));
+                + (override.kind() == Kind.DISARM ? "" : " in dry run or while Evenkeel is down")));
     }
 
     private static List<String> texts(List<Line> lines, boolean stopped) {
         return lines.stream().filter(line -> line.stopped() == stopped).map(Line::text).distinct().toList();
     }
 
-    private static List<Line> everything(StandingOrder order) {
+    private static List<Line> everything(OperatorOverride override) {
         var all = List.of(Subject.everything().toString());
-        return List.of(line(order, Action.REPLACE_INSTANCE, all, "no node is replaced", "nodes may still be replaced"),
-                line(order, Action.FAIL_OVER, all, "no service fails over", "services may still fail over"));
+        return List.of(
+                line(override, Action.REPLACE_INSTANCE, all, "no node is replaced", "nodes may still be replaced"),
+                line(override, Action.FAIL_OVER, all, "no service fails over", "services may still fail over"));
     }
 
-    private static List<Line> lines(StandingOrder order, Subject subject, Collection<ClusterId> clusters,
+    private static List<Line> lines(OperatorOverride override, Subject subject, Collection<ClusterId> clusters,
             Collection<Service> services) {
         var lines = new ArrayList<Line>();
         boolean isNode = subject instanceof Subject.Node;
         if (isNode) {
-            lines.add(line(order, Action.REPLACE_INSTANCE, List.of(subject.toString()), subject + " is not replaced",
+            lines.add(line(override, Action.REPLACE_INSTANCE, List.of(subject.toString()), subject + " is not replaced",
                     subject + " may still be replaced"));
         }
         var related = related(subject, services);
         for (var cluster : clusters) {
             String name = cluster.value();
             if (related.contains(name)) {
-                lines.add(line(order, Action.REPLACE_INSTANCE, List.of(name), "no node of " + name + " is replaced",
+                lines.add(line(override, Action.REPLACE_INSTANCE, List.of(name), "no node of " + name + " is replaced",
                         (isNode ? "other nodes of " : "nodes of ") + name + " may still be replaced"));
             }
         }
         for (var service : services) {
             var names = List.of(service.id().value(), service.primary().value(), service.standby().value());
             if (names.stream().anyMatch(related::contains)) {
-                lines.add(line(order, Action.FAIL_OVER, names, service.id() + " does not fail over",
+                lines.add(line(override, Action.FAIL_OVER, names, service.id() + " does not fail over",
                         service.id() + " may still fail over"));
             }
         }
         return lines;
     }
 
-    private static Line line(StandingOrder order, Action action, List<String> subjects, String stopped,
+    private static Line line(OperatorOverride override, Action action, List<String> subjects, String stopped,
             String possible) {
-        boolean stops = stops(order, action, subjects);
+        boolean stops = stops(override, action, subjects);
         return new Line(stops, stops ? stopped : possible);
     }
 
-    private static boolean stops(StandingOrder order, Action action, List<String> subjects) {
-        var alone = new OverridesInForce(List.of(order), order.setAt());
+    private static boolean stops(OperatorOverride override, Action action, List<String> subjects) {
+        var alone = new OverridesInForce(List.of(override), override.setAt());
         return !alone.holding(subjects).isEmpty() || !alone.disarming(action, subjects).isEmpty();
     }
 

@@ -25,7 +25,7 @@ final class ReadinessRules {
         var fault = Fault.opened(IncidentId.of(failed).toString(), Action.FAIL_OVER, active, service.id().value(),
                 step.now(), step.now(), failed.version());
         var failover = new GateContext.Failover(state, step.policy(), fault, service, cluster.with(failed), step.now());
-        var planned = new GateContext.OrderedSwitch(state, step.policy(), service, active, step.now());
+        var planned = new GateContext.ManualSwitch(state, step.policy(), service, active, step.now());
         // A failover waits for a gate that will pass soon, whereas a switch is refused immediately.
         return new Readiness(blocks(Gates.answers(failover), GateAnswer::blocks),
                 blocks(Gates.answers(planned), answer -> !answer.isYes() && answer.gate() != GateName.INPUT_LAG));

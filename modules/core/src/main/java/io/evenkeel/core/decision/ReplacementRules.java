@@ -78,7 +78,7 @@ final class ReplacementRules {
         var status = outcome.status();
         if (status.isEffective()) {
             proceed(replacement);
-        } else if (isOrdered(replacement)
+        } else if (isManual(replacement)
                 && (status == Status.POSTPONED || replacement.progress().mayHaveTakenEffect(outcome))) {
             step.repeat(replacement, PAUSE, outcome.detail());
         } else {
@@ -114,14 +114,14 @@ final class ReplacementRules {
             return Optional.of("the node is no longer known");
         }
         var context =
-                new GateContext.OrderedReplacement(step.state(), step.policy(), node, replacement.id(), step.now());
+                new GateContext.ManualReplacement(step.state(), step.policy(), node, replacement.id(), step.now());
         // The hold gate is skipped here, because a hold that was not forced ends the replacement as soon as it arrives.
         var answers = Gates.answers(context).stream().filter(answer -> answer.gate() != GateName.HOLD).toList();
         return GateAnswer.describeFirstBlocking(answers);
     }
 
-    private static boolean isOrdered(Replacement replacement) {
-        return replacement.cause() instanceof OperationCause.ByOrder;
+    private static boolean isManual(Replacement replacement) {
+        return replacement.cause() instanceof OperationCause.ByOperator;
     }
 
     void advance(Replacement replacement) {
@@ -131,8 +131,8 @@ final class ReplacementRules {
         }
         // Assume after the deadline that the call was made. For an operator command, AWS may have accepted it without a
         // reported outcome, and no fault would request the call again.
-        boolean presumed = replacement.progress().isPastDeadline(step.now())
-                && (isOrdered(replacement) || isRestored(replacement));
+        boolean presumed =
+                replacement.progress().isPastDeadline(step.now()) && (isManual(replacement) || isRestored(replacement));
         if (obstacle.isPresent()) {
             end(replacement, obstacle.get());
         } else if (isAccepted(replacement) || presumed) {
@@ -190,7 +190,7 @@ final class ReplacementRules {
     private void follow(Replacement replacement) {
         if (isRestored(replacement)) {
             end(replacement,
-                    isOrdered(replacement)
+                    isManual(replacement)
                             ? "the old instance is gone, and the new node is UP"
                             : "the cluster has its data nodes again");
             return;
@@ -256,7 +256,7 @@ final class ReplacementRules {
         var command = replacement.command();
         var capacity = new ClusterCapacity(cluster, step.state().facts(replacement.cluster()));
         var startedAt = replacement.progress().startedAt();
-        if (isOrdered(replacement)) {
+        if (isManual(replacement)) {
             return capacity.isWhole(command.autoScalingGroup()::equals, startedAt, command.instanceId());
         }
         return cluster.dataNodesUp(replacement.excused()) >= replacement.dataNodes()
@@ -265,9 +265,9 @@ final class ReplacementRules {
 
     private void end(Replacement replacement, String reason) {
         step.state().operations().remove(replacement.id());
-        if (isAccepted(replacement) || (isOrdered(replacement) && isRestored(replacement))) {
+        if (isAccepted(replacement) || (isManual(replacement) && isRestored(replacement))) {
             step.report(replacement, OperationProgress.Status.DONE, reason);
-        } else if (isOrdered(replacement)) {
+        } else if (isManual(replacement)) {
             step.report(replacement, OperationProgress.Status.GIVEN_UP, "given up. " + reason);
         }
         if (replacement.drainedNodeId() != null) {

@@ -58,7 +58,7 @@ final class RewindPermitRules {
 
     private RewindPermit decide(Service service, ClusterId active) {
         var inactive = service.other(active);
-        var move = new GateContext.OrderedSwitch(step.state(), step.policy(), service, inactive, step.now());
+        var move = new GateContext.ManualSwitch(step.state(), step.policy(), service, inactive, step.now());
         var lastMove = noteMove(move);
         String stop = findStop(move);
         if (stop != null) {
@@ -70,8 +70,9 @@ final class RewindPermitRules {
             return new RewindPermit(RewindPermit.Mode.MANUAL, "the failover of " + service.id() + " is in dry run",
                     expiryBlocker, closeBlocker);
         }
-        if (lastMove.doubt() != null) {
-            return new RewindPermit(RewindPermit.Mode.MANUAL, lastMove.doubt(), expiryBlocker, closeBlocker);
+        if (lastMove.confirmationReason() != null) {
+            return new RewindPermit(RewindPermit.Mode.MANUAL, lastMove.confirmationReason(), expiryBlocker,
+                    closeBlocker);
         }
         return new RewindPermit(RewindPermit.Mode.AUTOMATIC, null, expiryBlocker, closeBlocker);
     }
@@ -85,8 +86,8 @@ final class RewindPermitRules {
         return state == ClusterState.HEALTHY ? null : active + " is " + state;
     }
 
-    private static @Nullable String findHold(GateContext.OrderedSwitch move, ClusterId cluster) {
-        var holds = move.orders().holding(List.of(move.service().id().value(), cluster.value()));
+    private static @Nullable String findHold(GateContext.ManualSwitch move, ClusterId cluster) {
+        var holds = move.overrides().holding(List.of(move.service().id().value(), cluster.value()));
         if (holds.isEmpty()) {
             return null;
         }
@@ -98,7 +99,7 @@ final class RewindPermitRules {
      * Records whether the active cluster had all the data when the traffic moved to it. The data is evaluated only once
      * per move, because later writes to the active cluster would hide what it lacked.
      */
-    private LastMove noteMove(GateContext.OrderedSwitch move) {
+    private LastMove noteMove(GateContext.ManualSwitch move) {
         String key = move.service().id().value();
         var last = step.state().lastMoves().get(key);
         if (last == null) {
@@ -120,7 +121,7 @@ final class RewindPermitRules {
      * Returns whether the new active cluster was complete until applications began to write to it. Such early writes
      * are expected if Route 53 has moved the traffic, because Evenkeel adopts that move only later.
      */
-    private boolean hasOnlyGotTrafficEarly(GateContext.OrderedSwitch move) {
+    private boolean hasOnlyGotTrafficEarly(GateContext.ManualSwitch move) {
         var comparisons = step.state().comparisons();
         var service = move.service();
         var current = new SwitchRules(step).of(service.id()).orElse(null);
@@ -138,7 +139,7 @@ final class RewindPermitRules {
         return comparisons.about(service, move.to(), step.now()).wasCompleteUntilWritten();
     }
 
-    private @Nullable String findStop(GateContext.OrderedSwitch move) {
+    private @Nullable String findStop(GateContext.ManualSwitch move) {
         var service = move.service().id();
         String hold = findHold(move, move.from());
         if (hold != null) {

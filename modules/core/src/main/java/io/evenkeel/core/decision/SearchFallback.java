@@ -1,7 +1,7 @@
 package io.evenkeel.core.decision;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.state.DecisionState;
@@ -30,7 +30,7 @@ public record SearchFallback(ClusterId to, Availability availability, String rea
         if (state.cluster(to).state() == ClusterState.FAILED) {
             return new SearchFallback(to, Availability.UNAVAILABLE, to + " is FAILED");
         }
-        var known = state.mark(service.id(), to).orElse(null);
+        var known = state.fallbackAlias(service.id(), to).orElse(null);
         var reading = known == null || known.isOutdated(now) ? null : known.reading();
         String problem = reading == null ? null : reading.problem();
         if (reading == null || reading.present() == null) {
@@ -40,28 +40,28 @@ public record SearchFallback(ClusterId to, Availability availability, String rea
                             : "the fallback alias cannot be read: " + problem);
         }
         var situation = state.services().get(service.id().value());
-        var mark = situation == null ? null : situation.status().mark(to).orElse(null);
-        if (mark == null) {
-            mark = Mark.leave(to, Gates.whyActiveClusterIsUnknown(state, service.id()));
+        var desired = situation == null ? null : situation.status().fallbackAlias(to).orElse(null);
+        if (desired == null) {
+            desired = FallbackAlias.leave(to, Gates.whyActiveClusterIsUnknown(state, service.id()));
         }
-        return reading.present() ? marked(mark, problem) : unmarked(mark, problem);
+        return reading.present() ? withAlias(desired, problem) : withoutAlias(desired, problem);
     }
 
-    private static SearchFallback marked(Mark mark, @Nullable String problem) {
-        return new SearchFallback(mark.cluster(), Availability.AVAILABLE, switch (mark.wish()) {
-            case SET -> mark.reason();
-            case LEAVE -> mark.cluster() + " keeps its fallback alias, although " + mark.reason();
-            case REMOVE -> mark.cluster() + " still has its fallback alias, although " + mark.reason()
+    private static SearchFallback withAlias(FallbackAlias desired, @Nullable String problem) {
+        return new SearchFallback(desired.cluster(), Availability.AVAILABLE, switch (desired.wish()) {
+            case SET -> desired.reason();
+            case LEAVE -> desired.cluster() + " keeps its fallback alias, although " + desired.reason();
+            case REMOVE -> desired.cluster() + " still has its fallback alias, although " + desired.reason()
                     + (problem == null ? "" : ". It cannot be removed: " + problem);
         });
     }
 
-    private static SearchFallback unmarked(Mark mark, @Nullable String problem) {
-        return new SearchFallback(mark.cluster(), Availability.UNAVAILABLE, switch (mark.wish()) {
+    private static SearchFallback withoutAlias(FallbackAlias desired, @Nullable String problem) {
+        return new SearchFallback(desired.cluster(), Availability.UNAVAILABLE, switch (desired.wish()) {
             case SET -> problem == null
-                    ? mark.cluster() + " gets its fallback alias after the next check of its data"
+                    ? desired.cluster() + " gets its fallback alias after the next check of its data"
                     : "the fallback alias cannot be set: " + problem;
-            case LEAVE, REMOVE -> mark.reason();
+            case LEAVE, REMOVE -> desired.reason();
         });
     }
 }

@@ -39,7 +39,7 @@ final class SteeringRules {
      * The gates that block because Evenkeel cannot trust its own view. If only these block, a failover may still be
      * right, so Route 53's own checks decide.
      */
-    private static final List<GateName> DOUBTS = List.of(GateName.WITNESS, GateName.INPUT_LAG);
+    private static final List<GateName> EVIDENCE_GATES = List.of(GateName.WITNESS, GateName.INPUT_LAG);
 
     private final DecisionStep step;
 
@@ -60,7 +60,7 @@ final class SteeringRules {
     }
 
     private Steering steering(Service service, ClusterId active) {
-        var move = new GateContext.OrderedSwitch(step.state(), step.policy(), service, active, step.now());
+        var move = new GateContext.ManualSwitch(step.state(), step.policy(), service, active, step.now());
         var current = new SwitchRules(step).of(service.id()).orElse(null);
         if (current != null && current.step() == OperationStep.MOVING_TRAFFIC) {
             return unlessSilent(Mode.MOVING, service);
@@ -105,7 +105,7 @@ final class SteeringRules {
         if (primary.state() == ClusterState.FAILED && !isJudged(standby)) {
             return Optional.of(primary.cluster() + " has failed, and Evenkeel cannot judge " + standby.cluster());
         }
-        if (!blocks.isEmpty() && DOUBTS.containsAll(blocks)) {
+        if (!blocks.isEmpty() && EVIDENCE_GATES.containsAll(blocks)) {
             return Optional.of(blocks.contains(GateName.WITNESS)
                     ? "Evenkeel cannot distinguish a dead " + primary.cluster() + " from a cut link"
                     : primary.cluster() + " has failed, and Evenkeel is too far behind to act");

@@ -95,7 +95,7 @@ final class SwitchRules {
 
     void onOutcome(Switch move, ActionOutcome outcome) {
         var status = outcome.status();
-        boolean ordered = move.cause() instanceof OperationCause.ByOrder;
+        boolean manual = move.cause() instanceof OperationCause.ByOperator;
         boolean calling = move.step() == OperationStep.MOVING_TRAFFIC;
         if (status.isEffective()) {
             proceed(move, outcome);
@@ -104,9 +104,9 @@ final class SwitchRules {
             // Move the traffic despite the write block: a cluster that serves only searches is better than a dead one.
             // The cleanup keeps trying to remove the block, and pages.
             moveTraffic(move);
-        } else if (ordered && calling && move.progress().mayHaveTakenEffect(outcome)) {
+        } else if (manual && calling && move.progress().mayHaveTakenEffect(outcome)) {
             readAgain(move, outcome.detail());
-        } else if (ordered && !calling && (status == Status.POSTPONED || status == Status.UNKNOWN_EFFECT)) {
+        } else if (manual && !calling && (status == Status.POSTPONED || status == Status.UNKNOWN_EFFECT)) {
             step.repeat(move, PAUSE, outcome.detail());
         } else {
             forgetBlockThatWasNeverSet(move, outcome);
@@ -242,7 +242,7 @@ final class SwitchRules {
     private void giveUp(Switch move, String reason) {
         step.state().operations().remove(move.id());
         new ServiceRules(step).giveUp(move, reason);
-        if (move.cause() instanceof OperationCause.ByOrder) {
+        if (move.cause() instanceof OperationCause.ByOperator) {
             step.report(move, OperationProgress.Status.GIVEN_UP,
                     "given up, " + move.command().from() + " stays the active cluster. " + reason);
         }
@@ -267,8 +267,8 @@ final class SwitchRules {
      */
     void forget(ServiceId service, String reason) {
         var move = of(service).orElse(null);
-        boolean ordered = move != null && move.cause() instanceof OperationCause.ByOrder;
-        end(service, ordered ? OperationProgress.Status.GIVEN_UP : OperationProgress.Status.DONE, reason);
+        boolean manual = move != null && move.cause() instanceof OperationCause.ByOperator;
+        end(service, manual ? OperationProgress.Status.GIVEN_UP : OperationProgress.Status.DONE, reason);
     }
 
     private void end(ServiceId service, OperationProgress.Status status, String reason) {

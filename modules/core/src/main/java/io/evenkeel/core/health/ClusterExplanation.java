@@ -44,8 +44,8 @@ public record ClusterExplanation(ClusterId cluster, ClusterState state, @Nullabl
     /**
      * The state of one vantage point that probes the cluster, and when it last reported.
      *
-     * @param doubt the latest reason why the agent distrusted its own failures, or null if there was none
+     * @param unreliableReason the latest reason why the agent distrusted its own failures, or null if there was none
      */
     public record Watched(String vantage, VantageState state, Instant since, Instant lastReportAt,
-            @Nullable String doubt) {}
+            @Nullable String unreliableReason) {}
 }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * DOWN            its results meet the {@linkplain Threshold threshold} of a {@linkplain FailureClass failure class}
  * CONFIRMED_DOWN  {@code confirmations} re-probes right after a failure were refused or reset; counts as DOWN
- * UP              {@code recoveryThreshold} consecutive successes
+ * UP              {@code successThreshold} consecutive successes
  * UNRELIABLE      the agent distrusts its own failures, or runs late; does not count
  * SILENT          no result for {@code staleAfter}; does not count
  * </pre>

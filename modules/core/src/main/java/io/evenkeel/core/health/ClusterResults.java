@@ -1,6 +1,6 @@
 package io.evenkeel.core.health;
 
-import io.evenkeel.core.health.ClusterTally.Doubt;
+import io.evenkeel.core.health.ClusterTally.Exclusion;
 import io.evenkeel.core.health.event.Evidence;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.HealthPolicy;
@@ -39,25 +39,25 @@ final class ClusterResults {
         if (known != null && known.isSilent(moment, policy.staleAfter())) {
             before = known.restarted(evidence);
         }
-        var doubt = doubt(result, view);
+        var exclusion = exclusion(result, view);
         if (result.purpose() == ProbeResult.Purpose.CONFIRMATION) {
             return cluster.with(source.vantage(),
-                    before.confirmed(doubt == null && view.canary() == Proof.GONE, evidence));
+                    before.confirmed(exclusion == null && view.canary() == Proof.GONE, evidence));
         }
         boolean replaced = result.view().canary() == Proof.REPLACED;
-        if (doubt != null) {
-            return cluster.with(source.vantage(), before.doubted(doubt, replaced, evidence));
+        if (exclusion != null) {
+            return cluster.with(source.vantage(), before.excluded(exclusion, replaced, evidence));
         }
         var window = new ClientSearches(health, limits, moment.now()).add(before, view);
         return cluster.with(source.vantage(), before.plus(view, replaced, window, evidence));
     }
 
-    private static @Nullable Doubt doubt(ClusterProbed result, ClusterView view) {
-        String ownProblem = view.healthy() ? null : Doubts.of(result.source(), result.timing());
+    private static @Nullable Exclusion exclusion(ClusterProbed result, ClusterView view) {
+        String ownProblem = view.healthy() ? null : Reliability.findProblem(result.source(), result.timing());
         if (ownProblem != null) {
-            return new Doubt(Vote.State.UNRELIABLE, ownProblem);
+            return new Exclusion(Vote.State.UNRELIABLE, ownProblem);
         }
-        return view.canary().isInconclusive() ? new Doubt(Vote.State.CANNOT_JUDGE, view.detail()) : null;
+        return view.canary().isInconclusive() ? new Exclusion(Vote.State.CANNOT_JUDGE, view.detail()) : null;
     }
 
     /**

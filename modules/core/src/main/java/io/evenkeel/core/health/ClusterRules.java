@@ -13,7 +13,7 @@ import io.evenkeel.core.health.event.Versions;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.probe.LoginProblem;
+import io.evenkeel.core.probe.AuthProblem;
 import io.evenkeel.core.probe.Proof;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,13 +44,13 @@ import org.jspecify.annotations.Nullable;
  * OVERLOADED   as above, but some of these searches were rejected, or timed out while nodes completed other searches
  *              or while a slow search could still complete
  * UNKNOWN      it was FAILED or OVERLOADED, no majority confirms that now, and one vantage point found it usable more
- *              than recoveryThreshold times in a row; likewise for QUORUM_LOST and an elected master
- * no change    it was FAILED or OVERLOADED and has not been usable recoveryThreshold times in a row; or it was
+ *              than successThreshold times in a row; likewise for QUORUM_LOST and an elected master
+ * no change    it was FAILED or OVERLOADED and has not been usable successThreshold times in a row; or it was
  *              QUORUM_LOST and no master has been seen that often
  * QUORUM_LOST  no elected master, failureThreshold times in a row
  * DEGRADED     usable but unhealthy (status red, test search rejected), failureThreshold times in a row
  * DEGRADED     {@link SearchRules} has a finding
- * HEALTHY      healthy recoveryThreshold times in a row; after FAILED, OVERLOADED or QUORUM_LOST, also healthy for
+ * HEALTHY      healthy successThreshold times in a row; after FAILED, OVERLOADED or QUORUM_LOST, also healthy for
  *              minimumHealthy
  * DEGRADED     it was FAILED, OVERLOADED or QUORUM_LOST until now, and is usable but not yet healthy for long enough
  * no change    otherwise
@@ -75,8 +75,8 @@ final class ClusterRules {
     private final HealthPolicy policy;
     private final EvaluationTime moment;
     private final Ballot ballot;
-    private final int worse;
-    private final int better;
+    private final int failureThreshold;
+    private final int successThreshold;
     private final SearchRules searchRules;
     private final @Nullable SearchQuality searches;
 
@@ -85,8 +85,8 @@ final class ClusterRules {
         this.cluster = health.clusterLevel();
         this.policy = policy;
         this.moment = moment;
-        this.worse = policy.cluster().failureThreshold();
-        this.better = policy.cluster().recoveryThreshold();
+        this.failureThreshold = policy.cluster().failureThreshold();
+        this.successThreshold = policy.cluster().successThreshold();
         this.ballot = ballot();
         var windows = new HashMap<String, SearchWindow>();
         for (String vantage : cluster.tallies().keySet()) {
@@ -165,7 +165,7 @@ final class ClusterRules {
 
     /**
      * Returns whether the reliable vantage points are a majority for DOWN now, while the reliable voters of the last
-     * transition are not. A doubt about any probed node or cluster makes a vantage point UNRELIABLE. Its vote still
+     * transition are not. An unreliable result for any node or cluster makes a vantage point UNRELIABLE. Its vote still
      * counts here, but the gates exclude it.
      */
     private boolean replacesAnUnreliableVoter() {
@@ -219,15 +219,16 @@ final class ClusterRules {
             return unjudged();
         }
         boolean dataNodesDead = health.dataNodesDeadSince() != null;
-        if (isConfirmedDead() || agreedOverTime(ClusterState.FAILED, counts -> counts.failed(dataNodesDead), worse)) {
+        if (isConfirmedDead()
+                || agreedOverTime(ClusterState.FAILED, counts -> counts.failed(dataNodesDead), failureThreshold)) {
             return new Verdict(ClusterState.FAILED, isReplaced() ? ClusterCause.REPLACED : ClusterCause.NONE,
                     unusable() + newestSummary());
         }
-        if (agreedOverTime(ClusterState.OVERLOADED, ClusterCounts::failing, worse)) {
+        if (agreedOverTime(ClusterState.OVERLOADED, ClusterCounts::failing, failureThreshold)) {
             return new Verdict(ClusterState.OVERLOADED,
                     isOverloadProved() ? ClusterCause.NONE : ClusterCause.UNANSWERED, newestSummary());
         }
-        boolean masterless = agreed(ClusterCounts::masterless, worse);
+        boolean masterless = agreed(ClusterCounts::masterless, failureThreshold);
         if (!isBack()) {
             return !masterless && isContested()
                     ? new Verdict(ClusterState.UNKNOWN, "it was " + cluster.state() + ", and the vantages disagree now")
@@ -258,7 +259,7 @@ final class ClusterRules {
     }
 
     private Verdict usable() {
-        if (agreed(ClusterCounts::unhealthy, worse) && !agreed(ClusterCounts::failing, 1)) {
+        if (agreed(ClusterCounts::unhealthy, failureThreshold) && !agreed(ClusterCounts::failing, 1)) {
             return new Verdict(ClusterState.DEGRADED, degradedBy(), newestSummary());
         }
         if (searches != null && searches.finding() != Finding.NONE) {
@@ -268,7 +269,7 @@ final class ClusterRules {
                                     ? ""
                                     : "; failed or slow on " + String.join(", ", searches.badNodes())));
         }
-        if (agreed(ClusterCounts::healthy, better)) {
+        if (agreed(ClusterCounts::healthy, successThreshold)) {
             return healthy();
         }
         return isLost(cluster.state())
@@ -277,23 +278,23 @@ final class ClusterRules {
     }
 
     private ClusterCause degradedBy() {
-        if (agreed(ClusterCounts::serving, better)) {
+        if (agreed(ClusterCounts::serving, successThreshold)) {
             return ClusterCause.STATUS_REFUSED;
         }
-        if (agreed(ClusterCounts::red, better)) {
+        if (agreed(ClusterCounts::red, successThreshold)) {
             return ClusterCause.RED;
         }
-        if (!agreed(ClusterCounts::unserved, better)) {
+        if (!agreed(ClusterCounts::unserved, successThreshold)) {
             return ClusterCause.NONE;
         }
-        if (isSeenByMajority(LoginProblem.UNAVAILABLE)) {
-            return ClusterCause.LOGINS_FAIL;
+        if (isSeenByMajority(AuthProblem.UNAVAILABLE)) {
+            return ClusterCause.AUTHENTICATION_FAILS;
         }
-        return isSeenByMajority(LoginProblem.REFUSED) ? ClusterCause.LOGIN_REFUSED : ClusterCause.CANARY_REFUSED;
+        return isSeenByMajority(AuthProblem.REFUSED) ? ClusterCause.CREDENTIALS_REJECTED : ClusterCause.CANARY_REFUSED;
     }
 
-    private boolean isSeenByMajority(LoginProblem problem) {
-        return majority(tally -> tally.login() == problem);
+    private boolean isSeenByMajority(AuthProblem problem) {
+        return majority(tally -> tally.authProblem() == problem);
     }
 
     private boolean isReplaced() {
@@ -323,7 +324,7 @@ final class ClusterRules {
 
     private boolean hasNeverAnswered(String vantage) {
         var tally = tally(vantage);
-        return tally != null && !tally.answered() && tally.counts().unserved() >= worse;
+        return tally != null && !tally.answered() && tally.counts().unserved() >= failureThreshold;
     }
 
     private static boolean isLost(ClusterState state) {
@@ -334,11 +335,11 @@ final class ClusterRules {
     }
 
     /**
-     * Returns whether a majority has seen the outage end {@code recoveryThreshold} times in a row, or there was no
+     * Returns whether a majority has seen the outage end {@code successThreshold} times in a row, or there was no
      * outage.
      */
     private boolean isBack() {
-        return !isLost(cluster.state()) || agreed(this::over, better);
+        return !isLost(cluster.state()) || agreed(this::over, successThreshold);
     }
 
     /** Returns how many consecutive results of a vantage point did not show the current outage. */
@@ -351,7 +352,7 @@ final class ClusterRules {
      * outage.
      */
     private boolean isContested() {
-        return countedTallies().stream().anyMatch(tally -> over(tally.counts()) > better);
+        return countedTallies().stream().anyMatch(tally -> over(tally.counts()) > successThreshold);
     }
 
     /** After an outage the cluster must be healthy for {@code minimumHealthy}. Until then it is DEGRADED. */
@@ -359,7 +360,7 @@ final class ClusterRules {
         boolean longEnough = cluster.tallies()
                 .values()
                 .stream()
-                .filter(tally -> tally.counts().healthy() >= better)
+                .filter(tally -> tally.counts().healthy() >= successThreshold)
                 .noneMatch(tally -> moment.now().isBefore(tally.streakSince().plus(policy.cluster().minimumHealthy())));
         return !cluster.wasLost() || longEnough
                 ? new Verdict(ClusterState.HEALTHY, ballot.tally(Ballot.UP, "UP"))
@@ -399,7 +400,7 @@ final class ClusterRules {
     /** Returns the tally of a vantage point, or null if it has no vote. */
     private @Nullable ClusterTally counted(String vantage) {
         var tally = tally(vantage);
-        return tally == null || tally.isSilent(moment, policy.staleAfter()) || tally.doubt() != null ? null : tally;
+        return tally == null || tally.isSilent(moment, policy.staleAfter()) || tally.exclusion() != null ? null : tally;
     }
 
     private @Nullable ClusterTally tally(String vantage) {
@@ -462,7 +463,7 @@ final class ClusterRules {
                 .entrySet()
                 .stream()
                 .map(entry -> new ClusterExplanation.Watched(entry.getKey(), entry.getValue().state(),
-                        entry.getValue().since(), entry.getValue().lastReportAt(), entry.getValue().lastDoubtReason()))
+                        entry.getValue().since(), entry.getValue().lastReportAt(), entry.getValue().unreliableReason()))
                 .toList();
         return new ClusterExplanation(cluster.cluster(), cluster.state(), cluster.since(), health.voters(),
                 ballot.majority(), ballot.zonesNeeded(), views, watched, nextCheck(cluster, policy, moment),

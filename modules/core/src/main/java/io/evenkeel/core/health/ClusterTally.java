@@ -7,8 +7,8 @@ import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.ClusterPolicy;
 import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.probe.AuthProblem;
 import io.evenkeel.core.probe.ClusterView;
-import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.core.probe.Proof;
 import java.time.Duration;
@@ -26,18 +26,18 @@ import org.jspecify.annotations.Nullable;
  * @param answered whether this cluster has ever responded to the vantage point. Until it has, the vantage point has no
  *     vote
  * @param provenEndpoint the last endpoint URL through which a search succeeded, or null if there is none
- * @param login the authentication problem in the newest scheduled result that counts
+ * @param authProblem the authentication problem in the newest scheduled result that counts
  * @param replaced whether an unknown cluster responded to the newest scheduled probe
- * @param doubt why the newest result does not count, or null if it does
+ * @param exclusion why the newest result does not count, or null if it does
  * @param newest the newest result
  */
 public record ClusterTally(ClusterCounts counts, Instant streakSince, @Nullable Instant failingSince,
-        @Nullable Instant stuckSince, boolean answered, @Nullable String provenEndpoint, LoginProblem login,
-        boolean replaced, SearchWindow searches, @Nullable Doubt doubt, Evidence newest) {
+        @Nullable Instant stuckSince, boolean answered, @Nullable String provenEndpoint, AuthProblem authProblem,
+        boolean replaced, SearchWindow searches, @Nullable Exclusion exclusion, Evidence newest) {
 
     public ClusterTally {
         // State stored by an earlier version lacks these fields.
-        login = Objects.requireNonNullElse(login, LoginProblem.NONE);
+        authProblem = Objects.requireNonNullElse(authProblem, AuthProblem.NONE);
         searches = Objects.requireNonNullElse(searches, SearchWindow.EMPTY);
     }
 
@@ -46,11 +46,11 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, @Nullable 
      *
      * @param vote the vote that the vantage point casts instead
      */
-    public record Doubt(Vote.State vote, String reason) {}
+    public record Exclusion(Vote.State vote, String reason) {}
 
     /** Returns the tally before the first result that counts. */
     static ClusterTally none(Evidence evidence) {
-        return new ClusterTally(ClusterCounts.NONE, evidence.observedAt(), null, null, false, null, LoginProblem.NONE,
+        return new ClusterTally(ClusterCounts.NONE, evidence.observedAt(), null, null, false, null, AuthProblem.NONE,
                 false, SearchWindow.EMPTY, null, evidence);
     }
 
@@ -59,7 +59,7 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, @Nullable 
      */
     ClusterTally restarted(Evidence evidence) {
         return new ClusterTally(ClusterCounts.NONE, evidence.observedAt(), null, null, answered, provenEndpoint,
-                LoginProblem.NONE, false, SearchWindow.EMPTY, null, evidence);
+                AuthProblem.NONE, false, SearchWindow.EMPTY, null, evidence);
     }
 
     /**
@@ -117,8 +117,8 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, @Nullable 
         boolean known = answered || view.isOwnAnswer();
         return new ClusterTally(next, same ? streakSince : evidence.observedAt(), failingSince(next, evidence),
                 stuckSince(next.unusable() > 0 || view.progress().isStuck(), evidence), known,
-                provenEndpointAfter(view), view.login(), isReplaced, window,
-                known ? null : new Doubt(Vote.State.UNRELIABLE, "has never had a response from this cluster"),
+                provenEndpointAfter(view), view.authProblem(), isReplaced, window,
+                known ? null : new Exclusion(Vote.State.UNRELIABLE, "has never had a response from this cluster"),
                 evidence);
     }
 
@@ -127,7 +127,7 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, @Nullable 
         var next = counts.plusConfirmation(refused);
         boolean stuck = refused || (stuckSince != null && next.failing() > 0);
         return new ClusterTally(next, streakSince, failingSince(next, evidence), stuckSince(stuck, evidence), answered,
-                provenEndpoint, login, replaced, searches, doubt, evidence);
+                provenEndpoint, authProblem, replaced, searches, exclusion, evidence);
     }
 
     private @Nullable Instant stuckSince(boolean stuck, Evidence evidence) {
@@ -160,8 +160,8 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, @Nullable 
     }
 
     /** Records a probe result that does not count, because the problem may be local to the agent. */
-    ClusterTally doubted(Doubt why, boolean isReplaced, Evidence evidence) {
-        return new ClusterTally(counts, streakSince, failingSince, stuckSince, answered, provenEndpoint, login,
+    ClusterTally excluded(Exclusion why, boolean isReplaced, Evidence evidence) {
+        return new ClusterTally(counts, streakSince, failingSince, stuckSince, answered, provenEndpoint, authProblem,
                 isReplaced, searches, why, evidence);
     }
 
@@ -174,14 +174,14 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, @Nullable 
         if (isSilent(moment, policy.staleAfter())) {
             return Vote.State.SILENT;
         }
-        if (doubt != null) {
-            return doubt.vote();
+        if (exclusion != null) {
+            return exclusion.vote();
         }
         if (counts.gone() >= HealthDefaults.CONFIRMATIONS) {
             return Vote.State.CONFIRMED_DOWN;
         }
         if (counts.healthy() > 0) {
-            return counts.healthy() >= policy.cluster().recoveryThreshold() ? Vote.State.UP : Vote.State.RECOVERING;
+            return counts.healthy() >= policy.cluster().successThreshold() ? Vote.State.UP : Vote.State.RECOVERING;
         }
         return counts.unhealthy() >= policy.cluster().failureThreshold() ? Vote.State.DOWN : Vote.State.FAILING;
     }
@@ -191,12 +191,14 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, @Nullable 
      * may be lost in a crash.
      */
     boolean survivesAs(ClusterTally other, ClusterPolicy policy) {
-        // Store streaks up to recoveryThreshold + 1, because ClusterRules.isContested tests for that length.
-        int most = Math.max(policy.failureThreshold(), policy.recoveryThreshold() + 1);
+        // Store streaks up to successThreshold + 1, because ClusterRules.isContested tests for that length.
+        int most = Math.max(policy.failureThreshold(), policy.successThreshold() + 1);
         return counts.upTo(most).equals(other.counts.upTo(most)) && streakSince.equals(other.streakSince)
                 && Objects.equals(failingSince, other.failingSince) && Objects.equals(stuckSince, other.stuckSince)
                 && replaced == other.replaced && searches.survivesAs(other.searches) && answered == other.answered
-                && Objects.equals(provenEndpoint, other.provenEndpoint) && login == other.login
-                && (doubt == null ? other.doubt == null : other.doubt != null && doubt.vote() == other.doubt.vote());
+                && Objects.equals(provenEndpoint, other.provenEndpoint) && authProblem == other.authProblem
+                && (exclusion == null
+                        ? other.exclusion == null
+                        : other.exclusion != null && exclusion.vote() == other.exclusion.vote());
     }
 }

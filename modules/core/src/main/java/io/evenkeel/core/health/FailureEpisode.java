@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A series of failures of one node as seen by one vantage point. It ends after {@code recoveryThreshold} consecutive
+ * A series of failures of one node as seen by one vantage point. It ends after {@code successThreshold} consecutive
  * successes.
  *
  * @param since the time of the first failure, or null if there is no episode

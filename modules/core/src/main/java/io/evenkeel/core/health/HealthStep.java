@@ -229,16 +229,16 @@ final class HealthStep {
         String name = result.source().vantage();
         var known = vantages.get(name);
         if (known != null) {
-            vantages.putUnsaved(name, known.reported(moment.now(), doubt(result)));
+            vantages.putUnsaved(name, known.reported(moment.now(), unreliableReason(result)));
             cluster.clusterLevel().vantage(name).ifPresent(this::judge);
         }
     }
 
-    private @Nullable String doubt(ProbeResult result) {
-        String own = Doubts.of(result.source(), result.timing());
+    private @Nullable String unreliableReason(ProbeResult result) {
+        String own = Reliability.findProblem(result.source(), result.timing());
         var tally = cluster.clusterLevel().tallies().get(result.source().vantage());
         return own == null && tally != null && result instanceof ClusterProbed probed
-                ? Doubts.ofRival(probed, tally)
+                ? Reliability.findRival(probed, tally)
                 : own;
     }
 

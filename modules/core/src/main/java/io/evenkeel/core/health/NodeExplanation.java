@@ -42,11 +42,11 @@ public record NodeExplanation(NodeTarget target, NodeRole role, NodeState state,
      * @param observedAt the time of the newest result, or null if there is none
      * @param history the latest scheduled results, newest first: {@code OK} or a {@link FailureReason}
      * @param confirmations the number of re-probes since the last success that were refused or reset
-     * @param doubt why its failures do not count now, or null if they do
+     * @param exclusion why its failures do not count now, or null if they do
      * @param threshold the threshold for failures like the latest one, or null if there is no failure
      */
     public record View(Vote vote, @Nullable Instant observedAt, List<String> history, int confirmations,
-            @Nullable String doubt, @Nullable String threshold) {
+            @Nullable String exclusion, @Nullable String threshold) {
         public View {
             history = List.copyOf(history);
         }

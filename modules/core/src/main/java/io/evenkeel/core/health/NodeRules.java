@@ -106,7 +106,7 @@ public final class NodeRules {
         var tally = known == null || known.isSilent(moment, policy.staleAfter())
                 ? NodeTally.empty(sender, observed)
                 : known;
-        return node.with(tally.plus(result, sender, observed, policy.node(), Doubts.of(result)));
+        return node.with(tally.plus(result, sender, observed, policy.node(), Reliability.findProblem(result)));
     }
 
     /** Evaluates the current votes. The result includes a transition if the state has changed. */
@@ -396,7 +396,7 @@ public final class NodeRules {
             if (tally.failures().evidence().isEmpty()) {
                 all.add(new Evidence(tally.observer().source(tally.counter()), tally.observedAt(),
                         ProbeResult.Purpose.SCHEDULED, !tally.failing(),
-                        tally.failing() ? Objects.requireNonNullElse(tally.doubt(), "failing") : "healthy"));
+                        tally.failing() ? Objects.requireNonNullElse(tally.exclusion(), "failing") : "healthy"));
             } else {
                 all.addAll(tally.failures().evidence());
             }
@@ -416,7 +416,7 @@ public final class NodeRules {
         }
         String threshold = tally.inTrouble() ? nodePolicy.of(tally.failures().reason()).threshold().toString() : null;
         return new NodeExplanation.View(vote, tally.observedAt(), ResultHistory.described(tally.history()),
-                tally.failures().confirmations(), tally.doubt(), threshold);
+                tally.failures().confirmations(), tally.exclusion(), threshold);
     }
 
     private NodeExplanation explained() {

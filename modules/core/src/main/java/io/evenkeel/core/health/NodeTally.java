@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param streakSince when that streak began, or null until a result has counted
  * @param history the latest scheduled results; see {@link ResultHistory}
  * @param failures the current episode of failures
- * @param doubt why the newest failure does not count, or null if it does
+ * @param exclusion why the newest failure does not count, or null if it does
  */
 public record NodeTally(AgentRun observer, long counter, Instant observedAt, boolean failing, int streak,
-        @Nullable Instant streakSince, long history, FailureEpisode failures, @Nullable String doubt) {
+        @Nullable Instant streakSince, long history, FailureEpisode failures, @Nullable String exclusion) {
 
     static NodeTally empty(AgentRun observer, Instant observedAt) {
         return new NodeTally(observer, 0, observedAt, false, 0, null, ResultHistory.NONE, FailureEpisode.NONE, null);
@@ -53,13 +53,14 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
     /**
      * Returns this tally updated with one probe result.
      *
-     * @param doubted why a failure does not count, or null if it does
+     * @param excludedBecause why a failure does not count, or null if it does
      */
-    NodeTally plus(NodeProbed result, AgentRun sender, Instant observed, NodePolicy policy, @Nullable String doubted) {
+    NodeTally plus(NodeProbed result, AgentRun sender, Instant observed, NodePolicy policy,
+            @Nullable String excludedBecause) {
         return switch (result.outcome()) {
             case Outcome.Success _ -> succeeded(result, sender, observed, policy);
-            case Outcome.Failure _ when doubted != null -> new NodeTally(sender, result.source().counter(), observed,
-                    failing, streak, streakSince, history, failures, doubted);
+            case Outcome.Failure _ when excludedBecause != null -> new NodeTally(sender, result.source().counter(),
+                    observed, failing, streak, streakSince, history, failures, excludedBecause);
             case Outcome.Failure failure -> failed(result, sender, observed, failure);
         };
     }
@@ -68,7 +69,7 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
         boolean scheduled = result.purpose() == Purpose.SCHEDULED;
         int added = scheduled ? 1 : 0;
         int next = failing ? 1 : streak + added;
-        boolean recovered = !inTrouble() || next >= policy.recoveryThreshold();
+        boolean recovered = !inTrouble() || next >= policy.successThreshold();
         return new NodeTally(sender, result.source().counter(), observed, false, next,
                 failing || streak == 0 ? observed : streakSince, scheduled ? ResultHistory.succeeded(history) : history,
                 recovered
@@ -99,14 +100,14 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
         if (isSilent(moment, policy.staleAfter())) {
             return Vote.State.SILENT;
         }
-        if (doubt != null) {
+        if (exclusion != null) {
             return Vote.State.UNRELIABLE;
         }
         if (isConfirmedDown(policy)) {
             return Vote.State.CONFIRMED_DOWN;
         }
         if (!inTrouble()) {
-            return streak >= policy.recoveryThreshold() ? Vote.State.UP : Vote.State.RECOVERING;
+            return streak >= policy.successThreshold() ? Vote.State.UP : Vote.State.RECOVERING;
         }
         if (ResultHistory.allowed(history, policy) != Consequence.NOTHING) {
             return Vote.State.DOWN;
@@ -132,7 +133,7 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
 
     /** Returns whether no recent probe has failed, including probes whose failure did not count. */
     boolean isClean() {
-        return knowsNoFailure() && doubt == null;
+        return knowsNoFailure() && exclusion == null;
     }
 
     /**
@@ -143,9 +144,9 @@ public record NodeTally(AgentRun observer, long counter, Instant observedAt, boo
         boolean steady = knowsNoFailure() && other.knowsNoFailure();
         return failing == other.failing && failures.confirmations() == other.failures.confirmations()
                 && Objects.equals(failures.since(), other.failures.since())
-                && failures.reason() == other.failures.reason() && Objects.equals(doubt, other.doubt)
+                && failures.reason() == other.failures.reason() && Objects.equals(exclusion, other.exclusion)
                 && Objects.equals(streakSince, other.streakSince)
-                && Math.min(streak, policy.recoveryThreshold()) == Math.min(other.streak, policy.recoveryThreshold())
+                && Math.min(streak, policy.successThreshold()) == Math.min(other.streak, policy.successThreshold())
                 && (steady || history == other.history);
     }
 }

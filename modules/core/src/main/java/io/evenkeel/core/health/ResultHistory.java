@@ -107,7 +107,7 @@ public final class ResultHistory {
     private static int count(long history, FailureClass wanted, NodePolicy policy) {
         int count = 0;
         long rest = history;
-        for (int i = 0; i < wanted.threshold().of() && rest != 0; i++, rest >>>= BITS) {
+        for (int i = 0; i < wanted.threshold().window() && rest != 0; i++, rest >>>= BITS) {
             var reason = BY_CODE.get((int) (rest & MASK));
             if (reason != null && policy.of(reason).mayFollow().compareTo(wanted.mayFollow()) >= 0) {
                 count++;

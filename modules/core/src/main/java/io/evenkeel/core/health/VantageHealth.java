@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
  * @param version the version of its last transition, or 0 before the first
  * @param lastReportAt the append time of the newest result or, initially, of the record that made the vantage point
  *     expected
- * @param lastDoubt the most recent doubt in a result, or null if there was none
+ * @param lastUnreliable the most recent unreliable result, or null if there was none
  */
 public record VantageHealth(VantageState state, Instant since, long version, Instant lastReportAt,
-        @Nullable LastDoubt lastDoubt) {
+        @Nullable UnreliableResult lastUnreliable) {
     /**
      * The last reason that an agent of the vantage point had to distrust its own failures.
      *
      * @param at append time of the probe result
      */
-    public record LastDoubt(Instant at, String reason) {
+    public record UnreliableResult(Instant at, String reason) {
         Instant endsAt() {
-            return at.plus(DOUBT_LASTS);
+            return at.plus(UNRELIABLE_FOR);
         }
     }
 
@@ -34,24 +34,25 @@ public record VantageHealth(VantageState state, Instant since, long version, Ins
      * mode of Redis Sentinel. A single pause of the agent does not count, because the agent discards the probe results
      * that the pause affected.
      */
-    static final Duration DOUBT_LASTS = Duration.ofSeconds(30);
+    static final Duration UNRELIABLE_FOR = Duration.ofSeconds(30);
 
     /** Returns the initial state. The vantage point has {@code staleAfter} to publish its first result. */
     static VantageHealth joining(Instant now) {
         return new VantageHealth(VantageState.JOINING, now, 0, now, null);
     }
 
-    VantageHealth reported(Instant now, @Nullable String doubt) {
-        return new VantageHealth(state, since, version, now, doubt == null ? lastDoubt : new LastDoubt(now, doubt));
+    VantageHealth reported(Instant now, @Nullable String reason) {
+        return new VantageHealth(state, since, version, now,
+                reason == null ? lastUnreliable : new UnreliableResult(now, reason));
     }
 
     @Nullable
-    String lastDoubtReason() {
-        return lastDoubt == null ? null : lastDoubt.reason();
+    String unreliableReason() {
+        return lastUnreliable == null ? null : lastUnreliable.reason();
     }
 
     VantageHealth moved(VantageTransition transition) {
-        return new VantageHealth(transition.to(), transition.at(), transition.version(), lastReportAt, lastDoubt);
+        return new VantageHealth(transition.to(), transition.at(), transition.version(), lastReportAt, lastUnreliable);
     }
 
     VantageState verdict(boolean hasReported, Duration staleAfter, EvaluationTime moment) {
@@ -61,7 +62,7 @@ public record VantageHealth(VantageState state, Instant since, long version, Ins
         if (!hasReported) {
             return state;
         }
-        return lastDoubt != null && moment.now().isBefore(lastDoubt.endsAt())
+        return lastUnreliable != null && moment.now().isBefore(lastUnreliable.endsAt())
                 ? VantageState.UNRELIABLE
                 : VantageState.VOTING;
     }
@@ -69,7 +70,7 @@ public record VantageHealth(VantageState state, Instant since, long version, Ins
     String reason(VantageState verdict, Vantage vantage, Duration staleAfter) {
         return switch (verdict) {
             case SILENT -> "no result from " + vantage.name() + " for more than " + staleAfter.toSeconds() + " s";
-            case UNRELIABLE -> Objects.requireNonNull(lastDoubt).reason();
+            case UNRELIABLE -> Objects.requireNonNull(lastUnreliable).reason();
             case VOTING -> "its results count";
             case JOINING -> "expected";
         };

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Derives the state of a vantage point, separately for each cluster.
  *
  * <pre>
- * JOINING, SILENT, UNRELIABLE -> VOTING  it reports, and no result has carried a doubt for 30 s
+ * JOINING, SILENT, UNRELIABLE -> VOTING  it reports, and no result has been unreliable for 30 s
  * any -> SILENT      no result for staleAfter
- * any -> UNRELIABLE  a result carries a doubt, or its probe started more than 2 s late
+ * any -> UNRELIABLE  a result has an unreliableReason, or its probe started more than 2 s late
  * </pre>
  */
 final class VantageRules {
@@ -47,9 +47,9 @@ final class VantageRules {
             return null;
         }
         var silent = moment.silentFrom(known.lastReportAt(), policy.staleAfter());
-        var doubt = known.lastDoubt();
-        return known.state() == VantageState.UNRELIABLE && doubt != null
-                ? Instants.earlier(doubt.endsAt(), silent)
+        var unreliable = known.lastUnreliable();
+        return known.state() == VantageState.UNRELIABLE && unreliable != null
+                ? Instants.earlier(unreliable.endsAt(), silent)
                 : silent;
     }
 }

@@ -1,7 +1,7 @@
 package io.evenkeel.core.notification;
 
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,11 +19,11 @@ public record FiringAlert(Alert alert, @Nullable String suppressed) {
      * Lists the firing alerts, with suppressed alerts last and otherwise the most urgent first.
      *
      * @param alerts the alerts; resolved ones are ignored
-     * @param standingOrders the overrides; only those that currently silence alerts are used
+     * @param overrides the overrides; only those that currently silence alerts are used
      */
     public static List<FiringAlert> of(NotificationPolicy policy, Collection<Alert> alerts,
-            Collection<StandingOrder> standingOrders, Instant now) {
-        var suppression = new Suppression(alerts, standingOrders, now);
+            Collection<OperatorOverride> overrides, Instant now) {
+        var suppression = new Suppression(alerts, overrides, now);
         return alerts.stream()
                 .filter(Alert::fires)
                 .sorted(Alert.MOST_URGENT_FIRST)

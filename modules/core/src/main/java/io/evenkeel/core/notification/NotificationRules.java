@@ -10,9 +10,9 @@ import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.notification.Notification.Kind;
 import io.evenkeel.core.notification.NotificationState.SentHeartbeat;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -81,9 +81,10 @@ public final class NotificationRules {
             case NotificationInput.Alerted(var alert) -> onAlert(policy.withServices(alert));
             case NotificationInput.Shared(DecisionInput.Ticked _) -> onTick();
             case NotificationInput.Shared(DecisionInput.OutcomeReported(var outcome)) -> onOutcome(outcome);
-            case NotificationInput.Shared(DecisionInput.OneTimeOrderGiven(var order)) -> onOneTimeOrder(order);
-            case NotificationInput.Shared(DecisionInput.StandingOrderSet(var order)) -> onStandingOrder(order);
-            case NotificationInput.Shared(DecisionInput.StandingOrderReleased(var key)) -> {
+            case NotificationInput.Shared(DecisionInput.OperatorCommandGiven(var operatorCommand)) ->
+                onOperatorCommand(operatorCommand);
+            case NotificationInput.Shared(DecisionInput.OverrideSet(var override)) -> onOverride(override);
+            case NotificationInput.Shared(DecisionInput.OverrideReleased(var key)) -> {
                 var ended = state.silences().get(key);
                 if (ended != null) {
                     end(ended);
@@ -105,15 +106,16 @@ public final class NotificationRules {
         }
     }
 
-    private void onStandingOrder(StandingOrder order) {
-        if (order instanceof StandingOrder.Silence || (order instanceof StandingOrder.Hold hold && hold.silencing())) {
-            state.silences().put(order.key(), order);
+    private void onOverride(OperatorOverride override) {
+        if (override instanceof OperatorOverride.Silence
+                || (override instanceof OperatorOverride.Hold hold && hold.silencing())) {
+            state.silences().put(override.key(), override);
         }
     }
 
-    private void end(StandingOrder silence) {
+    private void end(OperatorOverride silence) {
         state.silences().remove(silence.key());
-        if (silence instanceof StandingOrder.Hold hold) {
+        if (silence instanceof OperatorOverride.Hold hold) {
             waitAgain(alert -> Suppression.isExplained(alert, hold));
         }
     }
@@ -133,14 +135,15 @@ public final class NotificationRules {
                 .forEach(alert -> state.explained().put(alert.key(), now));
     }
 
-    private void onOneTimeOrder(OneTimeOrder order) {
-        if (!(order.instruction() instanceof Instruction.Acknowledge(var incident)) || !order.activeAt(now)) {
+    private void onOperatorCommand(OperatorCommand operatorCommand) {
+        if (!(operatorCommand.instruction() instanceof Instruction.Acknowledge(var incident))
+                || !operatorCommand.activeAt(now)) {
             return;
         }
         var suppression = suppression();
         for (var group : state.groups().values()) {
             if ((incident.equals(group.incident()) || group.has(incident)) && !group.isAcknowledged()) {
-                var acknowledged = group.acknowledged(order.by().toString());
+                var acknowledged = group.acknowledged(operatorCommand.by().toString());
                 state.put(acknowledged);
                 if (group.isNotified()) {
                     send(Kind.ACKNOWLEDGED, GroupAlerts.of(acknowledged, state, suppression));

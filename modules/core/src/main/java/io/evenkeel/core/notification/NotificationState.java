@@ -1,7 +1,7 @@
 package io.evenkeel.core.notification;
 
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
 import java.time.Instant;
@@ -18,7 +18,7 @@ public final class NotificationState {
     private final Table<Alert> alerts = tables.table("alert", Alert.class);
     private final Table<AlertGroup> groups = tables.table("group", AlertGroup.class);
     private final Table<Instant> explained = tables.table("explained", Instant.class);
-    private final Table<StandingOrder> silences = tables.table("silence", StandingOrder.class);
+    private final Table<OperatorOverride> silences = tables.table("silence", OperatorOverride.class);
     private final Table<SentHeartbeat> heartbeats = tables.table("heartbeat", SentHeartbeat.class);
 
     /**
@@ -64,8 +64,8 @@ public final class NotificationState {
         groups.put(group.key(), group);
     }
 
-    /** The silences and silencing holds, by {@link StandingOrder#key()}. */
-    Table<StandingOrder> silences() {
+    /** The silences and silencing holds, by {@link OperatorOverride#key()}. */
+    Table<OperatorOverride> silences() {
         return silences;
     }
 

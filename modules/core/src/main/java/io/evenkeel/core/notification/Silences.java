@@ -5,7 +5,7 @@ import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.Subjects;
+import io.evenkeel.core.operator.Subjects;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;

@@ -4,7 +4,7 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ public final class Suppression {
             .map(AlertName::label)
             .collect(Collectors.toUnmodifiableSet());
 
-    private final List<StandingOrder> silences;
+    private final List<OperatorOverride> silences;
     private final List<ActiveInhibition> inhibitions;
     private final Map<String, Predicate<Alert>> conditions = new HashMap<>();
 
@@ -45,10 +45,10 @@ public final class Suppression {
 
     /**
      * @param alerts the alerts; resolved ones are ignored
-     * @param standingOrders the overrides; only active silences and silencing holds are used
+     * @param overrides the overrides; only active silences and silencing holds are used
      */
-    public Suppression(Collection<Alert> alerts, Collection<StandingOrder> standingOrders, Instant now) {
-        this.silences = standingOrders.stream().filter(order -> order.activeAt(now)).toList();
+    public Suppression(Collection<Alert> alerts, Collection<OperatorOverride> overrides, Instant now) {
+        this.silences = overrides.stream().filter(override -> override.activeAt(now)).toList();
         this.inhibitions = Inhibition.ALL.stream()
                 .map(inhibition -> active(inhibition, alerts))
                 .filter(active -> !active.sources().isEmpty())
@@ -71,7 +71,7 @@ public final class Suppression {
      */
     private boolean isPlanned(Alert alert) {
         return silences.stream()
-                .anyMatch(order -> order instanceof StandingOrder.Hold hold && hold.silencing()
+                .anyMatch(override -> override instanceof OperatorOverride.Hold hold && hold.silencing()
                         && isExplained(alert, hold));
     }
 
@@ -87,7 +87,7 @@ public final class Suppression {
     /** Returns why an alert is suppressed, in one line, or empty if it is not. */
     public Optional<String> reason(Alert alert) {
         return silence(alert)
-                .map(silence -> (silence instanceof StandingOrder.Hold ? "held by " : "silenced by ") + silence.by()
+                .map(silence -> (silence instanceof OperatorOverride.Hold ? "held by " : "silenced by ") + silence.by()
                         + ": " + silence.reason())
                 .or(() -> source(alert).map(source -> "explained by " + source.title()));
     }
@@ -96,24 +96,24 @@ public final class Suppression {
      * Returns the silence or hold that suppresses the alert. None covers ClockJumped, because silences do not expire
      * while the time of the rules stands still.
      */
-    private Optional<StandingOrder> silence(Alert alert) {
+    private Optional<OperatorOverride> silence(Alert alert) {
         if (alert.label(Labels.NAME).equals(AlertName.CLOCK_JUMPED.label())) {
             return Optional.empty();
         }
-        return silences.stream().filter(order -> switch (order) {
-            case StandingOrder.Silence silence -> matches(silence, alert);
-            case StandingOrder.Hold hold -> hold.silencing() && isExplained(alert, hold);
-            case StandingOrder.Mode _ -> false;
+        return silences.stream().filter(override -> switch (override) {
+            case OperatorOverride.Silence silence -> matches(silence, alert);
+            case OperatorOverride.Hold hold -> hold.silencing() && isExplained(alert, hold);
+            case OperatorOverride.Mode _ -> false;
         }).findFirst();
     }
 
     /** Returns whether planned work on a cluster or node explains the alert. A hold on a service covers no nodes. */
-    static boolean isExplained(Alert alert, StandingOrder.Hold hold) {
+    static boolean isExplained(Alert alert, OperatorOverride.Hold hold) {
         return PLANNED.contains(alert.label(Labels.NAME))
                 && (hold.covers(alert.subject()) || hold.covers(alert.label(Labels.CLUSTER)));
     }
 
-    private boolean matches(StandingOrder.Silence silence, Alert alert) {
+    private boolean matches(OperatorOverride.Silence silence, Alert alert) {
         return silence.subject() instanceof Subject.Matching(var text)
                 ? conditions.computeIfAbsent(text, Suppression::compiled).test(alert)
                 : silence.silences(alert.subject());

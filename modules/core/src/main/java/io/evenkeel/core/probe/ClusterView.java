@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  * @param status the cluster status, or UNKNOWN if no node responded
  * @param master whether a responding node sees an elected master
  * @param members the nodes in the cluster state of the elected master
- * @param login why the test search was rejected with 401, according to the worst response of these nodes
+ * @param authProblem why the test search was rejected with 401, according to the worst response of these nodes
  * @param detail what went wrong, in one line of at most 300 characters; empty if nothing did
  * @param endpoint the result through the cluster's endpoint, or null if it has none
  * @param searches the test searches that show what clients experience, at most {@value #MAX_SEARCHES}
  */
 public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, HealthStatus status, Master master,
-        Members members, LoginProblem login, String detail, @Nullable Endpoint endpoint, List<SearchSample> searches,
-        SearchProgress progress) {
+        Members members, AuthProblem authProblem, String detail, @Nullable Endpoint endpoint,
+        List<SearchSample> searches, SearchProgress progress) {
 
     public static final int MAX_SEARCHES = 32;
 
@@ -80,13 +80,13 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Healt
     /** Creates a view without an endpoint and without an authentication problem. */
     public ClusterView(int nodesTried, int nodesAnswered, Proof canary, HealthStatus status, Master master,
             Members members, String detail) {
-        this(nodesTried, nodesAnswered, canary, status, master, members, LoginProblem.NONE, detail, null);
+        this(nodesTried, nodesAnswered, canary, status, master, members, AuthProblem.NONE, detail, null);
     }
 
     /** Creates a view without individual search samples. */
     public ClusterView(int nodesTried, int nodesAnswered, Proof canary, HealthStatus status, Master master,
-            Members members, LoginProblem login, String detail, @Nullable Endpoint endpoint) {
-        this(nodesTried, nodesAnswered, canary, status, master, members, login, detail, endpoint, List.of(),
+            Members members, AuthProblem authProblem, String detail, @Nullable Endpoint endpoint) {
+        this(nodesTried, nodesAnswered, canary, status, master, members, authProblem, detail, endpoint, List.of(),
                 SearchProgress.UNKNOWN);
     }
 
@@ -121,22 +121,22 @@ public record ClusterView(int nodesTried, int nodesAnswered, Proof canary, Healt
     public boolean confirmsLossOf(String dataNode) {
         return members instanceof Members.Listed(var nodes)
                 ? !nodes.contains(dataNode)
-                : login == LoginProblem.UNAVAILABLE;
+                : authProblem == AuthProblem.UNAVAILABLE;
     }
 
     public ClusterView withCanary(Proof next) {
-        return new ClusterView(nodesTried, nodesAnswered, next, status, master, members, login, detail, endpoint,
+        return new ClusterView(nodesTried, nodesAnswered, next, status, master, members, authProblem, detail, endpoint,
                 searches, progress);
     }
 
     public ClusterView with(List<SearchSample> next) {
-        return new ClusterView(nodesTried, nodesAnswered, canary, status, master, members, login, detail, endpoint,
-                next, progress);
+        return new ClusterView(nodesTried, nodesAnswered, canary, status, master, members, authProblem, detail,
+                endpoint, next, progress);
     }
 
     public ClusterView with(SearchProgress next) {
-        return new ClusterView(nodesTried, nodesAnswered, canary, status, master, members, login, detail, endpoint,
-                searches, next);
+        return new ClusterView(nodesTried, nodesAnswered, canary, status, master, members, authProblem, detail,
+                endpoint, searches, next);
     }
 
     private boolean canaryWorks() {

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param bootId changes each time the agent starts. Together with {@code counter}, it identifies duplicates and late
  *     results
  * @param counter starts at 1 for each boot id and target
- * @param doubt why the agent distrusts its own failures, such as {@code 40 of 40 targets of other clusters fail}, or
- *     null if it trusts them
+ * @param unreliableReason why the agent distrusts its own failures, such as
+ *     {@code 40 of 40 targets of other clusters fail}, or null if it trusts them
  */
 public record ProbeSource(String vantage, String zone, String agent, String bootId, long counter,
-        @Nullable String doubt) {
+        @Nullable String unreliableReason) {
 
     public ProbeSource(String vantage, String zone, String agent, String bootId, long counter) {
         this(vantage, zone, agent, bootId, counter, null);

@@ -1,7 +1,7 @@
 package io.evenkeel.core.remedy;
 
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,7 +38,7 @@ public final class CommandLine {
     /** Returns a command such as {@code evenkeel why primary}. */
     public static String of(Remedy remedy) {
         return "evenkeel " + switch (remedy) {
-            case Remedy.Order order -> order(order);
+            case Remedy.ForGate forGate -> forGate(forGate);
             case Remedy.SwitchDirectly(var service, var to) ->
                 words("switch", service, "--to", to, "--direct") + REASON;
             case Remedy.Unblock(var service) -> words("switch", service, "--unblock") + REASON;
@@ -63,7 +63,7 @@ public final class CommandLine {
             case Remedy.TestChannel(var channel) -> words("alerts", "send-test", channel);
             case Remedy.Diagnose() -> "doctor";
             case Remedy.ListAlerts() -> "alerts";
-            case Remedy.ListOrders() -> "status";
+            case Remedy.ListOverrides() -> "status";
             case Remedy.ListTopics() -> "kafka topics";
         };
     }
@@ -73,8 +73,8 @@ public final class CommandLine {
         return remedies.stream().map(CommandLine::of).collect(Collectors.joining(" && "));
     }
 
-    private static String order(Remedy.Order order) {
-        return switch (order) {
+    private static String forGate(Remedy.ForGate forGate) {
+        return switch (forGate) {
             case Remedy.Approve(var incident, var service) -> words("approve", incident) + option("", service) + REASON;
             // Suggest arming for one hour only: an operator who pastes this at night wants one action, not the end of
             // the dry run.
@@ -90,7 +90,7 @@ public final class CommandLine {
         };
     }
 
-    private static String release(StandingOrder.Kind kind, Subject subject, String id) {
+    private static String release(OperatorOverride.Kind kind, Subject subject, String id) {
         return switch (kind) {
             case HOLD ->
                 words("release", subject) + (subject.equals(Subject.everything()) ? " --by NAME" + REASON : "") + id;

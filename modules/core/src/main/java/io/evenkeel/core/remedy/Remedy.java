@@ -6,8 +6,8 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideKeys;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,14 +18,15 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Remedy {
 
     /** Ends the dry run that follows a loss of overrides, and arms nothing else. */
-    Order CONFIRM_ORDERS = new Release(StandingOrder.Kind.DISARM, Subject.everything(), OverrideKeys.AFTER_LOSS_ID);
+    ForGate CONFIRM_OVERRIDES =
+            new Release(OperatorOverride.Kind.DISARM, Subject.everything(), OverrideKeys.AFTER_LOSS_ID);
 
     /** Lets replication copy from the cluster that Route 53 points to, regardless of what the clusters have stored. */
-    Order CONFIRM_DIRECTION =
-            new Release(StandingOrder.Kind.HOLD, Subject.everything(), OverrideKeys.DIRECTION_UNKNOWN_ID);
+    ForGate CONFIRM_DIRECTION =
+            new Release(OperatorOverride.Kind.HOLD, Subject.everything(), OverrideKeys.DIRECTION_UNKNOWN_ID);
 
     /** A command that lets an action pass a gate. Gates return these remedies, so they are published and stored. */
-    sealed interface Order extends Remedy {}
+    sealed interface ForGate extends Remedy {}
 
     /**
      * Approves the action of an incident.
@@ -33,7 +34,7 @@ public sealed interface Remedy {
      * @param service the service of a failover, because a cluster may have several. Null for a replacement, whose
      *     incident names the node
      */
-    record Approve(String incident, @Nullable ServiceId service) implements Order {
+    record Approve(String incident, @Nullable ServiceId service) implements ForGate {
 
         public static Approve of(String incident, Action action, String subject) {
             return new Approve(incident, action == Action.FAIL_OVER ? new ServiceId(subject) : null);
@@ -45,32 +46,32 @@ public sealed interface Remedy {
      *
      * @param action null for all actions
      */
-    record Arm(Subject subject, @Nullable Action action) implements Order {}
+    record Arm(Subject subject, @Nullable Action action) implements ForGate {}
 
     /**
      * Puts a subject into dry run.
      *
      * @param action null for all actions
      */
-    record Disarm(Subject subject, @Nullable Action action) implements Order {}
+    record Disarm(Subject subject, @Nullable Action action) implements ForGate {}
 
-    record Hold(Subject subject) implements Order {}
+    record Hold(Subject subject) implements ForGate {}
 
     /**
      * Releases an override.
      *
      * @param id null for the overrides of the operator who runs the command
      */
-    record Release(StandingOrder.Kind kind, Subject subject, @Nullable String id) implements Order {}
+    record Release(OperatorOverride.Kind kind, Subject subject, @Nullable String id) implements ForGate {}
 
-    record Resume(Subject subject) implements Order {}
+    record Resume(Subject subject) implements ForGate {}
 
     /**
      * Moves the traffic of a service.
      *
      * @param forced the gate to override; null for none
      */
-    record Switch(ServiceId service, ClusterId to, @Nullable GateName forced) implements Order {
+    record Switch(ServiceId service, ClusterId to, @Nullable GateName forced) implements ForGate {
 
         public Switch(ServiceId service, ClusterId to) {
             this(service, to, null);
@@ -138,14 +139,14 @@ public sealed interface Remedy {
 
     record ListAlerts() implements Remedy {}
 
-    record ListOrders() implements Remedy {}
+    record ListOverrides() implements Remedy {}
 
     record ListTopics() implements Remedy {}
 
     /** Returns the command with which any operator can end an override. */
-    static Order ending(StandingOrder order) {
-        if (!(order instanceof StandingOrder.Arm arm)) {
-            return new Release(order.kind(), order.subject(), order.id());
+    static ForGate ending(OperatorOverride override) {
+        if (!(override instanceof OperatorOverride.Arm arm)) {
+            return new Release(override.kind(), override.subject(), override.id());
         }
         var action = Stream.of(Action.values())
                 .filter(each -> arm.subject() instanceof Subject.ForAction && arm.includes(each))

@@ -39,7 +39,7 @@ public record DecisionSnapshot(DecisionState state, PolicySet policies, Instant 
     public FailoverCheck failover(DecisionPolicy.Service service) {
         return FailoverCheck.of(state, policies.decision(), service, asOf)
                 .with(obstacles,
-                        doubts(service).stream()
+                        risks(service).stream()
                                 .map(alert -> new FailoverCheck.Gap(alert.title(), alert.nextCommand()))
                                 .toList());
     }
@@ -47,8 +47,8 @@ public record DecisionSnapshot(DecisionState state, PolicySet policies, Instant 
     /**
      * Returns the alerts which indicate that the passive cluster may be unable to take over, even if all gates pass.
      */
-    public List<Alert> doubts(DecisionPolicy.Service service) {
+    public List<Alert> risks(DecisionPolicy.Service service) {
         var inactive = service.other(state.activeOrPrimary(service));
-        return alerts.stream().filter(alert -> AlertName.doubtsFailover(alert, service.id(), inactive)).toList();
+        return alerts.stream().filter(alert -> AlertName.endangersFailover(alert, service.id(), inactive)).toList();
     }
 }

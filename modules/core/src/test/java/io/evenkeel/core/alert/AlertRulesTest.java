@@ -35,8 +35,8 @@ import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.Voters;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideKeys;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.time.Instant;
@@ -380,12 +380,12 @@ class AlertRulesTest {
         cluster(ClusterState.HEALTHY, ClusterState.QUORUM_LOST);
         apply(new AlertInput.Decided(stop(StopCause.Kind.STORM, "primary")));
         apply(new AlertInput.Decided(stop(StopCause.Kind.ZONE, "z1")));
-        apply(new AlertInput.Decided(stop(StopCause.Kind.BRAKE, "")));
+        apply(new AlertInput.Decided(stop(StopCause.Kind.CIRCUIT_BREAKER, "")));
         apply(new AlertInput.Decided(stop(StopCause.Kind.RULE_ERROR, "primary")));
         assertThat(alerts).extracting(alert -> alert.labels().toString())
                 .containsExactly("{cluster=primary, name=NodeDown, node=d1, zone=z1}",
                         "{cluster=primary, name=ClusterQuorumLost}", "{cluster=primary, name=Storm}",
-                        "{cluster=primary, name=ZoneImpaired, zone=z1}", "{name=BrakeTripped}",
+                        "{cluster=primary, name=ZoneImpaired, zone=z1}", "{name=CircuitBreakerTripped}",
                         "{cluster=primary, name=RuleError}");
     }
 
@@ -413,7 +413,7 @@ class AlertRulesTest {
         apply(new AlertInput.Reported(problem));
         apply(new AlertInput.Reported(RunProblems.acls("host-2", "")));
         assertThat(alerts).hasSize(1);
-        assertThat(alerts.getFirst().labels()).hasToString("{name=RightsMissing, zone=z1}");
+        assertThat(alerts.getFirst().labels()).hasToString("{name=AclsMissing, zone=z1}");
 
         apply(new AlertInput.Reported(RunProblems.acls("host-1", "")));
         assertThat(alerts).extracting(Alert::status).containsExactly(Status.FIRING, Status.RESOLVED);
@@ -565,13 +565,13 @@ class AlertRulesTest {
     }
 
     @Test
-    void lostOrdersPageUntilAPersonArms() {
-        apply(new AlertInput.Shared(new DecisionInput.StandingOrderSet(StandingOrder.afterLoss("new topics", T0))));
+    void lostOverridesPageUntilAPersonArms() {
+        apply(new AlertInput.Shared(new DecisionInput.OverrideSet(OperatorOverride.afterLoss("new topics", T0))));
         now = T0.plusSeconds(91);
         apply(new AlertInput.Shared(new DecisionInput.Ticked()));
-        apply(new AlertInput.Shared(new DecisionInput.StandingOrderReleased(OverrideKeys.AFTER_LOSS)));
+        apply(new AlertInput.Shared(new DecisionInput.OverrideReleased(OverrideKeys.AFTER_LOSS)));
 
         assertThat(alerts).extracting(alert -> alert.label(Labels.NAME) + " " + alert.severity() + " " + alert.status())
-                .containsExactly("OrdersLost PAGE FIRING", "OrdersLost PAGE RESOLVED");
+                .containsExactly("OverridesLost PAGE FIRING", "OverridesLost PAGE RESOLVED");
     }
 }

@@ -23,10 +23,10 @@ import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.core.facts.DefinitionReading;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.core.facts.IndexCheck;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
-import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
@@ -282,7 +282,7 @@ class DataAlertsTest {
     void aConfirmedDifferenceInAReplicatedIndexPutsTheServiceAtRisk() {
         apply(new AlertInput.Reported(new ReplicationProblems(SEARCH.id()).differences(List.of("orders"), true)));
 
-        assertThat(alerts).anyMatch(alert -> AlertName.doubtsFailover(alert, SEARCH.id(), STANDBY));
+        assertThat(alerts).anyMatch(alert -> AlertName.endangersFailover(alert, SEARCH.id(), STANDBY));
     }
 
     @Test
@@ -392,7 +392,7 @@ class DataAlertsTest {
     }
 
     @Test
-    void thePageOfAFailoverNamesEachDoubt() {
+    void thePageOfAFailoverNamesEachCaveat() {
         compareForAMinute(900, 899, null);
         readDefinitionsFor(0, DefinitionReading.of(SEARCH.id(),
                 List.of(new DefinitionDifference("orders", "orders: aliases.shop", "present", null, true))));
@@ -529,14 +529,14 @@ class DataAlertsTest {
     }
 
     @Test
-    void thePageSaysThatSearchesFallBackOnlyWhileTheStandbyHasTheMark() {
-        apply(new DecisionInput.MarkRead(new MarkReading(SEARCH.id(), STANDBY, true, null)));
+    void thePageSaysThatSearchesFallBackOnlyWhileTheStandbyHasTheFallbackAlias() {
+        apply(new DecisionInput.FallbackAliasRead(new FallbackAliasReading(SEARCH.id(), STANDBY, true, null)));
         cluster(PRIMARY, ClusterState.FAILED);
         tickFor(10);
         assertThat(named(AlertName.CLUSTER_FAILED).getLast().title())
                 .startsWith("search is down, but searches can fall back.");
 
-        apply(new DecisionInput.MarkRead(new MarkReading(SEARCH.id(), STANDBY, false, null)));
+        apply(new DecisionInput.FallbackAliasRead(new FallbackAliasReading(SEARCH.id(), STANDBY, false, null)));
         assertThat(named(AlertName.CLUSTER_FAILED).getLast().title()).startsWith("search is down.");
     }
 

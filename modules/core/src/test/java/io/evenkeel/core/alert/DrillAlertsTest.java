@@ -61,7 +61,7 @@ class DrillAlertsTest {
     }
 
     @Test
-    void anAlertThatOutlastsItsDrillLosesItsMark() {
+    void anAlertThatOutlastsItsDrillIsNoLongerMarked() {
         apply(new AlertInput.Drilled(RUN));
         dies("d1");
 

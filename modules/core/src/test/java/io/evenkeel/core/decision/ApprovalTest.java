@@ -14,8 +14,8 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.remedy.CommandLine;
 import java.time.Instant;
 import java.util.List;
@@ -53,12 +53,12 @@ class ApprovalTest {
         var asked = needing(Action.REPLACE_INSTANCE);
         asked.node("d1", NodeState.DOWN).later(600);
         String incident = asked.last().incident();
-        var replaced = new DecisionInput.OneTimeOrderGiven(asked.approval(incident));
-        var used = new DecisionInput.OneTimeOrderGiven(asked.approval(incident));
-        asked.apply(new DecisionInput.StandingOrderSet(hold(asked.now)))
+        var replaced = new DecisionInput.OperatorCommandGiven(asked.approval(incident));
+        var used = new DecisionInput.OperatorCommandGiven(asked.approval(incident));
+        asked.apply(new DecisionInput.OverrideSet(hold(asked.now)))
                 .apply(replaced)
                 .apply(used)
-                .apply(new DecisionInput.StandingOrderReleased("hold/primary#1"))
+                .apply(new DecisionInput.OverrideReleased("hold/primary#1"))
                 .later(60);
         assertThat(asked.requests).hasSize(1);
         asked.outcome(asked.requests.getFirst(), Status.FAILED).later(60).apply(replaced).apply(used).later(60);
@@ -97,9 +97,9 @@ class ApprovalTest {
                 .satisfies(request -> assertThat(request.serialKey()).isEqualTo("search"));
     }
 
-    private static StandingOrder hold(Instant now) {
-        return new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("primary"), Author.verified("alex"),
-                "looking", now, Expiry.never()), false);
+    private static OperatorOverride hold(Instant now) {
+        return new OperatorOverride.Hold(new OperatorOverride.Terms("1", Subject.parse("primary"),
+                Author.verified("alex"), "looking", now, Expiry.never()), false);
     }
 
     private static DecisionWorld needing(Action action) {

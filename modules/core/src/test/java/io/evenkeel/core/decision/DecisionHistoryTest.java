@@ -64,9 +64,9 @@ class DecisionHistoryTest {
 
     private static void isSafe(ActionRequest request, DecisionState previous, DecisionWorld world) {
         var primary = world.state.cluster(PRIMARY);
-        assertThat(world.state.standingOrders().values()).noneMatch(order -> order.activeAt(world.now));
+        assertThat(world.state.storedOverrides().values()).noneMatch(override -> override.activeAt(world.now));
         switch (request.command()) {
-            case Command.ClusterTask task -> throw new AssertionError("no person has ordered " + task);
+            case Command.ClusterTask task -> throw new AssertionError("no person has requested " + task);
             case Command.ReplaceInstance replace -> {
                 var node = java.util.Objects.requireNonNull(primary.nodes().get(replace.node().name()));
                 assertThat(node.state()).isEqualTo(NodeState.DOWN);

@@ -25,8 +25,8 @@ import io.evenkeel.core.facts.ScalingGroup;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -193,9 +193,12 @@ class DecisionRulesTest {
     void theEndOfASilenceDoesNotEndAnOverdueReplacement() {
         world.node("d1", NodeState.DOWN).later(60);
         world.outcome(world.requests.getFirst(), Status.SUCCEEDED).node("d1", NodeState.RETIRED).later(15 * 60);
-        world.node("d2", NodeState.DOWN).node("d3", NodeState.UP).set(StandingOrder.Kind.SILENCE, "primary").later(60);
-        world.apply(new DecisionInput.StandingOrderReleased(
-                OverrideKeys.of(StandingOrder.Kind.SILENCE, Subject.parse("primary"), "1"))).later(60);
+        world.node("d2", NodeState.DOWN)
+                .node("d3", NodeState.UP)
+                .set(OperatorOverride.Kind.SILENCE, "primary")
+                .later(60);
+        world.apply(new DecisionInput.OverrideReleased(
+                OverrideKeys.of(OperatorOverride.Kind.SILENCE, Subject.parse("primary"), "1"))).later(60);
         assertThat(world.requests).hasSize(1);
     }
 

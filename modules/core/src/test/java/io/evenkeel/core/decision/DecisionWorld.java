@@ -37,11 +37,11 @@ import io.evenkeel.core.health.event.SearchQuality;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideKeys;
 import io.evenkeel.core.probe.FailureReason;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,7 +79,7 @@ public final class DecisionWorld {
                     .withReplaceCoolDown(Duration.ZERO)
                     .with(FactUse.OPTIONAL)
                     .with(new SafetyPolicy.Limits(3, 100, 3))
-                    .with(new SafetyPolicy.Brake(100, Duration.ofMinutes(10))));
+                    .with(new SafetyPolicy.CircuitBreaker(100, Duration.ofMinutes(10))));
 
     DecisionWorld(boolean armed) {
         this(POLICY.withArmed(armed));
@@ -168,36 +168,36 @@ public final class DecisionWorld {
                 down.evidence(), down.policyRevision())));
     }
 
-    DecisionWorld set(StandingOrder.Kind kind, String subject) {
-        return apply(new DecisionInput.StandingOrderSet(kind.with(new StandingOrder.Terms("1", kind.subject(subject),
+    DecisionWorld set(OperatorOverride.Kind kind, String subject) {
+        return apply(new DecisionInput.OverrideSet(kind.with(new OperatorOverride.Terms("1", kind.subject(subject),
                 Author.verified("alex"), "deploy", now, new Expiry.At(now.plus(Duration.ofHours(1)))))));
     }
 
     DecisionWorld holdAndSilence(String subject) {
-        return apply(new DecisionInput.StandingOrderSet(
-                new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse(subject), Author.verified("alex"),
-                        "deploy", now, new Expiry.At(now.plus(Duration.ofHours(1)))), true)));
+        return apply(new DecisionInput.OverrideSet(
+                new OperatorOverride.Hold(new OperatorOverride.Terms("1", Subject.parse(subject),
+                        Author.verified("alex"), "deploy", now, new Expiry.At(now.plus(Duration.ofHours(1)))), true)));
     }
 
     DecisionWorld approve(String incident) {
-        return apply(new DecisionInput.OneTimeOrderGiven(approval(incident)));
+        return apply(new DecisionInput.OperatorCommandGiven(approval(incident)));
     }
 
     DecisionWorld acknowledge(String incident) {
-        return apply(new DecisionInput.OneTimeOrderGiven(
-                OneTimeOrder.acknowledgement("order-" + version++, incident, Author.verified("alex"), "looked", now)));
+        return apply(new DecisionInput.OperatorCommandGiven(OperatorCommand.acknowledgement("command-" + version++,
+                incident, Author.verified("alex"), "looked", now)));
     }
 
     /** With a new id each time. */
-    OneTimeOrder approval(String incident) {
+    OperatorCommand approval(String incident) {
         String of = incident.substring(0, incident.indexOf('@'));
-        return new OneTimeOrder("order-" + version++,
+        return new OperatorCommand("command-" + version++,
                 new Instruction.Approve(incident, of.contains("/") ? of : SERVICE.value(), null),
                 Author.verified("alex"), "looked", now, now.plusSeconds(1_800));
     }
 
     DecisionWorld resume(String subject) {
-        return apply(new DecisionInput.OneTimeOrderGiven(OneTimeOrder.resumption("order-" + version++,
+        return apply(new DecisionInput.OperatorCommandGiven(OperatorCommand.resumption("command-" + version++,
                 Subject.parse(subject), Author.verified("alex"), "looked", now)));
     }
 
@@ -251,12 +251,12 @@ public final class DecisionWorld {
     }
 
     DecisionWorld hold(String subject) {
-        return set(StandingOrder.Kind.HOLD, subject);
+        return set(OperatorOverride.Kind.HOLD, subject);
     }
 
     DecisionWorld release(String subject) {
-        return apply(new DecisionInput.StandingOrderReleased(
-                OverrideKeys.of(StandingOrder.Kind.HOLD, Subject.parse(subject), "1")));
+        return apply(new DecisionInput.OverrideReleased(
+                OverrideKeys.of(OperatorOverride.Kind.HOLD, Subject.parse(subject), "1")));
     }
 
     /** The newest decision, which must be a verdict. */
@@ -282,30 +282,30 @@ public final class DecisionWorld {
         return decisions.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    OperationPlan plan(OneTimeOrder order) {
-        return OperationPlan.of(state, policy, order, (Instruction.Start) order.instruction(), now);
+    OperationPlan plan(OperatorCommand operatorCommand) {
+        return OperationPlan.of(state, policy, operatorCommand, (Instruction.Start) operatorCommand.instruction(), now);
     }
 
-    OneTimeOrder switchTo(String service, String to, GateName... forced) {
+    OperatorCommand switchTo(String service, String to, GateName... forced) {
         return operate(service,
                 incident -> new Instruction.Switch(incident, service, to, List.of(forced), Duration.ofMinutes(2)));
     }
 
-    OneTimeOrder unblock(String service, GateName... forced) {
+    OperatorCommand unblock(String service, GateName... forced) {
         return operate(service, incident -> new Instruction.Unblock(incident, service, List.of(forced)));
     }
 
-    OneTimeOrder replace(String node, String instance, GateName... forced) {
+    OperatorCommand replace(String node, String instance, GateName... forced) {
         return operate(node,
                 incident -> new Instruction.Replace(incident, node, instance, List.of(forced), Duration.ofMinutes(2)));
     }
 
-    private OneTimeOrder operate(String subject, Function<String, Instruction.Start> inIncident) {
+    private OperatorCommand operate(String subject, Function<String, Instruction.Start> inIncident) {
         later(1);
-        var order = OneTimeOrder.operation("order-" + version++,
+        var operatorCommand = OperatorCommand.operation("command-" + version++,
                 inIncident.apply(new IncidentId(subject, now).toString()), Author.verified("alex"), "planned", now);
-        apply(new DecisionInput.OneTimeOrderGiven(order));
-        return order;
+        apply(new DecisionInput.OperatorCommandGiven(operatorCommand));
+        return operatorCommand;
     }
 
     /** Ends the newest request. */

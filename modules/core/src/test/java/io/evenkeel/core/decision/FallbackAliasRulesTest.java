@@ -3,15 +3,15 @@ package io.evenkeel.core.decision;
 import static io.evenkeel.core.decision.DecisionWorld.PRIMARY;
 import static io.evenkeel.core.decision.DecisionWorld.SERVICE;
 import static io.evenkeel.core.decision.DecisionWorld.STANDBY;
-import static io.evenkeel.core.decision.event.Mark.Wish.LEAVE;
-import static io.evenkeel.core.decision.event.Mark.Wish.REMOVE;
-import static io.evenkeel.core.decision.event.Mark.Wish.SET;
+import static io.evenkeel.core.decision.event.FallbackAlias.Wish.LEAVE;
+import static io.evenkeel.core.decision.event.FallbackAlias.Wish.REMOVE;
+import static io.evenkeel.core.decision.event.FallbackAlias.Wish.SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.SearchFallback.Availability;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
@@ -20,13 +20,13 @@ import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
-import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -68,13 +68,13 @@ class FallbackAliasRulesTest {
                         vantage, world.now));
     }
 
-    private Mark mark(ClusterId cluster) {
-        return world.state.services().get(SERVICE.value()).status().mark(cluster).orElseThrow();
+    private FallbackAlias fallbackAlias(ClusterId cluster) {
+        return world.state.services().get(SERVICE.value()).status().fallbackAlias(cluster).orElseThrow();
     }
 
-    private void assertMark(ClusterId cluster, Mark.Wish wish, String reason) {
-        assertThat(mark(cluster).wish()).as(mark(cluster).reason()).isEqualTo(wish);
-        assertThat(mark(cluster).reason()).contains(reason);
+    private void assertWish(ClusterId cluster, FallbackAlias.Wish wish, String reason) {
+        assertThat(fallbackAlias(cluster).wish()).as(fallbackAlias(cluster).reason()).isEqualTo(wish);
+        assertThat(fallbackAlias(cluster).reason()).contains(reason);
     }
 
     /** Without other inputs, the rules run only at every fifth tick. */
@@ -89,55 +89,56 @@ class FallbackAliasRulesTest {
     }
 
     @Test
-    void onlyTheInactiveClusterGetsTheMarkAndOnlyAfterACheck() {
-        assertMark(STANDBY, LEAVE, "never compared");
+    void onlyTheInactiveClusterGetsTheFallbackAliasAndOnlyAfterACheck() {
+        assertWish(STANDBY, LEAVE, "never compared");
         compare(9, 9);
 
-        assertThat(mark(STANDBY)).isEqualTo(new Mark(STANDBY, SET, "standby has the data of primary", world.now));
-        assertMark(PRIMARY, LEAVE, "is the active cluster");
+        assertThat(fallbackAlias(STANDBY))
+                .isEqualTo(new FallbackAlias(STANDBY, SET, "standby has the data of primary", world.now));
+        assertWish(PRIMARY, LEAVE, "is the active cluster");
     }
 
     @Test
     void aStandbyWhoseDataIsNotCheckedNeverGetsIt() {
         world = world(UNCHECKED, true).later(3600);
 
-        assertMark(STANDBY, LEAVE, "lists no indices");
+        assertWish(STANDBY, LEAVE, "lists no indices");
     }
 
     @Test
-    void aDryRunSetsNoMarkButRemovesOne() {
+    void aDryRunSetsNoAliasButRemovesOne() {
         world = world(SEARCH, false);
         compare(9, 9);
-        assertMark(STANDBY, LEAVE, "dry run");
+        assertWish(STANDBY, LEAVE, "dry run");
 
         compare(9, 0);
-        assertMark(STANDBY, REMOVE, "orders has 0 of 9 documents");
+        assertWish(STANDBY, REMOVE, "orders has 0 of 9 documents");
     }
 
     @Test
-    void aDisarmedServiceGetsNoMark() {
-        compare(9, 9).set(StandingOrder.Kind.DISARM, "search");
+    void aDisarmedServiceGetsNoAlias() {
+        compare(9, 9).set(OperatorOverride.Kind.DISARM, "search");
 
-        assertMark(STANDBY, LEAVE, "dry run");
+        assertWish(STANDBY, LEAVE, "dry run");
     }
 
     @Test
-    void aHoldOfEverythingSetsNoMarkAndStillLetsEvidenceRemoveIt() {
+    void aHoldOfEverythingSetsNoAliasAndStillLetsEvidenceRemoveIt() {
         compare(9, 9).hold("*");
-        assertMark(STANDBY, LEAVE, "alex holds everything");
+        assertWish(STANDBY, LEAVE, "alex holds everything");
 
         compare(9, 0);
-        assertMark(STANDBY, REMOVE, "lacks data");
+        assertWish(STANDBY, REMOVE, "lacks data");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"standby", "search"})
     void aHoldOfTheClusterOrTheServiceRemovesItUntilItIsReleased(String subject) {
         compare(9, 9).hold("*").hold(subject);
-        assertMark(STANDBY, REMOVE, "alex holds " + subject);
+        assertWish(STANDBY, REMOVE, "alex holds " + subject);
 
         world.release("*").release(subject);
-        assertMark(STANDBY, SET, "");
+        assertWish(STANDBY, SET, "");
     }
 
     @ParameterizedTest
@@ -145,7 +146,7 @@ class FallbackAliasRulesTest {
     void aHoldOfTheActiveClusterOrOfANodeChangesNothing(String subject) {
         compare(9, 9).hold(subject);
 
-        assertMark(STANDBY, SET, "");
+        assertWish(STANDBY, SET, "");
     }
 
     @Test
@@ -153,7 +154,7 @@ class FallbackAliasRulesTest {
         compare(9, 9).hold("primary").cluster(PRIMARY, ClusterState.FAILED).later(3000);
         compare(side(STANDBY, 9));
 
-        assertMark(STANDBY, SET, "");
+        assertWish(STANDBY, SET, "");
     }
 
     @Test
@@ -162,7 +163,7 @@ class FallbackAliasRulesTest {
         compare(12, 9).cluster(PRIMARY, ClusterState.FAILED).later(3000);
         compare(side(STANDBY, 9));
 
-        assertMark(STANDBY, LEAVE, "is behind");
+        assertWish(STANDBY, LEAVE, "is behind");
     }
 
     @Test
@@ -170,7 +171,7 @@ class FallbackAliasRulesTest {
         compare(9, 9).cluster(STANDBY, ClusterState.UNKNOWN).later(3600);
         pass(1);
 
-        assertMark(STANDBY, LEAVE, "last compared");
+        assertWish(STANDBY, LEAVE, "last compared");
     }
 
     @Test
@@ -178,20 +179,20 @@ class FallbackAliasRulesTest {
         compare(9, 9);
         compare(12, 9).later(50);
         compare(14, 10);
-        assertMark(STANDBY, LEAVE, "is behind");
+        assertWish(STANDBY, LEAVE, "is behind");
 
         compare(14, 14);
         compare(16, 14).later(50);
         compare(18, 14);
-        assertMark(STANDBY, LEAVE, "is behind");
+        assertWish(STANDBY, LEAVE, "is behind");
 
         world.later(10);
         compare(20, 14);
-        assertMark(STANDBY, REMOVE, "orders has 14 of 20 documents");
+        assertWish(STANDBY, REMOVE, "orders has 14 of 20 documents");
         pass(100);
-        assertMark(STANDBY, REMOVE, "orders has 14 of 20 documents");
+        assertWish(STANDBY, REMOVE, "orders has 14 of 20 documents");
         compare(20, 20);
-        assertMark(STANDBY, SET, "");
+        assertWish(STANDBY, SET, "");
     }
 
     /** So few documents are missing that only their age counts. */
@@ -208,7 +209,7 @@ class FallbackAliasRulesTest {
 
         world.later(1).apply(new DecisionInput.DataCompared(comparison, "a", world.now));
 
-        assertMark(STANDBY, REMOVE, "its newest document is 5m older");
+        assertWish(STANDBY, REMOVE, "its newest document is 5m older");
     }
 
     /** The cluster may have been away while Evenkeel was. */
@@ -217,7 +218,7 @@ class FallbackAliasRulesTest {
         compare(9, 9).later(3600);
         compare(20, 9);
 
-        assertMark(STANDBY, REMOVE, "orders has 9 of 20 documents");
+        assertWish(STANDBY, REMOVE, "orders has 9 of 20 documents");
     }
 
     @Test
@@ -227,17 +228,17 @@ class FallbackAliasRulesTest {
                 new DataComparison(SERVICE, Duration.ZERO, List.of(side(PRIMARY, 20), side(STANDBY, 9)), null), "a",
                 world.now.minusSeconds(300)));
 
-        assertMark(STANDBY, REMOVE, "orders has 9 of 20 documents");
+        assertWish(STANDBY, REMOVE, "orders has 9 of 20 documents");
     }
 
     @Test
     void aRestoreOfOlderDataRemovesItAtOnceAndDeletesOnBothSidesDoNot() {
         compare(9, 9);
         compare(7, 7);
-        assertMark(STANDBY, SET, "");
+        assertWish(STANDBY, SET, "");
 
         compare(7, 5);
-        assertMark(STANDBY, REMOVE, "orders has 5 of 7 documents");
+        assertWish(STANDBY, REMOVE, "orders has 5 of 7 documents");
     }
 
     @Test
@@ -246,7 +247,7 @@ class FallbackAliasRulesTest {
         var first = new IndexData("orders", true, new Documents(1, world.now), Documents.NONE, null);
         compare(new Side(PRIMARY, List.of(first), List.of()), side(STANDBY, 0));
 
-        assertThat(mark(STANDBY).wish()).isNotEqualTo(REMOVE);
+        assertThat(fallbackAlias(STANDBY).wish()).isNotEqualTo(REMOVE);
     }
 
     @Test
@@ -254,7 +255,7 @@ class FallbackAliasRulesTest {
         compare(9, 9).later(3600);
         compare(new Side(STANDBY, List.of(IndexData.missing("orders")), List.of()));
 
-        assertMark(STANDBY, REMOVE, "orders is missing");
+        assertWish(STANDBY, REMOVE, "orders is missing");
     }
 
     @Test
@@ -262,7 +263,7 @@ class FallbackAliasRulesTest {
         List.of("a", "b", "c").forEach(vantage -> compareFrom(vantage, side(PRIMARY, 9), side(STANDBY, 9)));
         compareFrom("c", side(PRIMARY, 9), side(STANDBY, 0));
 
-        assertMark(STANDBY, SET, "");
+        assertWish(STANDBY, SET, "");
     }
 
     @Test
@@ -271,11 +272,11 @@ class FallbackAliasRulesTest {
         var applied = new QueueReading.Backlog(0, null, 0);
         world.apply(new DecisionInput.QueueRead(
                 new QueueReading(SERVICE, STANDBY, "products", Duration.ZERO, applied, false, null, null)));
-        assertMark(STANDBY, SET, "");
+        assertWish(STANDBY, SET, "");
 
         world.apply(new DecisionInput.QueueRead(new QueueReading(SERVICE, STANDBY, "products", Duration.ZERO, applied,
                 true, "it has a new history", null)));
-        assertMark(STANDBY, REMOVE, "needs restore");
+        assertWish(STANDBY, REMOVE, "needs restore");
     }
 
     @Test
@@ -285,7 +286,7 @@ class FallbackAliasRulesTest {
             world.apply(new DecisionInput.QueueRead(
                     new QueueReading(SERVICE, STANDBY, "products", Duration.ZERO, new QueueReading.Backlog(0, null, 0),
                             false, null, new QueueReading.Comparison(Coverage.all(300), wrong, wrong, null, null))));
-            assertMark(STANDBY, wrong == 3 ? SET : REMOVE, "");
+            assertWish(STANDBY, wrong == 3 ? SET : REMOVE, "");
         }
     }
 
@@ -304,16 +305,16 @@ class FallbackAliasRulesTest {
         compare(9, 9);
         compare(7, 7).hold("primary").cluster(PRIMARY, ClusterState.FAILED).later(600);
         readQueue(30);
-        assertMark(STANDBY, SET, "");
+        assertWish(STANDBY, SET, "");
 
         world.later(60);
         readQueue(90);
-        assertMark(STANDBY, LEAVE, "90 s behind");
+        assertWish(STANDBY, LEAVE, "90 s behind");
         world.later(1);
         readQueue(91);
-        assertMark(STANDBY, REMOVE, "91 s behind");
+        assertWish(STANDBY, REMOVE, "91 s behind");
         readQueue(0);
-        assertMark(STANDBY, SET, "");
+        assertWish(STANDBY, SET, "");
     }
 
     @Test
@@ -324,66 +325,66 @@ class FallbackAliasRulesTest {
         compare(12, 9).cluster(PRIMARY, ClusterState.FAILED).later(600);
         readQueue(0);
 
-        assertMark(STANDBY, LEAVE, "is behind");
+        assertWish(STANDBY, LEAVE, "is behind");
     }
 
     @ParameterizedTest
     @EnumSource(names = {"FAILED", "QUORUM_LOST"})
     void aClusterThatReturnsMustEarnItAgain(ClusterState outage) {
         compare(9, 9).cluster(STANDBY, outage);
-        assertMark(STANDBY, REMOVE, "standby is " + outage);
+        assertWish(STANDBY, REMOVE, "standby is " + outage);
 
         world.later(20).cluster(STANDBY, ClusterState.HEALTHY);
-        assertMark(STANDBY, REMOVE, "not compared since its outage");
+        assertWish(STANDBY, REMOVE, "not compared since its outage");
         compare(9, 9);
-        assertMark(STANDBY, REMOVE, "has not been HEALTHY for");
+        assertWish(STANDBY, REMOVE, "has not been HEALTHY for");
         pass(60);
-        assertMark(STANDBY, SET, "");
+        assertWish(STANDBY, SET, "");
     }
 
     @Test
-    void aPersonCanMarkAnUncheckedClusterAgainAfterItsOutage() {
+    void anOperatorCanGiveAnUncheckedClusterTheAliasAgainAfterItsOutage() {
         world = world(UNCHECKED, false).cluster(STANDBY, ClusterState.FAILED).cluster(STANDBY, ClusterState.HEALTHY);
-        assertMark(STANDBY, REMOVE, "has not been HEALTHY for");
+        assertWish(STANDBY, REMOVE, "has not been HEALTHY for");
 
         pass(60);
-        assertMark(STANDBY, LEAVE, "not checked");
+        assertWish(STANDBY, LEAVE, "not checked");
     }
 
     @Test
     void afterAMoveItStaysOnTheNewSideForTenMinutesAndTheOldSideEarnsIt() {
         world.later(600);
         compare(9, 9);
-        assertMark(PRIMARY, REMOVE, "is the active cluster");
+        assertWish(PRIMARY, REMOVE, "is the active cluster");
 
         route53LeadsTo(STANDBY);
-        assertMark(PRIMARY, SET, "primary has the data of standby");
+        assertWish(PRIMARY, SET, "primary has the data of standby");
         world.later(598);
         compare(12, 8);
-        assertMark(STANDBY, LEAVE, "is the active cluster");
+        assertWish(STANDBY, LEAVE, "is the active cluster");
         pass(1);
-        assertMark(STANDBY, REMOVE, "is the active cluster");
+        assertWish(STANDBY, REMOVE, "is the active cluster");
     }
 
     @Test
-    void aPrimaryThatReturnsAfterAFailoverHasNoMarkUntilItHasCaughtUp() {
+    void aPrimaryThatReturnsAfterAFailoverHasNoAliasUntilItHasCaughtUp() {
         compare(9, 9).cluster(PRIMARY, ClusterState.FAILED).later(100).answer(ActionOutcome.Status.SUCCEEDED);
-        assertMark(STANDBY, LEAVE, "is the active cluster");
+        assertWish(STANDBY, LEAVE, "is the active cluster");
 
         world.cluster(PRIMARY, ClusterState.HEALTHY).later(60);
         compare(9, 12);
-        assertMark(PRIMARY, REMOVE, "primary is behind standby");
+        assertWish(PRIMARY, REMOVE, "primary is behind standby");
         compare(12, 12);
-        assertMark(PRIMARY, SET, "");
+        assertWish(PRIMARY, SET, "");
     }
 
     private SearchFallback fallbackAfter(@Nullable Boolean present, @Nullable String problem) {
-        world.apply(new DecisionInput.MarkRead(new MarkReading(SERVICE, STANDBY, present, problem)));
+        world.apply(new DecisionInput.FallbackAliasRead(new FallbackAliasReading(SERVICE, STANDBY, present, problem)));
         return SearchFallback.of(world.state, SEARCH, world.now);
     }
 
     @Test
-    void searchesCanFallBackOnlyIfTheMarkWasSeen() {
+    void searchesCanFallBackOnlyIfTheFallbackAliasWasSeen() {
         assertThat(fallbackAfter(false, null)).isEqualTo(
                 new SearchFallback(STANDBY, Availability.UNAVAILABLE, "the data of standby was never compared"));
         assertThat(fallbackAfter(true, null).availability()).isEqualTo(Availability.AVAILABLE);

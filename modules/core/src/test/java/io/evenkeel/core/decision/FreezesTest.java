@@ -25,7 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Storms, failing zones, the brake and rule errors. */
+/** Storms, failing zones, the circuit breaker and rule errors. */
 class FreezesTest {
 
     private final DecisionWorld world = new DecisionWorld(true);
@@ -116,22 +116,22 @@ class FreezesTest {
         assertThat(stops(StopCause.Kind.ZONE)).as("3 of the 11 others fail too").isEmpty();
     }
 
-    private DecisionWorld braked() {
-        return withBrake(POLICY).node("d1", NodeState.DOWN)
+    private DecisionWorld tripped() {
+        return withCircuitBreaker(POLICY).node("d1", NodeState.DOWN)
                 .later(60)
                 .node(STANDBY, "z9", "e1", NodeState.DOWN)
                 .later(60);
     }
 
-    private DecisionWorld withBrake(DecisionPolicy policy) {
-        var braked = new DecisionWorld(policy.withArmed(true)
+    private DecisionWorld withCircuitBreaker(DecisionPolicy policy) {
+        var tripped = new DecisionWorld(policy.withArmed(true)
                 .with(POLICY.safety()
                         .with(new SafetyPolicy.Limits(100, 100, 100))
-                        .with(new SafetyPolicy.Brake(1, Duration.ofMinutes(10)))));
+                        .with(new SafetyPolicy.CircuitBreaker(1, Duration.ofMinutes(10)))));
         for (String name : List.of("e1", "e2", "e3", "e4", "e5")) {
-            braked.node(STANDBY, "z9", name, NodeState.UP);
+            tripped.node(STANDBY, "z9", name, NodeState.UP);
         }
-        return braked;
+        return tripped;
     }
 
     private static List<Decision> trips(DecisionWorld world) {
@@ -141,70 +141,70 @@ class FreezesTest {
     }
 
     @Test
-    void theBrakeStopsReplacementsUntilAPersonResumes() {
-        var braked = braked();
-        assertThat(braked.requests).hasSize(1);
-        assertThat(trips(braked)).singleElement()
+    void theCircuitBreakerStopsReplacementsUntilAPersonResumes() {
+        var tripped = tripped();
+        assertThat(tripped.requests).hasSize(1);
+        assertThat(trips(tripped)).singleElement()
                 .extracting(Decision::reason)
                 .asString()
                 .endsWith("evenkeel resume '*' --reason TEXT");
-        braked.later(100_000).hold("*").release("*").resume("standby").later(600);
-        assertThat(braked.requests).as("neither time, a release nor the resumption of one cluster ends it").hasSize(1);
-        assertThat(braked.last().decidedBy()).contains(GateName.BRAKE);
-        assertThat(braked.resume("*").later(59).requests).hasSize(1);
-        assertThat(braked.later(1).requests).hasSize(2);
-        assertThat(braked.published(Stop.class)).anyMatch(
+        tripped.later(100_000).hold("*").release("*").resume("standby").later(600);
+        assertThat(tripped.requests).as("neither time, a release nor the resumption of one cluster ends it").hasSize(1);
+        assertThat(tripped.last().decidedBy()).contains(GateName.CIRCUIT_BREAKER);
+        assertThat(tripped.resume("*").later(59).requests).hasSize(1);
+        assertThat(tripped.later(1).requests).hasSize(2);
+        assertThat(tripped.published(Stop.class)).anyMatch(
                 stop -> stop.status() == Stop.Status.ENDED && stop.reason().equals("resumed by alex: looked"));
     }
 
     @Test
-    void resumingABrakeThatHasNotTrippedLeavesItsCount() {
-        var braked = withBrake(POLICY).node("d1", NodeState.DOWN).later(60).later(1).resume("*");
-        assertThat(trips(braked.node(STANDBY, "z9", "e1", NodeState.DOWN).later(60))).hasSize(1);
+    void resumingACircuitBreakerThatHasNotTrippedLeavesItsCount() {
+        var tripped = withCircuitBreaker(POLICY).node("d1", NodeState.DOWN).later(60).later(1).resume("*");
+        assertThat(trips(tripped.node(STANDBY, "z9", "e1", NodeState.DOWN).later(60))).hasSize(1);
     }
 
     @Test
-    void theBrakeRestartsItsCountWhenAPersonResumes() {
-        var braked = braked().resume("*").later(60);
-        assertThat(braked.requests).hasSize(2);
+    void theCircuitBreakerRestartsItsCountWhenAPersonResumes() {
+        var tripped = tripped().resume("*").later(60);
+        assertThat(tripped.requests).hasSize(2);
         var third = new ClusterId("third");
-        braked.cluster(third, ClusterState.HEALTHY);
+        tripped.cluster(third, ClusterState.HEALTHY);
         List.of("m1", "m2", "m3", "f1", "f2", "f3", "f4", "f5")
-                .forEach(name -> braked.node(third, "z8", name, NodeState.UP));
-        braked.node(third, "z8", "f1", NodeState.DOWN).later(60);
-        assertThat(trips(braked)).as("the second since the resumption").hasSize(2);
+                .forEach(name -> tripped.node(third, "z8", name, NodeState.UP));
+        tripped.node(third, "z8", "f1", NodeState.DOWN).later(60);
+        assertThat(trips(tripped)).as("the second since the resumption").hasSize(2);
     }
 
     @Test
-    void aBrakeThatHasTrippedLetsAServiceFailOver() {
-        var braked = braked().cluster(PRIMARY, ClusterState.FAILED).later(1);
-        assertThat(braked.requests.getLast().command()).isInstanceOf(Command.FailOver.class);
+    void aCircuitBreakerThatHasTrippedLetsAServiceFailOver() {
+        var tripped = tripped().cluster(PRIMARY, ClusterState.FAILED).later(1);
+        assertThat(tripped.requests.getLast().command()).isInstanceOf(Command.FailOver.class);
     }
 
     @Test
-    void resumingTheBrakeDoesNotDelayAFailover() {
-        var braked = withBrake(POLICY.with(FailoverPolicy.DEFAULT)).node("d1", NodeState.DOWN)
+    void resumingTheCircuitBreakerDoesNotDelayAFailover() {
+        var tripped = withCircuitBreaker(POLICY.with(FailoverPolicy.DEFAULT)).node("d1", NodeState.DOWN)
                 .later(60)
                 .node(STANDBY, "z9", "e1", NodeState.DOWN)
                 .later(60);
-        assertThat(trips(braked)).hasSize(1);
+        assertThat(trips(tripped)).hasSize(1);
 
-        braked.cluster(PRIMARY, ClusterState.FAILED).later(80).resume("*").later(10);
+        tripped.cluster(PRIMARY, ClusterState.FAILED).later(80).resume("*").later(10);
 
-        assertThat(braked.requests.getLast().command()).isInstanceOf(Command.FailOver.class);
+        assertThat(tripped.requests.getLast().command()).isInstanceOf(Command.FailOver.class);
     }
 
     @Test
-    void aHoldOfEverythingStopsFailoversAlsoAfterTheBrakeHasTripped() {
-        var braked = braked().hold("*");
-        assertThat(braked.cluster(PRIMARY, ClusterState.FAILED).later(1).requests).hasSize(1);
-        assertThat(braked.last().decidedBy()).contains(GateName.HOLD);
+    void aHoldOfEverythingStopsFailoversAlsoAfterTheCircuitBreakerHasTripped() {
+        var tripped = tripped().hold("*");
+        assertThat(tripped.cluster(PRIMARY, ClusterState.FAILED).later(1).requests).hasSize(1);
+        assertThat(tripped.last().decidedBy()).contains(GateName.HOLD);
     }
 
     @Test
-    void theBrakeCountsIncidentsNotAttempts() {
-        var retried = new DecisionWorld(
-                POLICY.withArmed(true).with(POLICY.safety().with(new SafetyPolicy.Brake(1, Duration.ofMinutes(10)))));
+    void theCircuitBreakerCountsIncidentsNotAttempts() {
+        var retried = new DecisionWorld(POLICY.withArmed(true)
+                .with(POLICY.safety().with(new SafetyPolicy.CircuitBreaker(1, Duration.ofMinutes(10)))));
         retried.cluster(PRIMARY, ClusterState.FAILED);
         for (int attempt = 1; attempt <= 2; attempt++) {
             retried.outcome(retried.requests.getLast(), io.evenkeel.core.action.ActionOutcome.Status.FAILED).later(30);

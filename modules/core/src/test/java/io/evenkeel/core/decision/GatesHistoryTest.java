@@ -37,15 +37,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Random histories of two clusters in three zones against the limits, the brake, facts and approval. The test counts
- * what is allowed from inputs and outputs, and does not read the state of the rules. The seed is the parameter, so a
- * failure can be repeated.
+ * Random histories of two clusters in three zones against the limits, the circuit breaker, facts and approval. The test
+ * counts what is allowed from inputs and outputs, and does not read the state of the rules. The seed is the parameter,
+ * so a failure can be repeated.
  */
 class GatesHistoryTest {
 
     private static final SafetyPolicy SAFETY = SafetyPolicy.defaults()
             .with(new SafetyPolicy.Limits(2, 4, 1))
-            .with(new SafetyPolicy.Brake(3, Duration.ofMinutes(30)))
+            .with(new SafetyPolicy.CircuitBreaker(3, Duration.ofMinutes(30)))
             .with(FactUse.REQUIRED)
             .withReplaceCoolDown(Duration.ofMinutes(2))
             .withApproval(Set.of(Action.REPLACE_INSTANCE));
@@ -62,7 +62,7 @@ class GatesHistoryTest {
     private final Set<ClusterId> isolated = new HashSet<>();
     private final List<ActionRequest> refused = new ArrayList<>();
     private final StormBook storms = new StormBook(world);
-    private Instant brakeResumedAt = Instant.EPOCH;
+    private Instant breakerResumedAt = Instant.EPOCH;
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 5, 8, 13, 21, 34})
@@ -218,8 +218,8 @@ class GatesHistoryTest {
                 world.apply(new DecisionInput.RuleFailed(cluster, "boom"));
             }
             case 4, 5 -> {
-                if (isBraked()) {
-                    brakeResumedAt = world.now;
+                if (isTripped()) {
+                    breakerResumedAt = world.now;
                 }
                 world.resume("*");
             }
@@ -229,28 +229,30 @@ class GatesHistoryTest {
         }
     }
 
-    private boolean isBraked() {
-        return world.decisions.stream().filter(decision -> decision.subject().equals("*/brake")).count() % 2 == 1;
+    private boolean isTripped() {
+        return world.decisions.stream().filter(decision -> decision.subject().equals("*/circuit-breaker")).count()
+                % 2 == 1;
     }
 
     private void isAllowed(ActionRequest request) {
         var replace = (ReplaceInstance) request.command();
         var cluster = replace.node().cluster();
         assertThat(isolated).doesNotContain(cluster);
-        assertThat(world.state.standingOrders().values())
-                .noneMatch(order -> order.activeAt(world.now) && (order.covers(cluster.value()) || order.covers("*")));
+        assertThat(world.state.storedOverrides().values()).noneMatch(
+                override -> override.activeAt(world.now) && (override.covers(cluster.value()) || override.covers("*")));
         assertThat(approvals.remove(request.incident())).as("one approval for one request")
                 .isNotNull()
                 .isAfter(world.now);
         limits(request, replace);
         storms.isAllowed(replace.node());
         facts(replace);
-        var since =
-                brakeResumedAt.isAfter(world.now.minusSeconds(1_800)) ? brakeResumedAt : world.now.minusSeconds(1_800);
+        var since = breakerResumedAt.isAfter(world.now.minusSeconds(1_800))
+                ? breakerResumedAt
+                : world.now.minusSeconds(1_800);
         assertThat(counted().stream()
                 .filter(other -> other.issuedAt().isAfter(since))
                 .map(ActionRequest::incident)
-                .distinct()).as("the brake").hasSizeLessThanOrEqualTo(3);
+                .distinct()).as("the circuit breaker").hasSizeLessThanOrEqualTo(3);
     }
 
     private List<ActionRequest> counted() {

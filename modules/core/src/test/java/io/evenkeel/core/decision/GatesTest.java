@@ -28,7 +28,7 @@ import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.Consequence;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.probe.FailureReason;
 import java.time.Duration;
 import java.util.List;
@@ -63,11 +63,11 @@ class GatesTest {
     void aReplacementAsksAllGatesInTheirOrder() {
         world.node("d1", NodeState.DOWN).later(60);
         assertThat(world.last().gates()).extracting(answer -> answer.gate().label())
-                .containsExactly("rule-error", "brake", "hold", "evidence", "failure-class", "votes", "input-lag",
-                        "role", "group", "master-quorum", "zone", "storm", "cluster-state", "other-data-nodes",
-                        "in-flight", "at-once", "per-zone", "per-hour", "foreign-operation", "membership",
-                        "voting-configuration", "instance", "capacity", "last-copy", "allocation", "disk-headroom",
-                        "attempts", "replace-after", "replace-cool-down", "approval", "armed");
+                .containsExactly("rule-error", "circuit-breaker", "hold", "evidence", "failure-class", "votes",
+                        "input-lag", "role", "group", "master-quorum", "zone", "storm", "cluster-state",
+                        "other-data-nodes", "in-flight", "at-once", "per-zone", "per-hour", "foreign-operation",
+                        "membership", "voting-configuration", "instance", "capacity", "last-copy", "allocation",
+                        "disk-headroom", "attempts", "replace-after", "replace-cool-down", "approval", "armed");
         assertThat(world.last().gates()).allMatch(GateAnswer::isYes);
     }
 
@@ -207,7 +207,7 @@ class GatesTest {
     }
 
     @Test
-    void aVantageThatIsDoubtedSinceHasNoVote() {
+    void aVantageThatHasBecomeUnreliableHasNoVote() {
         world.node("d1", NodeState.DOWN);
         world.apply(new DecisionInput.VantageChanged(new VantageTransition(PRIMARY, new Vantage("va", "z1"),
                 VantageState.VOTING, VantageState.UNRELIABLE, world.now, 1, 0, "all fails", "r1"))).later(600);
@@ -369,9 +369,9 @@ class GatesTest {
         assertThat(dry.last().reason()).endsWith("is in dry run");
         dry.node("d1", NodeState.UP).node("d2", NodeState.DOWN).later(60);
         assertThat(dry.last().reason()).contains("would have acted here 1 time before");
-        dry.set(StandingOrder.Kind.ARM, "primary/failover").later(1);
+        dry.set(OperatorOverride.Kind.ARM, "primary/failover").later(1);
         assertThat(dry.requests).as("armed for something else").isEmpty();
-        dry.set(StandingOrder.Kind.ARM, "primary/replace");
+        dry.set(OperatorOverride.Kind.ARM, "primary/replace");
         assertThat(dry.requests).hasSize(1);
     }
 }

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.RegionWorld.Layout;
 import io.evenkeel.core.decision.RegionWorld.Trouble;
-import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.core.operator.OperatorOverride.Kind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -61,7 +61,7 @@ class MetricFaultsTest {
     @ParameterizedTest
     @ValueSource(ints = {45, 110, 300})
     void aHoldKeepsTrafficEvenIfValuesCanOnlyBeReadLate(int seconds) {
-        var world = new RegionWorld(TWO_REGIONS).order(Kind.HOLD, 60);
+        var world = new RegionWorld(TWO_REGIONS).override(Kind.HOLD, 60);
         world.readDelay = seconds;
         assertMoved(world.begin(PRIMARY_DEAD).minutes(15), 0);
     }
@@ -93,7 +93,7 @@ class MetricFaultsTest {
 
     @Test
     void newIdsForTheClustersMoveNothing() {
-        var onPrimary = new RegionWorld(TWO_REGIONS).order(Kind.HOLD, 60).renameClusters().minutes(4).search();
+        var onPrimary = new RegionWorld(TWO_REGIONS).override(Kind.HOLD, 60).renameClusters().minutes(4).search();
         assertThat(onPrimary.moves).isZero();
         var onStandby = failedOver().renameClusters().minutes(4).search();
         assertThat(onStandby.moves).isEqualTo(1);

@@ -9,7 +9,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.data.Strictness;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
@@ -71,15 +71,15 @@ class QueueGatesTest {
         return read(STANDBY, NOTHING);
     }
 
-    private Mark.Wish markOfStandby() {
-        return world.state.services().get(SERVICE.value()).status().mark(STANDBY).orElseThrow().wish();
+    private FallbackAlias.Wish wishForStandby() {
+        return world.state.services().get(SERVICE.value()).status().fallbackAlias(STANDBY).orElseThrow().wish();
     }
 
     @Test
-    void surplusDocumentsStopASwitchButNeitherTheMarkNorAFailover() {
+    void surplusDocumentsStopASwitchButNeitherTheFallbackAliasNorAFailover() {
         readSurplus(world.now).switchTo("search", "standby");
         assertThat(world.last().reason()).contains("is refused", "15 of 300 documents differ");
-        assertThat(markOfStandby()).isEqualTo(Mark.Wish.SET);
+        assertThat(wishForStandby()).isEqualTo(FallbackAlias.Wish.SET);
 
         assertThat(world.cluster(PRIMARY, ClusterState.FAILED).requests).hasSize(1);
     }
@@ -109,18 +109,18 @@ class QueueGatesTest {
     @Test
     void aMissingAliasIsToleratedDuringADeployment() {
         lackAliasFor(179);
-        assertThat(markOfStandby()).isEqualTo(Mark.Wish.SET);
+        assertThat(wishForStandby()).isEqualTo(FallbackAlias.Wish.SET);
 
         world.switchTo("search", "standby");
         assertThat(world.requests).hasSize(1);
     }
 
     @Test
-    void aMissingAliasThenRemovesTheMarkAndStopsASwitchButNoFailover() {
+    void aMissingAliasThenRemovesTheFallbackAliasAndStopsASwitchButNoFailover() {
         lackAliasFor(180).switchTo("search", "standby");
         assertThat(world.last().reason()).contains("is refused",
                 "aliases.shop is present in primary, and missing in standby");
-        assertThat(markOfStandby()).isEqualTo(Mark.Wish.REMOVE);
+        assertThat(wishForStandby()).isEqualTo(FallbackAlias.Wish.REMOVE);
 
         assertThat(world.cluster(PRIMARY, ClusterState.FAILED).requests).hasSize(1);
     }
@@ -129,11 +129,11 @@ class QueueGatesTest {
     void aFailedComparisonOfDefinitionsEndsNoDifferenceButASuccessfulOneDoes() {
         lackAliasFor(180)
                 .apply(new DecisionInput.DefinitionsRead(new DefinitionReading(SERVICE, List.of(), "no answer")));
-        assertThat(markOfStandby()).isEqualTo(Mark.Wish.REMOVE);
+        assertThat(wishForStandby()).isEqualTo(FallbackAlias.Wish.REMOVE);
 
         world.apply(new DecisionInput.DefinitionsRead(DefinitionReading.of(SERVICE, List.of())));
         read(STANDBY, NOTHING);
-        assertThat(markOfStandby()).isEqualTo(Mark.Wish.SET);
+        assertThat(wishForStandby()).isEqualTo(FallbackAlias.Wish.SET);
     }
 
     @Test

@@ -24,9 +24,9 @@ import io.evenkeel.core.decision.event.Steering;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.MetricPolicy;
 import io.evenkeel.core.decision.policy.Placement;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrder.Kind;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OperatorOverride.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -119,7 +119,7 @@ class RegionScenariosTest {
     @ParameterizedTest
     @EnumSource
     void aVantageThatVotesDownAndThenDiesDuringAHoldDoesNotStopTheFailover(Layout layout) {
-        var world = new RegionWorld(layout).order(Kind.HOLD, 20);
+        var world = new RegionWorld(layout).override(Kind.HOLD, 20);
         world.offsets.put(layout.vantages().getLast().name(), 25);
         world.minutes(1).seconds(26).begin(PRIMARY_DEAD).minutes(4).begin(REGION_DEAD).minutes(14);
         assertMoved(world, 0);
@@ -181,18 +181,18 @@ class RegionScenariosTest {
 
     @Test
     void aHoldKeepsTrafficOnADeadPrimary() {
-        assertMoved(new RegionWorld(TWO_REGIONS).order(Kind.HOLD, 60).begin(PRIMARY_DEAD).minutes(30), 0);
+        assertMoved(new RegionWorld(TWO_REGIONS).override(Kind.HOLD, 60).begin(PRIMARY_DEAD).minutes(30), 0);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"HOLD", "DISARM"})
-    void eachOrderThatStopsAFailoverSaysWhetherRoute53MayStillMoveTraffic(Kind kind) {
-        var order = kind.with(new StandingOrder.Terms("1", Subject.everything(), Author.verified("ann"), "test",
+    void eachOverrideThatStopsAFailoverSaysWhetherRoute53MayStillMoveTraffic(Kind kind) {
+        var override = kind.with(new OperatorOverride.Terms("1", Subject.everything(), Author.verified("ann"), "test",
                 DecisionWorld.T0, Expiry.never()));
         for (boolean route53Checks : List.of(true, false)) {
             var service = new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY, null, Placement.UNKNOWN,
                     new MetricPolicy("us-west-2", MetricPolicy.PERIOD, route53Checks));
-            var scope = OverrideScope.of(order, List.of(PRIMARY, STANDBY), List.of(service));
+            var scope = OverrideScope.of(override, List.of(PRIMARY, STANDBY), List.of(service));
             assertThat(route53Checks ? scope.possible() : scope.stopped())
                     .anyMatch(line -> line.startsWith("Route 53"));
         }
@@ -209,7 +209,7 @@ class RegionScenariosTest {
 
     @Test
     void aServiceThatIsDisarmedAfterItsFailoverStaysOnTheStandby() {
-        assertMoved(failedOver().order(Kind.DISARM, 600).minutes(60), 1);
+        assertMoved(failedOver().override(Kind.DISARM, 600).minutes(60), 1);
     }
 
     @Test

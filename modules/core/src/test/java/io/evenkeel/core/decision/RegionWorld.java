@@ -32,14 +32,14 @@ import io.evenkeel.core.health.HealthOutput;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.probe.AuthProblem;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
-import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.core.probe.Proof;
@@ -192,15 +192,15 @@ final class RegionWorld {
         return this;
     }
 
-    RegionWorld order(StandingOrder.Kind kind, int minutes) {
-        decide(new DecisionInput.StandingOrderSet(kind.with(new StandingOrder.Terms("1", Subject.everything(),
+    RegionWorld override(OperatorOverride.Kind kind, int minutes) {
+        decide(new DecisionInput.OverrideSet(kind.with(new OperatorOverride.Terms("1", Subject.everything(),
                 Author.verified("ann"), "test", now, new Expiry.At(now.plus(Duration.ofMinutes(minutes)))))));
         return this;
     }
 
     RegionWorld switchTo(ClusterId to) {
         String service = search().service.id().value();
-        decide(new DecisionInput.OneTimeOrderGiven(OneTimeOrder.operation("order-" + counter++,
+        decide(new DecisionInput.OperatorCommandGiven(OperatorCommand.operation("command-" + counter++,
                 new Instruction.Switch(new IncidentId(service, now).toString(), service, to.value(), List.of(),
                         Duration.ofMinutes(2)),
                 Author.verified("ann"), "test", now)));
@@ -218,9 +218,9 @@ final class RegionWorld {
 
     RegionWorld approve() {
         var fault = state.failover(search().service.id(), search().service.primary()).orElseThrow();
-        decide(new DecisionInput.OneTimeOrderGiven(
-                new OneTimeOrder("order-" + counter++, new Instruction.Approve(fault.incident(), fault.subject(), null),
-                        Author.verified("ann"), "test", now, now.plusSeconds(600))));
+        decide(new DecisionInput.OperatorCommandGiven(new OperatorCommand("command-" + counter++,
+                new Instruction.Approve(fault.incident(), fault.subject(), null), Author.verified("ann"), "test", now,
+                now.plusSeconds(600))));
         return this;
     }
 
@@ -311,7 +311,7 @@ final class RegionWorld {
 
     private static ClusterView served(boolean red, Proof balancer) {
         return new ClusterView(3, 3, Proof.SERVED, red ? HealthStatus.RED : HealthStatus.GREEN, Master.SEEN,
-                new ClusterView.Members.Unknown(), LoginProblem.NONE, "",
+                new ClusterView.Members.Unknown(), AuthProblem.NONE, "",
                 new ClusterView.Endpoint("https://balancer", balancer));
     }
 

@@ -31,7 +31,7 @@ class RepeatedInputTest {
                 .apply(failed)
                 .apply(new DecisionInput.ClusterChanged(DecisionWorld.transition(PRIMARY, ClusterState.FAILED,
                         ClusterState.HEALTHY, world.now, 1_001)));
-        world.apply(failed).apply(new DecisionInput.StandingOrderReleased("hold/primary")).later(600);
+        world.apply(failed).apply(new DecisionInput.OverrideReleased("hold/primary")).later(600);
         assertThat(world.requests).isEmpty();
     }
 }

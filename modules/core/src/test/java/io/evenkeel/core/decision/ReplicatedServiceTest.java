@@ -10,8 +10,8 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.data.DataVerdict;
 import io.evenkeel.core.data.Strictness;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.RewindPermit.Mode;
@@ -30,7 +30,7 @@ import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ReplicationReading.State;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.testing.SampleReadings;
 import io.evenkeel.core.time.Gaps;
 import java.time.Duration;
@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The gate, the mark and the permit of a service with {@code filledBy: replication}. */
+/** The gate, the fallback alias and the permit of a service with {@code syncedBy: replication}. */
 class ReplicatedServiceTest {
 
     private static final Service SEARCH = new Service(SERVICE, PRIMARY, STANDBY,
@@ -80,8 +80,8 @@ class ReplicatedServiceTest {
                 List.of(), null));
     }
 
-    private Mark.Wish aliasOf(ClusterId cluster) {
-        return status().mark(cluster).orElseThrow().wish();
+    private FallbackAlias.Wish aliasOf(ClusterId cluster) {
+        return status().fallbackAlias(cluster).orElseThrow().wish();
     }
 
     /** Lets the cluster fail, and returns what the gate catch-up says when the failover delay has passed. */
@@ -132,7 +132,7 @@ class ReplicatedServiceTest {
 
         read(State.COPYING, 2);
         assertThat(verdict().detail()).isEqualTo("standby/orders is 2 s behind, 120 s allowed");
-        assertThat(status().mark(STANDBY).orElseThrow().wish()).isEqualTo(Mark.Wish.SET);
+        assertThat(status().fallbackAlias(STANDBY).orElseThrow().wish()).isEqualTo(FallbackAlias.Wish.SET);
 
         world.later(120)
                 .apply(new DecisionInput.ReplicationRead(
@@ -148,7 +148,7 @@ class ReplicatedServiceTest {
         read(State.COPYING, 0);
         read(state, 16, new Flaw(Cause.FOREIGN_WRITES, "orders", 0, 500));
 
-        assertThat(aliasOf(STANDBY)).isEqualTo(Mark.Wish.SET);
+        assertThat(aliasOf(STANDBY)).isEqualTo(FallbackAlias.Wish.SET);
         assertThat(status().readiness().allowsFailover()).isTrue();
         assertThat(status().readiness().refusesSwitch(GateName.CATCH_UP)).isTrue();
         assertFailsOver();
@@ -163,7 +163,7 @@ class ReplicatedServiceTest {
         read(State.COPYING, 0);
         read(State.COPYING, 0, new Flaw(cause, "orders", missing, 1_000));
 
-        assertThat(aliasOf(STANDBY)).isEqualTo(Mark.Wish.REMOVE);
+        assertThat(aliasOf(STANDBY)).isEqualTo(FallbackAlias.Wish.REMOVE);
         assertStays(reason);
     }
 
@@ -228,7 +228,7 @@ class ReplicatedServiceTest {
             readLag(world.now, deletesAsOf);
         }
 
-        assertThat(aliasOf(STANDBY)).isEqualTo(Mark.Wish.REMOVE);
+        assertThat(aliasOf(STANDBY)).isEqualTo(FallbackAlias.Wish.REMOVE);
         assertFailsOver();
     }
 
@@ -302,7 +302,7 @@ class ReplicatedServiceTest {
     }
 
     @Test
-    void theFirstDocumentsOfAnIndexTakeNoMarkAway() {
+    void theFirstDocumentsOfAnIndexTakeNoFallbackAliasAway() {
         read(State.COPYING, 1);
         var young = new IndexData("orders", true, new IndexData.Documents(9, null), IndexData.Documents.NONE, null);
 
@@ -311,15 +311,15 @@ class ReplicatedServiceTest {
                         List.of(new DataComparison.Side(PRIMARY, List.of(young), List.of()), side(STANDBY, 0)), null),
                         world.now));
 
-        assertThat(status().mark(STANDBY).orElseThrow().wish()).isEqualTo(Mark.Wish.SET);
+        assertThat(status().fallbackAlias(STANDBY).orElseThrow().wish()).isEqualTo(FallbackAlias.Wish.SET);
         assertThat(verdict().allowsMove()).isTrue();
     }
 
     @Test
-    void theStandbyOfAPrimaryThatHasLostDataKeepsItsMarkAndMayTakeOver() {
+    void theStandbyOfAPrimaryThatHasLostDataKeepsItsFallbackAliasAndMayTakeOver() {
         read(State.SOURCE_LOST, 2);
 
-        assertThat(status().mark(STANDBY).orElseThrow().wish()).isEqualTo(Mark.Wish.SET);
+        assertThat(status().fallbackAlias(STANDBY).orElseThrow().wish()).isEqualTo(FallbackAlias.Wish.SET);
         assertThat(verdict().allowsMove()).isTrue();
     }
 
@@ -345,7 +345,7 @@ class ReplicatedServiceTest {
         assertPermit(Mode.STOPPED, "alex holds primary");
         world.release("primary").hold("standby");
         assertThat(status().rewind().mode()).isEqualTo(Mode.AUTOMATIC);
-        world.set(StandingOrder.Kind.DISARM, "search");
+        world.set(OperatorOverride.Kind.DISARM, "search");
         assertPermit(Mode.MANUAL, "dry run");
     }
 
@@ -360,7 +360,7 @@ class ReplicatedServiceTest {
 
     @ParameterizedTest
     @CsvSource({"20, AUTOMATIC", "500, MANUAL"})
-    void writesThatRoute53HasJustSentToTheStandbyAreNoDoubt(int lagSeconds, Mode expected) {
+    void writesThatRoute53HasJustSentToTheStandbyAreNoObstacle(int lagSeconds, Mode expected) {
         read(State.WRITTEN, lagSeconds);
 
         route53LeadsToTheStandby();
@@ -438,10 +438,10 @@ class ReplicatedServiceTest {
     void anAnnouncedCloseWithdrawsTheAliasForAsLongAsItLastsButBlocksNoFailover() {
         read(State.COPYING, 0);
         read(State.COPYING, 0, new Flaw(Cause.CLOSING, "orders"));
-        assertThat(aliasOf(STANDBY)).isEqualTo(Mark.Wish.REMOVE);
+        assertThat(aliasOf(STANDBY)).isEqualTo(FallbackAlias.Wish.REMOVE);
 
         read(State.COPYING, 0);
-        assertThat(aliasOf(STANDBY)).isEqualTo(Mark.Wish.SET);
+        assertThat(aliasOf(STANDBY)).isEqualTo(FallbackAlias.Wish.SET);
 
         read(State.COPYING, 0, new Flaw(Cause.CLOSING, "orders"));
         assertFailsOver();

@@ -12,9 +12,9 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.gate.StopSignals;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.OrderRelease;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideRelease;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -84,14 +84,14 @@ class StopSignalsTest {
     }
 
     @Test
-    void untilOrdersAreReadNothingIsDone() {
+    void untilOverridesAreReadNothingIsDone() {
         signals.tick(T0);
         assertThat(gate(REPLACE)).hasValue("overrides");
         assertThat(signals.nowForClaims()).isEmpty();
     }
 
     @Test
-    void ordersThatWereCompleteTwoSecondsAgoMayMissAHold() {
+    void overridesThatWereCompleteTwoSecondsAgoMayMissAHold() {
         arrive(T0);
         pass(Duration.ofMillis(2001));
         signals.tick(T0.plusSeconds(2));
@@ -102,9 +102,10 @@ class StopSignalsTest {
     @CsvSource({"HOLD,primary,hold,hold", "HOLD,*,hold,hold", "HOLD,search,,hold", "HOLD,standby,,hold",
             "SILENCE,primary,,", "ARM,*,,", "HOLD,other,,", "HOLD,primary/data-1,hold,", "HOLD,primary/data-2,,",
             "HOLD,es-data,,"})
-    void ordersStopWhatTheyCover(StandingOrder.Kind kind, String subject, String replaceGate, String failOverGate) {
+    void overridesStopWhatTheyCover(OperatorOverride.Kind kind, String subject, String replaceGate,
+            String failOverGate) {
         arrive(T0);
-        signals.put(order(kind, subject, T0.plusSeconds(60)));
+        signals.put(override(kind, subject, T0.plusSeconds(60)));
         assertThat(gate(REPLACE)).isEqualTo(Optional.ofNullable(replaceGate));
         assertThat(gate(failOver(7))).isEqualTo(Optional.ofNullable(failOverGate));
     }
@@ -112,20 +113,20 @@ class StopSignalsTest {
     @Test
     void anExpiredHoldHoldsNoLonger() {
         arrive(T0.plusSeconds(60));
-        signals.put(order(StandingOrder.Kind.HOLD, "primary", T0.plusSeconds(60)));
+        signals.put(override(OperatorOverride.Kind.HOLD, "primary", T0.plusSeconds(60)));
         assertThat(signals.refusal(REPLACE, 0)).isEmpty();
     }
 
     @Test
     void aTombstoneReleasesAHoldButNotOneOfEverything() {
         arrive(T0);
-        signals.put(order(StandingOrder.Kind.HOLD, "primary", T0.plusSeconds(60)));
+        signals.put(override(OperatorOverride.Kind.HOLD, "primary", T0.plusSeconds(60)));
         signals.release("hold/primary#1");
         assertThat(signals.refusal(REPLACE, 0)).isEmpty();
-        signals.put(order(StandingOrder.Kind.HOLD, "*", T0.plusSeconds(60)));
+        signals.put(override(OperatorOverride.Kind.HOLD, "*", T0.plusSeconds(60)));
         signals.release("hold/*#1");
         assertThat(gate(REPLACE)).hasValue("hold");
-        signals.put(new OrderRelease("hold/*#1", Author.verified("ann"), "test"));
+        signals.put(new OverrideRelease("hold/*#1", Author.verified("ann"), "test"));
         assertThat(signals.refusal(REPLACE, 0)).isEmpty();
     }
 
@@ -136,7 +137,7 @@ class StopSignalsTest {
         assertThat(signals.refusal(failOver(8), 8)).isEmpty();
     }
 
-    /** A tick arrives, and all orders are read. */
+    /** A tick arrives, and all overrides are read. */
     private void arrive(Instant tick) {
         signals.tick(tick);
         signals.overridesComplete(nanos);
@@ -160,19 +161,19 @@ class StopSignalsTest {
 
     /** The policy in force may be newer than the file. */
     @Test
-    void aProcessWhoseFileIsNotArmedOnlyDoesWhatAnOrderArms() {
+    void aProcessWhoseFileIsNotArmedOnlyDoesWhatAnOverrideArms() {
         var unarmed = new StopSignals(() -> nanos, false);
         unarmed.tick(T0);
         unarmed.overridesComplete(nanos);
         assertThat(unarmed.refusal(REPLACE, 0)).hasValueSatisfying(why -> assertThat(why).startsWith("armed: "));
-        unarmed.put(new StandingOrder.Arm(new StandingOrder.Terms("1", Subject.parseWithAction("primary/replace"),
+        unarmed.put(new OperatorOverride.Arm(new OperatorOverride.Terms("1", Subject.parseWithAction("primary/replace"),
                 Author.verified("ann"), "test", T0, Expiry.never())));
         assertThat(unarmed.refusal(REPLACE, 0)).isEmpty();
         assertThat(unarmed.refusal(failOver(7), 0)).isPresent();
     }
 
-    private static StandingOrder order(StandingOrder.Kind kind, String subject, Instant until) {
-        return kind.with(new StandingOrder.Terms("1", kind.subject(subject), Author.verified("ann"), "test", T0,
+    private static OperatorOverride override(OperatorOverride.Kind kind, String subject, Instant until) {
+        return kind.with(new OperatorOverride.Terms("1", kind.subject(subject), Author.verified("ann"), "test", T0,
                 new Expiry.At(until)));
     }
 }

@@ -44,10 +44,10 @@ class DetectionTest {
         round(VANTAGES, purpose, outcome, later, null, Duration.ZERO);
     }
 
-    private void round(List<Vantage> vantages, Purpose purpose, Outcome outcome, Duration later, @Nullable String doubt,
-            Duration lateness) {
+    private void round(List<Vantage> vantages, Purpose purpose, Outcome outcome, Duration later,
+            @Nullable String unreliableReason, Duration lateness) {
         world.now = world.now.plus(later);
-        vantages.forEach(vantage -> world.probed(vantage, "d1", purpose, outcome, doubt, lateness));
+        vantages.forEach(vantage -> world.probed(vantage, "d1", purpose, outcome, unreliableReason, lateness));
     }
 
     private void up() {

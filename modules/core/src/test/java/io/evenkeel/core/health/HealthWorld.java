@@ -112,9 +112,10 @@ final class HealthWorld {
     }
 
     HealthWorld probed(Vantage vantage, String node, ProbeResult.Purpose purpose, ProbeResult.Outcome outcome,
-            @Nullable String doubt, Duration lateness) {
+            @Nullable String unreliableReason, Duration lateness) {
         return apply(new HealthInput.Probed(new ProbeResult.NodeProbed(new NodeId(CLUSTER, node), "i-1",
-                new ProbeSource(vantage.name(), vantage.zone(), "agent", "boot-1", nextCounter(vantage, node), doubt),
+                new ProbeSource(vantage.name(), vantage.zone(), "agent", "boot-1", nextCounter(vantage, node),
+                        unreliableReason),
                 purpose, outcome,
                 new ProbeResult.Timing(Duration.ofMillis(3), Duration.ofMillis(5), Duration.ofSeconds(30), lateness))));
     }

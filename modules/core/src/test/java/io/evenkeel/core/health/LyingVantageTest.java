@@ -10,12 +10,12 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
+import io.evenkeel.core.probe.AuthProblem;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.ClusterView.Members;
 import io.evenkeel.core.probe.FailureReason;
-import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.core.probe.ProbeResult.Purpose;
@@ -34,14 +34,14 @@ class LyingVantageTest {
 
     private static final Vantage LIAR = VANTAGES.getLast();
     private static final Outcome SUCCESS = new Outcome.Success();
-    private static final ClusterView REFUSED = refusing(new Members.Unknown(), LoginProblem.REFUSED);
-    private static final ClusterView LISTS_DATA_NODE = refusing(listed("m1", "d1"), LoginProblem.NONE);
+    private static final ClusterView REFUSED = refusing(new Members.Unknown(), AuthProblem.REFUSED);
+    private static final ClusterView LISTS_DATA_NODE = refusing(listed("m1", "d1"), AuthProblem.NONE);
 
     private final HealthWorld world =
             new HealthWorld().expect(HealthWorld.data("d1")).rounds(2, "d1", true).clusterRounds(2, GREEN);
 
-    private static ClusterView refusing(Members members, LoginProblem login) {
-        return new ClusterView(2, 1, Proof.ALIVE, HealthStatus.UNKNOWN, Master.UNKNOWN, members, login, "refused",
+    private static ClusterView refusing(Members members, AuthProblem authProblem) {
+        return new ClusterView(2, 1, Proof.ALIVE, HealthStatus.UNKNOWN, Master.UNKNOWN, members, authProblem, "refused",
                 null);
     }
 
@@ -50,8 +50,8 @@ class LyingVantageTest {
     }
 
     static Stream<ClusterView> withoutDataNodes() {
-        return Stream.of(refusing(listed("m1"), LoginProblem.NONE),
-                refusing(new Members.Unknown(), LoginProblem.UNAVAILABLE));
+        return Stream.of(refusing(listed("m1"), AuthProblem.NONE),
+                refusing(new Members.Unknown(), AuthProblem.UNAVAILABLE));
     }
 
     /** The attacker reports before and after each honest vantage. */
@@ -78,7 +78,7 @@ class LyingVantageTest {
     @Test
     void aVoterThatMakesItselfUnreliableIsReplacedInTheTransition() {
         assertFailsAndStaysFailed(DEAD, () -> world.clusterProbed(LIAR, DEAD)
-                .probed(LIAR, "d1", Purpose.SCHEDULED, SUCCESS, "doubts itself", Duration.ZERO));
+                .probed(LIAR, "d1", Purpose.SCHEDULED, SUCCESS, "is cut off", Duration.ZERO));
 
         assertThat(world.state.clusterLevel().downVoters()).contains("va", "vb");
     }

@@ -27,7 +27,7 @@ final class NaiveNode {
     /** A change of the state, or of the allowed action while DOWN. */
     record Change(NodeState to, Consequence mayFollow, boolean confirmed, Instant at) {}
 
-    private record Seen(NodeProbed result, Instant observed, boolean doubted, boolean counted) {
+    private record Seen(NodeProbed result, Instant observed, boolean unreliable, boolean counted) {
         private boolean success() {
             return result.outcome() instanceof Outcome.Success;
         }
@@ -90,13 +90,13 @@ final class NaiveNode {
             }
         }
         boolean failure = result.outcome() instanceof Outcome.Failure;
-        boolean doubted = failure && (result.source().doubt() != null
+        boolean unreliable = failure && (result.source().unreliableReason() != null
                 || result.timing().lateness().compareTo(HealthDefaults.MAX_LATENESS) > 0);
         boolean twice =
                 failure && !all.isEmpty() && !all.getLast().result().source().bootId().equals(result.source().bootId())
                         && observed.isBefore(all.getLast().observed().plus(result.timing().interval().dividedBy(2)))
                         && failingRun(all);
-        all.add(new Seen(result, observed, doubted, result.purpose() == Purpose.SCHEDULED && !doubted && !twice));
+        all.add(new Seen(result, observed, unreliable, result.purpose() == Purpose.SCHEDULED && !unreliable && !twice));
     }
 
     /** Whether the newest results that count are failures, with a scheduled one among them. */
@@ -137,7 +137,7 @@ final class NaiveNode {
 
     private boolean clean(List<Seen> all) {
         var counted = all.stream().filter(seen -> seen.counted() || (seen.success() && seen.scheduled())).toList();
-        return !all.getLast().doubted() && !inSpell(all)
+        return !all.getLast().unreliable() && !inSpell(all)
                 && counted.subList(Math.max(0, counted.size() - 16), counted.size()).stream().allMatch(Seen::success);
     }
 
@@ -145,10 +145,10 @@ final class NaiveNode {
         int good = 0;
         boolean wasFailure = false;
         boolean spell = false;
-        for (var seen : all.stream().filter(seen -> !seen.doubted()).toList()) {
+        for (var seen : all.stream().filter(seen -> !seen.unreliable()).toList()) {
             if (seen.success()) {
                 good = wasFailure ? 1 : good + (seen.scheduled() ? 1 : 0);
-                spell = spell && good < numbers.recoveryThreshold();
+                spell = spell && good < numbers.successThreshold();
             } else {
                 good = 0;
                 spell = true;
@@ -319,10 +319,10 @@ final class NaiveNode {
         if (all.isEmpty() || silent(all.getLast(), moment)) {
             return Vote.State.SILENT;
         }
-        if (all.getLast().doubted()) {
+        if (all.getLast().unreliable()) {
             return Vote.State.UNRELIABLE;
         }
-        var sure = all.stream().filter(seen -> !seen.doubted()).toList();
+        var sure = all.stream().filter(seen -> !seen.unreliable()).toList();
         int refused = 0;
         int good = 0;
         boolean wasFailure = false;
@@ -331,7 +331,7 @@ final class NaiveNode {
             if (seen.success()) {
                 refused = 0;
                 good = wasFailure ? 1 : good + (seen.scheduled() ? 1 : 0);
-                spell = spell && good < numbers.recoveryThreshold();
+                spell = spell && good < numbers.successThreshold();
             } else {
                 boolean gone = seen.reason() == FailureReason.CONNECT_REFUSED || seen.reason() == FailureReason.RESET;
                 refused += !seen.scheduled() && gone ? 1 : 0;
@@ -344,7 +344,7 @@ final class NaiveNode {
             return Vote.State.CONFIRMED_DOWN;
         }
         if (!spell) {
-            return good >= numbers.recoveryThreshold() ? Vote.State.UP : Vote.State.RECOVERING;
+            return good >= numbers.successThreshold() ? Vote.State.UP : Vote.State.RECOVERING;
         }
         if (met(vantage) != Consequence.NOTHING) {
             return Vote.State.DOWN;
@@ -365,7 +365,7 @@ final class NaiveNode {
             if (!failed.success()) {
                 var wanted = numbers.of(failed.reason());
                 long count = window.stream()
-                        .limit(wanted.threshold().of())
+                        .limit(wanted.threshold().window())
                         .filter(seen -> !seen.success()
                                 && numbers.of(seen.reason()).mayFollow().compareTo(wanted.mayFollow()) >= 0)
                         .count();
@@ -381,7 +381,7 @@ final class NaiveNode {
         var since = Instant.MIN;
         for (var seen : results.getOrDefault(vantage, List.of())
                 .stream()
-                .filter(seen -> !seen.doubted())
+                .filter(seen -> !seen.unreliable())
                 .toList()
                 .reversed()) {
             if (!seen.success()) {

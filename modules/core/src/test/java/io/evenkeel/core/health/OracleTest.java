@@ -21,8 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Seeded random histories through the rules and through {@link NaiveNode}: repeats, late results, new boots, doubts,
- * agents that run late, gaps, and moves in which only what was written survives. The seed is the test's parameter.
+ * Seeded random histories through the rules and through {@link NaiveNode}: repeats, late results, new boots, unreliable
+ * results, agents that run late, gaps, and moves in which only what was written survives. The seed is the test's
+ * parameter.
  */
 @Tag("simulator")
 class OracleTest {

@@ -9,10 +9,10 @@ import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.SearchQuality;
 import io.evenkeel.core.health.event.SearchQuality.Finding;
+import io.evenkeel.core.probe.AuthProblem;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
-import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.core.probe.SearchProgress;
 import io.evenkeel.core.probe.SearchSample;
@@ -50,7 +50,7 @@ class SearchRulesTest {
             world.tick(Duration.ofSeconds(4));
             HealthWorld.VANTAGES.forEach(vantage -> world.clusterProbed(vantage,
                     new ClusterView(3, 3, Proof.SERVED, HealthStatus.GREEN, Master.SEEN,
-                            new ClusterView.Members.Unknown(), LoginProblem.NONE, "",
+                            new ClusterView.Members.Unknown(), AuthProblem.NONE, "",
                             new ClusterView.Endpoint(ENDPOINT, Proof.SERVED), searches.apply(vantage),
                             SearchProgress.UNKNOWN)));
         }

@@ -8,8 +8,8 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.Alert.Status;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +26,9 @@ class FiringAlertTest {
                 List.of(), null, T0.plusSeconds(since), T0.plusSeconds(since));
     }
 
-    private static StandingOrder silence(String subject, Instant until) {
-        return new StandingOrder.Silence(new StandingOrder.Terms("1", Subject.parse(subject), Author.verified("ann"),
-                "known disk", T0, new Expiry.At(until)));
+    private static OperatorOverride silence(String subject, Instant until) {
+        return new OperatorOverride.Silence(new OperatorOverride.Terms("1", Subject.parse(subject),
+                Author.verified("ann"), "known disk", T0, new Expiry.At(until)));
     }
 
     @Test

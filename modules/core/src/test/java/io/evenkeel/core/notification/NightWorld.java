@@ -25,7 +25,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
-import io.evenkeel.core.facts.MarkReading;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.Cause;
 import io.evenkeel.core.health.event.ClusterState;
@@ -38,9 +38,9 @@ import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideKeys;
 import io.evenkeel.core.probe.FailureReason;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,7 +64,7 @@ final class NightWorld {
     private static final List<String> NODES = List.of("d1", "d2", "m1", "m2", "m3");
     private static final List<String> VANTAGES = List.of("va", "vb", "vc");
     private static final Instant MIDNIGHT = Instant.parse("2026-12-18T00:00:00Z");
-    private static final String ORDER = "3f9a1c2b";
+    private static final String HOLD_ID = "3f9a1c2b";
 
     private final DecisionPolicy policy;
     private final NotificationPolicy notificationPolicy;
@@ -208,9 +208,9 @@ final class NightWorld {
     }
 
     NightWorld hold(String subject, boolean silencing, String until, String reason) {
-        read(new DecisionInput.StandingOrderSet(
-                new StandingOrder.Hold(
-                        new StandingOrder.Terms(ORDER, Subject.parse(subject), Author.verified("ann"), reason, now,
+        read(new DecisionInput.OverrideSet(
+                new OperatorOverride.Hold(
+                        new OperatorOverride.Terms(HOLD_ID, Subject.parse(subject), Author.verified("ann"), reason, now,
                                 new Expiry.At(MIDNIGHT.plusSeconds(LocalTime.parse(until).toSecondOfDay()))),
                         silencing)));
         return this;
@@ -219,14 +219,14 @@ final class NightWorld {
     /** The standby has the fallback alias of each service. */
     NightWorld searchesCanFallBack() {
         policy.services()
-                .forEach(service -> read(
-                        new DecisionInput.MarkRead(new MarkReading(service.id(), STANDBY, true, null))));
+                .forEach(service -> read(new DecisionInput.FallbackAliasRead(
+                        new FallbackAliasReading(service.id(), STANDBY, true, null))));
         return this;
     }
 
     NightWorld release(String subject) {
-        read(new DecisionInput.StandingOrderReleased(
-                OverrideKeys.of(StandingOrder.Kind.HOLD, Subject.parse(subject), ORDER)));
+        read(new DecisionInput.OverrideReleased(
+                OverrideKeys.of(OperatorOverride.Kind.HOLD, Subject.parse(subject), HOLD_ID)));
         return this;
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NotificationHistoryTest {
 
     private static final List<String> SUBJECTS = List.of("primary", "primary/d1", "primary/d2", "primary/m3",
-            "standby/d1", "standby", "*/zone/z1", "*/brake");
+            "standby/d1", "standby", "*/zone/z1", "*/circuit-breaker");
 
     private static NotificationPolicy policy() {
         return NotificationWorld.policy(
@@ -66,8 +66,8 @@ class NotificationHistoryTest {
         if (subject.startsWith("*/zone")) {
             return AlertName.ZONE_IMPAIRED;
         }
-        if (subject.equals("*/brake")) {
-            return AlertName.BRAKE_TRIPPED;
+        if (subject.equals("*/circuit-breaker")) {
+            return AlertName.CIRCUIT_BREAKER_TRIPPED;
         }
         if (subject.contains("/")) {
             return random.nextBoolean() ? AlertName.NODE_DOWN : AlertName.NODE_UNKNOWN;

@@ -14,8 +14,8 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.notification.Notification.Kind;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.testing.SampleAlerts;
 import java.time.Duration;
 import java.time.Instant;
@@ -182,10 +182,10 @@ class NotificationRulesTest {
         world.fires(AlertName.ZONE_IMPAIRED, "*/zone/z1", Severity.PAGE);
         world.fires(AlertName.NODE_DOWN, "primary/d1", Severity.WARN);
         world.fires(AlertName.NODE_DOWN, "primary/d2", Severity.WARN);
-        world.fires(AlertName.BRAKE_TRIPPED, "*/brake", Severity.PAGE);
+        world.fires(AlertName.CIRCUIT_BREAKER_TRIPPED, "*/circuit-breaker", Severity.PAGE);
         world.pass(Duration.ofSeconds(10));
-        assertThat(world.lines()).containsExactly("0 FIRING */zone/z1 ZoneImpaired", "0 FIRING */brake BrakeTripped",
-                "10 FIRING primary/d2 NodeDown");
+        assertThat(world.lines()).containsExactly("0 FIRING */zone/z1 ZoneImpaired",
+                "0 FIRING */circuit-breaker CircuitBreakerTripped", "10 FIRING primary/d2 NodeDown");
     }
 
     @Test
@@ -424,14 +424,14 @@ class NotificationRulesTest {
 
     @Test
     void aSilencingHoldOfAServiceExplainsNoDeadNode() {
-        var order = new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("search"), Author.verified("ann"),
-                "", world.now, Expiry.never()), true);
+        var override = new OperatorOverride.Hold(new OperatorOverride.Terms("1", Subject.parse("search"),
+                Author.verified("ann"), "", world.now, Expiry.never()), true);
         var alert = new Alert(
                 "primary/d1@1", 1, Alert.Status.FIRING, Severity.WARN, "primary", new TreeMap<>(Map.of(Labels.NAME,
                         AlertName.NODE_DOWN.label(), Labels.CLUSTER, "primary", Labels.SERVICE, "search")),
                 "d1 is down", List.of(), null, world.now, world.now);
 
-        assertThat(Suppression.isExplained(alert, order)).isFalse();
+        assertThat(Suppression.isExplained(alert, override)).isFalse();
     }
 
     @Test

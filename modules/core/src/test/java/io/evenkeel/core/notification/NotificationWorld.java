@@ -11,10 +11,10 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideKeys;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,18 +118,18 @@ final class NotificationWorld {
     }
 
     void silence(String subject, Duration lasting) {
-        apply(new DecisionInput.StandingOrderSet(new StandingOrder.Silence(new StandingOrder.Terms("1",
+        apply(new DecisionInput.OverrideSet(new OperatorOverride.Silence(new OperatorOverride.Terms("1",
                 Subject.parse(subject), Author.verified("ann"), "new disks", now, new Expiry.At(now.plus(lasting))))));
     }
 
     void release(String subject) {
-        apply(new DecisionInput.StandingOrderReleased(
-                OverrideKeys.of(StandingOrder.Kind.SILENCE, Subject.parse(subject), "1")));
+        apply(new DecisionInput.OverrideReleased(
+                OverrideKeys.of(OperatorOverride.Kind.SILENCE, Subject.parse(subject), "1")));
     }
 
     void acknowledge(String incident) {
-        apply(new DecisionInput.OneTimeOrderGiven(
-                OneTimeOrder.acknowledgement("o" + sent.size(), incident, Author.verified("ann"), "I look", now)));
+        apply(new DecisionInput.OperatorCommandGiven(
+                OperatorCommand.acknowledgement("o" + sent.size(), incident, Author.verified("ann"), "I look", now)));
     }
 
     void tick() {

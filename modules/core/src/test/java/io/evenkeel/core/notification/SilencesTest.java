@@ -8,7 +8,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.DurationLimits;
+import io.evenkeel.core.operator.DurationLimits;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -17,12 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A process that carries out requests. It may die at any step, pause, or stop receiving orders. The real
+ * A process that carries out requests. It may die at any step, pause, or stop receiving overrides. The real
  * {@link ClaimLedger} decides what it does with a request.
  */
 final class ActionProcess {
 
-    /** Longest delay until a process has read a new order. Milliseconds. */
+    /** Longest delay until a process has read a new override. Milliseconds. */
     private static final long MAX_DELAY = 300;
 
     private final SimulatedActions actions;
@@ -36,7 +36,7 @@ final class ActionProcess {
     private int boot;
     private boolean running;
     private boolean paused;
-    private boolean withoutOrders;
+    private boolean withoutOverrides;
     private int stepsToDeath = Integer.MAX_VALUE;
     private long silentSince = Long.MIN_VALUE;
 
@@ -87,7 +87,7 @@ final class ActionProcess {
         boot++;
         running = true;
         paused = false;
-        withoutOrders = false;
+        withoutOverrides = false;
         stepsToDeath = Integer.MAX_VALUE;
         signals = signalsNow();
         ledger = new ClaimLedger();
@@ -95,8 +95,8 @@ final class ActionProcess {
         busy.clear();
         undelivered.clear();
         afterPause.clear();
-        // All orders are read before the first claim.
-        actions.standingOrders().values().forEach(signals::put);
+        // All overrides are read before the first claim.
+        actions.overrides().values().forEach(signals::put);
         actions.world.timeline().note(owner() + " starts");
         actions.rebalance();
     }
@@ -147,7 +147,7 @@ final class ActionProcess {
         var tasks = List.copyOf(afterPause);
         afterPause.clear();
         tasks.forEach(Runnable::run);
-        if (!withoutOrders) {
+        if (!withoutOverrides) {
             deliver();
         }
         actions.rebalance();
@@ -165,13 +165,13 @@ final class ActionProcess {
         }
     }
 
-    /** Its consumer of orders receives nothing for a while. */
-    void stopOrders(long millis) {
+    /** Its consumer of overrides receives nothing for a while. */
+    void stopOverrides(long millis) {
         int begun = boot;
-        withoutOrders = true;
+        withoutOverrides = true;
         actions.world.timeline().in(millis, () -> {
             if (running && boot == begun) {
-                withoutOrders = false;
+                withoutOverrides = false;
                 deliver();
             }
         });
@@ -185,7 +185,7 @@ final class ActionProcess {
         actions.world.timeline().in(actions.world.chance().between(5, MAX_DELAY), () -> {
             if (running && boot == begun) {
                 undelivered.add(change);
-                if (!paused && !withoutOrders) {
+                if (!paused && !withoutOverrides) {
                     deliver();
                 }
             }
@@ -200,7 +200,7 @@ final class ActionProcess {
     void ticked(Instant appended) {
         if (isPresent()) {
             signals.tick(appended);
-            if (!withoutOrders) {
+            if (!withoutOverrides) {
                 signals.overridesComplete(nanos(actions.world.now() - MAX_DELAY));
             }
             work();

@@ -21,7 +21,7 @@ final class Agent {
 
     /** As HealthDefaults.MAX_LATENESS: after a longer pause, results are not trusted. Milliseconds. */
     private static final long MAX_PAUSE = 2_000;
-    private static final int DOUBT_AT_LEAST = 2;
+    private static final int UNRELIABLE_AT_LEAST = 2;
 
     private final World world;
     private final int number;
@@ -193,7 +193,7 @@ final class Agent {
         afterPause.add(task);
     }
 
-    /** Records a result for {@link #doubt}. */
+    /** Records a result for {@link #unreliableReason}. */
     void probed(int target, boolean dead) {
         int group = groups[target];
         byte before = newest[target];
@@ -219,18 +219,18 @@ final class Agent {
 
     /** Why this agent does not trust its result; null when it does. See the probe module's IsolationDetector. */
     @Nullable
-    String doubt(int target, boolean healthy) {
+    String unreliableReason(int target, boolean healthy) {
         if (pausedFor > MAX_PAUSE) {
             return String.format(Locale.ROOT, "was stopped for %.1f s", pausedFor / 1_000.0);
         }
         int unrelated = seen - seenOfGroup[groups[target]];
-        return !healthy && failing == seen && unrelated >= DOUBT_AT_LEAST
+        return !healthy && failing == seen && unrelated >= UNRELIABLE_AT_LEAST
                 ? unrelated + " of " + unrelated + " targets of other clusters fail"
                 : null;
     }
 
-    ProbeSource source(long counter, @Nullable String doubt) {
-        return new ProbeSource(vantage.name(), vantage.zone(), "agent-" + number, bootId, counter, doubt);
+    ProbeSource source(long counter, @Nullable String unreliableReason) {
+        return new ProbeSource(vantage.name(), vantage.zone(), "agent-" + number, bootId, counter, unreliableReason);
     }
 
     /** Sends a result: on time or late, once or twice, or never. */

@@ -19,8 +19,8 @@ import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.decision.state.FallbackAliasHistory;
 import io.evenkeel.core.decision.state.Freeze;
-import io.evenkeel.core.decision.state.MarkHistory;
 import io.evenkeel.core.decision.state.RuleClock;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
@@ -33,10 +33,10 @@ import io.evenkeel.core.notification.NotificationInput;
 import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.core.notification.NotificationRules;
 import io.evenkeel.core.notification.NotificationState;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult;
@@ -119,7 +119,7 @@ class BrokenPartsTest {
                 arguments(Set.of(8), Worlds.MUCH_HAPPENS, 0, "acts on expired requests", new ActsOnExpiredRequests()),
                 arguments(Set.of(8, 9), Worlds.MUCH_HAPPENS, 0, "checks no gate right before a call",
                         new ChecksNoGateBeforeACall()),
-                arguments(Set.of(9), Worlds.MUCH_HAPPENS, 0, "ignores holds", withoutOrders()),
+                arguments(Set.of(9), Worlds.MUCH_HAPPENS, 0, "ignores holds", withoutOverrides()),
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "sends no alerts", withoutAlerts()),
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "turns pages into warnings", pagesAsWarnings()),
                 arguments(Set.of(10), Worlds.MUCH_HAPPENS, 0, "misses that an alert is resolved", nothingIsResolved()),
@@ -129,9 +129,10 @@ class BrokenPartsTest {
                         decidesBy(state -> state.writeBlocks().removeIf(_ -> true))),
                 arguments(Set.of(11), Worlds.MUCH_HAPPENS, 0, "never removes an exclusion", keepsExclusions()),
                 arguments(Set.of(12), Worlds.CLOCKS_JUMP, 68, "believes every append time", believesAppendTimes()),
-                arguments(Set.of(13), Worlds.MUCH_HAPPENS, 0, "marks a cluster that is behind", seesNoLag()),
-                arguments(Set.of(13), Worlds.MUCH_HAPPENS, 8, "removes the mark when the active cluster dies",
-                        decidesBy(BrokenPartsTest::doubtWhenTheActiveClusterFails)));
+                arguments(Set.of(13), Worlds.MUCH_HAPPENS, 0, "gives the fallback alias to a cluster that is behind",
+                        seesNoLag()),
+                arguments(Set.of(13), Worlds.MUCH_HAPPENS, 8, "removes the fallback alias when the active cluster dies",
+                        decidesBy(BrokenPartsTest::distrustWhenTheActiveClusterFails)));
     }
 
     @ParameterizedTest(name = "rule {0}: {3}")
@@ -209,14 +210,14 @@ class BrokenPartsTest {
                 : real);
     }
 
-    private static void doubtWhenTheActiveClusterFails(DecisionState state) {
+    private static void distrustWhenTheActiveClusterFails(DecisionState state) {
         for (var service : state.services().values()) {
             var status = service.status();
             if (state.cluster(status.active()).state() == ClusterState.FAILED) {
-                status.marks()
-                        .forEach(mark -> state.markHistories()
-                                .put(status.service() + "/" + mark.cluster(),
-                                        new MarkHistory(null, null, state.clock().now().orElseThrow())));
+                status.fallbackAliases()
+                        .forEach(alias -> state.fallbackAliasHistories()
+                                .put(status.service() + "/" + alias.cluster(),
+                                        new FallbackAliasHistory(null, null, state.clock().now().orElseThrow())));
             }
         }
     }
@@ -255,16 +256,16 @@ class BrokenPartsTest {
 
     private static PartsUnderTest neverDisarmed() {
         return decidesOn(real -> switch (real) {
-            case DecisionInput.StandingOrderReleased(var key) when key.startsWith("arm/") -> new DecisionInput.Ticked();
-            case DecisionInput.StandingOrderSet(var order) when order.kind() == StandingOrder.Kind.ARM ->
-                new DecisionInput.StandingOrderSet(withoutExpiry(order));
+            case DecisionInput.OverrideReleased(var key) when key.startsWith("arm/") -> new DecisionInput.Ticked();
+            case DecisionInput.OverrideSet(var override) when override.kind() == OperatorOverride.Kind.ARM ->
+                new DecisionInput.OverrideSet(withoutExpiry(override));
             default -> real;
         });
     }
 
     private static PartsUnderTest withoutDisarms() {
-        return decidesOn(real -> real instanceof DecisionInput.StandingOrderSet(var order)
-                && order.kind() == StandingOrder.Kind.DISARM ? new DecisionInput.Ticked() : real);
+        return decidesOn(real -> real instanceof DecisionInput.OverrideSet(var override)
+                && override.kind() == OperatorOverride.Kind.DISARM ? new DecisionInput.Ticked() : real);
     }
 
     private static PartsUnderTest withoutApproval() {
@@ -272,33 +273,36 @@ class BrokenPartsTest {
     }
 
     private static PartsUnderTest approvedForAnyVersion() {
-        return decidesOn(real -> real instanceof DecisionInput.OneTimeOrderGiven(var order)
-                && order.instruction() instanceof Instruction.Approve approval
-                        ? new DecisionInput.OneTimeOrderGiven(forAnyVersion(order, approval, order.expiresAt()))
+        return decidesOn(real -> real instanceof DecisionInput.OperatorCommandGiven(var operatorCommand)
+                && operatorCommand.instruction() instanceof Instruction.Approve approval
+                        ? new DecisionInput.OperatorCommandGiven(
+                                forAnyVersion(operatorCommand, approval, operatorCommand.expiresAt()))
                         : real);
     }
 
-    private static OneTimeOrder forAnyVersion(OneTimeOrder order, Instruction.Approve approval, Instant expiresAt) {
-        return new OneTimeOrder(order.id(), new Instruction.Approve(approval.incident(), approval.subject(), null),
-                order.by(), order.reason(), order.givenAt(), expiresAt);
+    private static OperatorCommand forAnyVersion(OperatorCommand operatorCommand, Instruction.Approve approval,
+            Instant expiresAt) {
+        return new OperatorCommand(operatorCommand.id(),
+                new Instruction.Approve(approval.incident(), approval.subject(), null), operatorCommand.by(),
+                operatorCommand.reason(), operatorCommand.givenAt(), expiresAt);
     }
 
     private static final class ApprovedForever extends Decisions {
-        private final Map<String, OneTimeOrder> given = new TreeMap<>();
+        private final Map<String, OperatorCommand> given = new TreeMap<>();
 
         @Override
         DecisionInput input(DecisionInput real) {
-            if (real instanceof DecisionInput.OneTimeOrderGiven(var order)
-                    && order.instruction() instanceof Instruction.Approve approval) {
+            if (real instanceof DecisionInput.OperatorCommandGiven(var operatorCommand)
+                    && operatorCommand.instruction() instanceof Instruction.Approve approval) {
                 given.put("approve/" + approval.incident() + "/" + approval.subject(),
-                        forAnyVersion(order, approval, Instant.MAX));
+                        forAnyVersion(operatorCommand, approval, Instant.MAX));
             }
             return real;
         }
 
         @Override
         void change(DecisionState state) {
-            given.forEach(state.oneTimeOrders()::put);
+            given.forEach(state.operatorCommands()::put);
         }
     }
 
@@ -436,8 +440,8 @@ class BrokenPartsTest {
         }
     }
 
-    private static PartsUnderTest withoutOrders() {
-        return decidesOn(real -> real instanceof DecisionInput.StandingOrderSet ? new DecisionInput.Ticked() : real);
+    private static PartsUnderTest withoutOverrides() {
+        return decidesOn(real -> real instanceof DecisionInput.OverrideSet ? new DecisionInput.Ticked() : real);
     }
 
     private static PartsUnderTest withoutAlerts() {
@@ -467,9 +471,9 @@ class BrokenPartsTest {
 
     private static PartsUnderTest silencedForever() {
         return notifiesOf(real -> switch (real) {
-            case NotificationInput.Shared(DecisionInput.StandingOrderSet(var order)) ->
-                new NotificationInput.Shared(new DecisionInput.StandingOrderSet(withoutExpiry(order)));
-            case NotificationInput.Shared(DecisionInput.StandingOrderReleased _) ->
+            case NotificationInput.Shared(DecisionInput.OverrideSet(var override)) ->
+                new NotificationInput.Shared(new DecisionInput.OverrideSet(withoutExpiry(override)));
+            case NotificationInput.Shared(DecisionInput.OverrideReleased _) ->
                 new NotificationInput.Shared(new DecisionInput.Ticked());
             default -> real;
         });
@@ -488,7 +492,7 @@ class BrokenPartsTest {
         };
     }
 
-    private static StandingOrder withoutExpiry(StandingOrder real) {
+    private static OperatorOverride withoutExpiry(OperatorOverride real) {
         return real.withTimes(real.setAt(), Expiry.never());
     }
 

@@ -125,7 +125,7 @@ final class ClusterProbing extends EventQueue.Event {
         if (view.nodesAnswered() == 0) {
             agent.silent(target);
         }
-        var source = agent.source(++counter, agent.doubt(target, view.healthy()));
+        var source = agent.source(++counter, agent.unreliableReason(target, view.healthy()));
         agent.send(partition, age -> new ClusterProbed(cluster.id(), source, purpose, view,
                 new Timing(Duration.ofMillis(20), Duration.ofMillis(age), EVERY, Duration.ofMillis(late))));
     }

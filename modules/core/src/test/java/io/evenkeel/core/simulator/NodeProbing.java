@@ -104,7 +104,7 @@ final class NodeProbing extends EventQueue.Event {
             @Nullable ConfirmationRound round) {
         agent.probed(target, !ProbeOutcomes.answered(outcome));
         boolean healthy = outcome instanceof Outcome.Success;
-        report(purpose, outcome, lateness, incarnation, agent.doubt(target, healthy));
+        report(purpose, outcome, lateness, incarnation, agent.unreliableReason(target, healthy));
         if (round == null) {
             reference.observe(agent.number(), target, node, healthy);
             noteLoss(healthy || ProbeOutcomes.isInconclusive(outcome));
@@ -135,12 +135,12 @@ final class NodeProbing extends EventQueue.Event {
         }
     }
 
-    private void report(Purpose purpose, Outcome outcome, long lateness, String incarnation, String doubt) {
+    private void report(Purpose purpose, Outcome outcome, long lateness, String incarnation, String unreliableReason) {
         if (counterBoot != agent.boot()) {
             counterBoot = agent.boot();
             counter = 0;
         }
-        var source = agent.source(++counter, doubt);
+        var source = agent.source(++counter, unreliableReason);
         var latency = ProbeOutcomes.latency(outcome) == 0 ? ANSWER : Duration.ofMillis(ProbeOutcomes.TIMEOUT);
         agent.send(partition,
                 age -> new NodeProbed(node.id(), incarnation, source, purpose, outcome,

@@ -13,10 +13,10 @@ import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.notification.Notification;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.simulator.WorldMode.Arming;
 import io.evenkeel.core.simulator.world.Chance;
 import io.evenkeel.core.simulator.world.World;
@@ -46,16 +46,16 @@ final class Operators {
     private final WorldMode mode;
     private final Chance chance;
     private final SimulatedActions actions;
-    private final Consumer<OneTimeOrder> orders;
+    private final Consumer<OperatorCommand> commands;
     private int given;
 
-    /** @param orders receives the records of {@code orders} */
-    Operators(World world, WorldMode mode, SimulatedActions actions, Consumer<OneTimeOrder> orders) {
+    /** @param commands receives the records of {@code operator-commands} */
+    Operators(World world, WorldMode mode, SimulatedActions actions, Consumer<OperatorCommand> commands) {
         this.world = world;
         this.mode = mode;
         this.chance = world.chance();
         this.actions = actions;
-        this.orders = orders;
+        this.commands = commands;
     }
 
     void plan() {
@@ -64,29 +64,31 @@ final class Operators {
         world.clusters().forEach(cluster -> subjects.add(cluster.id().value()));
         world.services().forEach(service -> subjects.add(service.id().value()));
         world.recurring(0.1 * subjects.size(),
-                () -> give(StandingOrder.Kind.HOLD, chance.oneOf(subjects), 60 * MINUTE));
-        world.recurring(0.05 * subjects.size(), () -> give(terms -> new StandingOrder.Hold(terms, true),
+                () -> give(OperatorOverride.Kind.HOLD, chance.oneOf(subjects), 60 * MINUTE));
+        world.recurring(0.05 * subjects.size(), () -> give(terms -> new OperatorOverride.Hold(terms, true),
                 Subject.parse(chance.oneOf(subjects)), 60 * MINUTE, true));
         world.recurring(0.05 * world.clusters().size(),
-                () -> give(StandingOrder.Kind.SILENCE, chance.oneOf(world.clusters()).id().value(), 60 * MINUTE));
-        world.recurring(0.05 * world.clusters().size(), () -> give(StandingOrder.Kind.HOLD,
+                () -> give(OperatorOverride.Kind.SILENCE, chance.oneOf(world.clusters()).id().value(), 60 * MINUTE));
+        world.recurring(0.05 * world.clusters().size(), () -> give(OperatorOverride.Kind.HOLD,
                 chance.oneOf(chance.oneOf(world.clusters()).nodes()).id().toString(), 60 * MINUTE));
-        world.recurring(0.1, () -> give(StandingOrder.Kind.HOLD, "*", 60 * MINUTE));
-        world.recurring(0.1, () -> give(StandingOrder.Kind.HOLD::with, Subject.everything(), 60 * MINUTE, false));
+        world.recurring(0.1, () -> give(OperatorOverride.Kind.HOLD, "*", 60 * MINUTE));
+        world.recurring(0.1, () -> give(OperatorOverride.Kind.HOLD::with, Subject.everything(), 60 * MINUTE, false));
         if (mode.arming() == Arming.BY_OPERATORS) {
             var armed = new ArrayList<>(subjects);
             subjects.forEach(subject -> armed.addAll(List.of(subject + "/" + Action.REPLACE_INSTANCE.label(),
                     subject + "/" + Action.FAIL_OVER.label())));
             world.recurring(0.2 * subjects.size(),
-                    () -> give(StandingOrder.Kind.ARM, chance.oneOf(armed), 6 * 60 * MINUTE));
-            world.recurring(0.3, () -> give(StandingOrder.Kind.ARM, "*", 3 * 60 * MINUTE));
+                    () -> give(OperatorOverride.Kind.ARM, chance.oneOf(armed), 6 * 60 * MINUTE));
+            world.recurring(0.3, () -> give(OperatorOverride.Kind.ARM, "*", 3 * 60 * MINUTE));
             world.recurring(0.1 * subjects.size(),
-                    () -> give(StandingOrder.Kind.DISARM, chance.oneOf(armed), 60 * MINUTE));
+                    () -> give(OperatorOverride.Kind.DISARM, chance.oneOf(armed), 60 * MINUTE));
         }
-        world.recurring(0.1, () -> give(StandingOrder.Kind.DISARM, "*", 60 * MINUTE));
+        world.recurring(0.1, () -> give(OperatorOverride.Kind.DISARM, "*", 60 * MINUTE));
     }
 
-    /** They order switches and replacements at random, whatever the state is. The gates must refuse the wrong ones. */
+    /**
+     * They request switches and replacements at random, whatever the state is. The gates must refuse the wrong ones.
+     */
     private void planOperations() {
         for (var service : world.services()) {
             String name = service.id().value();
@@ -107,29 +109,29 @@ final class Operators {
     private void operate(Function<String, Instruction.Start> inIncident, String subject) {
         var sentAt = onAWrongClock();
         var start = inIncident.apply(new IncidentId(subject, sentAt).toString());
-        var order = OneTimeOrder.operation("order-" + ++given, start, Author.verified(NAME), REASON, sentAt)
+        var command = OperatorCommand.operation("command-" + ++given, start, Author.verified(NAME), REASON, sentAt)
                 .appendedAt(world.clocks().ofInputs());
-        world.timeline().note(NAME + " orders " + start);
-        orders.accept(order);
+        world.timeline().note(NAME + " requests " + start);
+        commands.accept(command);
         if (chance.happens(0.2)) {
-            world.timeline().in(chance.between(1_000, 2 * MINUTE), () -> orders.accept(order));
+            world.timeline().in(chance.between(1_000, 2 * MINUTE), () -> commands.accept(command));
         }
     }
 
-    private void give(StandingOrder.Kind kind, String subject, long longest) {
+    private void give(OperatorOverride.Kind kind, String subject, long longest) {
         give(kind::with, kind.subject(subject), longest, true);
     }
 
-    private void give(Function<StandingOrder.Terms, StandingOrder> kind, Subject subject, long longest,
+    private void give(Function<OperatorOverride.Terms, OperatorOverride> kind, Subject subject, long longest,
             boolean expires) {
         long lasts = chance.between(MINUTE, longest);
         var sentAt = onAWrongClock();
         var expiry = expires ? new Expiry.At(sentAt.plusMillis(lasts)) : Expiry.never();
-        var order = kind.apply(
-                new StandingOrder.Terms("order-" + ++given, subject, Author.verified(NAME), REASON, sentAt, expiry));
-        actions.give(order);
+        var override = kind.apply(new OperatorOverride.Terms("override-" + ++given, subject, Author.verified(NAME),
+                REASON, sentAt, expiry));
+        actions.give(override);
         if (!expires || chance.happens(0.7)) {
-            world.timeline().in(chance.between(MINUTE / 2, lasts), () -> actions.release(order));
+            world.timeline().in(chance.between(MINUTE / 2, lasts), () -> actions.release(override));
         }
     }
 
@@ -145,19 +147,19 @@ final class Operators {
                 world.timeline().in(chance.between(5_000, 10 * MINUTE), () -> approve(verdict));
             }
         } else if (decision instanceof Stop stop && stop.status() == Stop.Status.IMPOSED
-                && stop.cause().kind() == StopCause.Kind.BRAKE) {
+                && stop.cause().kind() == StopCause.Kind.CIRCUIT_BREAKER) {
             world.timeline()
-                    .in(chance.between(MINUTE, 60 * MINUTE), () -> order(new Instruction.Resume(Subject.everything())));
+                    .in(chance.between(MINUTE, 60 * MINUTE), () -> give(new Instruction.Resume(Subject.everything())));
         } else if (decision instanceof OperationProgress progress
                 && progress.status() == OperationProgress.Status.OVERDUE
                 && progress.action() == Action.REPLACE_INSTANCE) {
             world.timeline()
                     .in(chance.between(MINUTE, 60 * MINUTE),
-                            () -> order(new Instruction.Resume(Subject.parse(resumable(decision.subject())))));
+                            () -> give(new Instruction.Resume(Subject.parse(resumable(decision.subject())))));
         } else if (chance.happens(resumed(decision))) {
             world.timeline()
                     .in(chance.between(MINUTE / 2, 15 * MINUTE),
-                            () -> order(new Instruction.Resume(Subject.parse(resumable(decision.subject())))));
+                            () -> give(new Instruction.Resume(Subject.parse(resumable(decision.subject())))));
         }
     }
 
@@ -167,7 +169,7 @@ final class Operators {
                 && notification.kind() != Notification.Kind.RESOLVED && chance.happens(0.3)) {
             world.timeline()
                     .in(chance.between(MINUTE / 2, 15 * MINUTE),
-                            () -> order(new Instruction.Acknowledge(notification.incident())));
+                            () -> give(new Instruction.Acknowledge(notification.incident())));
         }
     }
 
@@ -194,17 +196,17 @@ final class Operators {
         long current = Objects.requireNonNull(decision.transitionVersion());
         int luck = chance.below(10);
         long seen = luck < 2 ? current - 1 : current;
-        order(new Instruction.Approve(decision.incident(), decision.subject(), luck >= 2 && luck < 5 ? null : seen));
+        give(new Instruction.Approve(decision.incident(), decision.subject(), luck >= 2 && luck < 5 ? null : seen));
     }
 
-    private void order(Instruction instruction) {
+    private void give(Instruction instruction) {
         var sentAt = onAWrongClock();
-        var order = new OneTimeOrder("order-" + ++given, instruction, Author.verified(NAME), REASON, sentAt,
+        var command = new OperatorCommand("command-" + ++given, instruction, Author.verified(NAME), REASON, sentAt,
                 sentAt.plusMillis(chance.between(MINUTE, 30 * MINUTE))).appendedAt(world.clocks().ofInputs());
-        world.timeline().note(NAME + " gives " + instruction + ", until " + order.expiresAt());
-        orders.accept(order);
+        world.timeline().note(NAME + " gives " + instruction + ", until " + command.expiresAt());
+        commands.accept(command);
         if (chance.happens(0.1)) {
-            world.timeline().in(chance.between(1_000, 10 * MINUTE), () -> orders.accept(order));
+            world.timeline().in(chance.between(1_000, 10 * MINUTE), () -> commands.accept(command));
         }
     }
 }

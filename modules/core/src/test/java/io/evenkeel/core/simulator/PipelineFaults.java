@@ -46,7 +46,7 @@ final class PipelineFaults {
         world.recurring(0.5, () -> anyProcess().die());
         world.recurring(3, () -> anyProcess().dieAfter(chance.below(6)));
         world.recurring(1.0, () -> anyProcess().pause(chance.between(SECOND / 5, 3 * MINUTE)));
-        world.recurring(0.3, () -> anyProcess().stopOrders(chance.between(SECOND, MINUTE)));
+        world.recurring(0.3, () -> anyProcess().stopOverrides(chance.between(SECOND, MINUTE)));
         world.recurring(0.3, simulation.actions()::replay);
         world.recurring(0.2, simulation.actions()::rebalance);
         world.recurring(0.7, this::troubleAws);

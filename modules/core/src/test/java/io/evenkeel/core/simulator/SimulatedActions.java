@@ -4,9 +4,9 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.gate.StopSignals;
-import io.evenkeel.core.order.OrderRelease;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideKeys;
+import io.evenkeel.core.operator.OverrideRelease;
 import io.evenkeel.core.simulator.rule.PipelineEvent;
 import io.evenkeel.core.simulator.world.Cloud;
 import io.evenkeel.core.simulator.world.World;
@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The topics {@code action-requests}, {@code action-outcomes} and {@code standing-orders}, and the processes that share
- * their partitions. A model of the actions module's Claims: a claim and the offset of its request are written in one
+ * The topics {@code action-requests}, {@code action-outcomes} and {@code overrides}, and the processes that share their
+ * partitions. A model of the actions module's Claims: a claim and the offset of its request are written in one
  * transaction, which fails for a process that no longer owns the partition.
  */
 final class SimulatedActions {
@@ -37,7 +37,7 @@ final class SimulatedActions {
     private final List<RequestPartition> partitions = new ArrayList<>();
     private final List<ActionProcess> processes = new ArrayList<>();
     private final List<ActionOutcome> outcomes = new ArrayList<>();
-    private final Map<String, StandingOrder> standingOrders = new TreeMap<>();
+    private final Map<String, OperatorOverride> overrides = new TreeMap<>();
 
     /** One partition of {@code action-requests}. */
     static final class RequestPartition {
@@ -87,8 +87,8 @@ final class SimulatedActions {
         return outcomes;
     }
 
-    Map<String, StandingOrder> standingOrders() {
-        return standingOrders;
+    Map<String, OperatorOverride> overrides() {
+        return overrides;
     }
 
     void report(PipelineEvent event) {
@@ -113,26 +113,27 @@ final class SimulatedActions {
     }
 
     /** The broker sets the time of the record. */
-    void give(StandingOrder given) {
-        var order = given.appendedAt(world.clocks().ofInputs());
+    void give(OperatorOverride given) {
+        var override = given.appendedAt(world.clocks().ofInputs());
         world.timeline()
-                .note(order.by() + " sets " + order.key() + order.expiresAt().map(end -> " until " + end).orElse(""));
-        standingOrders.put(order.key(), order);
-        report(new PipelineEvent.StandingOrderSet(order));
-        decision.copy("standing-orders", new DecisionInput.StandingOrderSet(order));
-        processes.forEach(process -> process.receive(signals -> signals.put(order)));
+                .note(override.by() + " sets " + override.key()
+                        + override.expiresAt().map(end -> " until " + end).orElse(""));
+        overrides.put(override.key(), override);
+        report(new PipelineEvent.OverrideSet(override));
+        decision.copy("overrides", new DecisionInput.OverrideSet(override));
+        processes.forEach(process -> process.receive(signals -> signals.put(override)));
     }
 
     /** A hold of everything is released by a record with a name, all others by a tombstone. */
-    void release(StandingOrder order) {
-        String key = order.key();
-        if (standingOrders.remove(key) != null) {
+    void release(OperatorOverride override) {
+        String key = override.key();
+        if (overrides.remove(key) != null) {
             world.timeline().note("released " + key);
-            report(new PipelineEvent.StandingOrderReleased(key));
-            decision.copy("standing-orders", new DecisionInput.StandingOrderReleased(key));
+            report(new PipelineEvent.OverrideReleased(key));
+            decision.copy("overrides", new DecisionInput.OverrideReleased(key));
             Consumer<StopSignals> record = OverrideKeys.endsByTombstone(key)
                     ? signals -> signals.release(key)
-                    : signals -> signals.put(new OrderRelease(key, order.by(), order.reason()));
+                    : signals -> signals.put(new OverrideRelease(key, override.by(), override.reason()));
             processes.forEach(process -> process.receive(record));
         }
     }

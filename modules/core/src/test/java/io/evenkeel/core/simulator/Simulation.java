@@ -88,7 +88,7 @@ public final class Simulation {
         cloud = new Cloud(world, target -> partition(target.node().cluster()).append(target));
         actions = new SimulatedActions(world, cloud, parts, this::happened, decision);
         operators = new Operators(world, mode, actions,
-                order -> decision.copy("one-time-orders", new DecisionInput.OneTimeOrderGiven(order)));
+                command -> decision.copy("operator-commands", new DecisionInput.OperatorCommandGiven(command)));
         var tasks = new ArrayList<PipelineTask>(partitions);
         tasks.add(decision);
         tasks.add(alerts);

@@ -48,8 +48,8 @@ import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DataComparison.Side;
 import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.core.facts.DefinitionReading;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.core.facts.IndexData;
-import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -65,7 +65,7 @@ import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.VantageTransition;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
@@ -163,7 +163,7 @@ public final class SampleAlerts {
                 .on(new AlertInput.Decided(new ActionVerdict(INCIDENT, "search", Action.FAIL_OVER, Verdict.WAIT, "hold",
                         List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT,
                                 "ann holds search until 20:37 UTC (index rebuild)", T0.plusSeconds(3600))
-                                .endedBy(new Remedy.Release(StandingOrder.Kind.HOLD, new Subject.Named("search"),
+                                .endedBy(new Remedy.Release(OperatorOverride.Kind.HOLD, new Subject.Named("search"),
                                         "3f9a1c2b"))),
                         T0, 2, "r1")));
     }
@@ -243,8 +243,8 @@ public final class SampleAlerts {
                         null, null, false, List.of("AccessDenied"), List.of())));
             case ZONE_IMPAIRED -> sample.stop("zone/eu-1b@1795342503250000", StopCause.Kind.ZONE, "eu-1b",
                     "3 of 4 nodes are DOWN or UNREACHABLE in eu-1b");
-            case BRAKE_TRIPPED -> sample.stop("brake@1795342503250000", StopCause.Kind.BRAKE, "",
-                    "6 incidents with a replacement within 1 h");
+            case CIRCUIT_BREAKER_TRIPPED -> sample.stop("circuit-breaker@1795342503250000",
+                    StopCause.Kind.CIRCUIT_BREAKER, "", "6 incidents with a replacement within 1 h");
             case REGION_UNREACHABLE -> sample.cutOff();
             case ROUTE53_DECIDES -> sample.blind().pass(Duration.ofMinutes(3)).blind();
             case POLICY_DIFFERS -> sample.report(RunProblems.policyDiffers("host-1-3f9a", "host-1",
@@ -259,18 +259,18 @@ public final class SampleAlerts {
                                                 "10.0.1.2"),
                                         DrillRun.Status.RUNNING, "stop-node", T0, null)))
                         .pass(Duration.ofMinutes(1));
-            case ORDERS_LOST ->
-                sample.report(RunProblems.ordersLost("Evenkeel's Kafka topics are new, or have lost their records"));
+            case OVERRIDES_LOST ->
+                sample.report(RunProblems.overridesLost("Evenkeel's Kafka topics are new, or have lost their records"));
             case DIRECTION_UNKNOWN -> sample.report(RunProblems.unknownDirection(
                     List.of("search: Route 53 leads to standby, but replication last copied into standby, which may"
                             + " therefore lack writes that only primary has")));
-            case RECORDS_LOST -> sample.report(RunProblems.recordsLost("evenkeel.standing-orders.v1"));
+            case RECORDS_LOST -> sample.report(RunProblems.recordsLost("evenkeel.overrides.v1"));
             case RECORDS_REFUSED -> sample.report(RunProblems.refusedRecords("host-1",
                     List.of("From vantage a: the record claims to come from another vantage")));
-            case TOPIC_WRONG -> sample.report(RunProblems.wrongTopics(List.of("evenkeel.standing-orders.v1")));
+            case TOPIC_WRONG -> sample.report(RunProblems.wrongTopics(List.of("evenkeel.overrides.v1")));
             case REGISTRY_DOWN -> sample.report(
                     RunProblems.registry("host-1", "registry http://registry:8081/ does not respond within 5000 ms"));
-            case RIGHTS_MISSING -> sample.report(RunProblems.acls("host-1",
+            case ACLS_MISSING -> sample.report(RunProblems.acls("host-1",
                     "kafka-acls.sh --add --allow-principal User:run --operation Write --transactional-id evenkeel."
                             + " --resource-pattern-type prefixed"));
             case STANDBY_BEHIND -> sample.cluster(ClusterState.HEALTHY, 3, "", null)
@@ -288,8 +288,8 @@ public final class SampleAlerts {
             case WRITES_BLOCKED -> sample.blocked();
             case FALLBACK_ALIAS_STUCK -> sample
                     .on(new AlertInput.Reported(
-                            RunProblems.mark(
-                                    new MarkReading(new ServiceId("search"), new ClusterId("standby"), false,
+                            RunProblems.fallbackAlias(
+                                    new FallbackAliasReading(new ServiceId("search"), new ClusterId("standby"), false,
                                             "standby responds with 403. Check the credentials in clusters.admin"),
                                     true)));
             case CLEANUP_OVERDUE -> sample.progress(INCIDENT, "search", Action.FAIL_OVER, OperationStep.UNBLOCKING,
@@ -406,7 +406,7 @@ public final class SampleAlerts {
         var move = new Command.FailOver(new ServiceId("search"), PRIMARY, new ClusterId("standby"), 2);
         var request = new ActionRequest("request-1", INCIDENT,
                 new Command.ClusterTask(Command.ClusterTask.Kind.BLOCK_WRITES, move), T0, T0, 0, "r1",
-                "ordered by ann");
+                "requested by ann");
         return on(new DecisionInput.OutcomeReported(new ActionOutcome(request, ActionOutcome.Status.SUCCEEDED, "run-1",
                 1, T0, T0, "primary rejects writes to orders")));
     }

@@ -34,8 +34,8 @@ import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.probe.FailureReason;
 import java.time.Duration;
@@ -141,9 +141,10 @@ final class Fleet {
     }
 
     Fleet hold(String subject) {
-        return apply(new DecisionInput.StandingOrderSet(
-                new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse(subject), Author.verified("alex"),
-                        "upgrade", now, new Expiry.At(now.plus(Duration.ofHours(4)))), false)));
+        return apply(new DecisionInput.OverrideSet(new OperatorOverride.Hold(
+                new OperatorOverride.Terms("1", Subject.parse(subject), Author.verified("alex"), "upgrade", now,
+                        new Expiry.At(now.plus(Duration.ofHours(4)))),
+                false)));
     }
 
     /** The members that the elected master of the primary lists. */

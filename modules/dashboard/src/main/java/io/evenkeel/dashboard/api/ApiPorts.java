@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * @param incidentReports returns the HTML report of an incident, given its id
  * @param findings returns the findings of {@code watch}, as lines grouped by cluster and then by heading
  */
-public record ApiPorts(FleetView fleet, History history, OperatorActions orders,
+public record ApiPorts(FleetView fleet, History history, OperatorActions operatorActions,
         Function<ClusterId, Duration> probeInterval, Supplier<List<String>> problems,
         Function<String, Optional<String>> incidentReports,
         Supplier<Map<String, Map<String, List<String>>>> findings) {}

@@ -7,8 +7,8 @@ import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.notification.Matcher;
 import io.evenkeel.core.notification.Silences;
-import io.evenkeel.core.order.DurationLimits;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.DurationLimits;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.dashboard.api.RequestInput.InvalidParameters;
 import io.evenkeel.dashboard.api.RequestInput.Keys;
 import io.evenkeel.dashboard.api.RequestInput.ValidParameters;
@@ -78,7 +78,7 @@ final class Endpoints {
         add("DELETE", "silences", new Endpoint(Permission.OPERATE, false, this::endSilence));
         Stream.of(new FleetEndpoints(ports, feed).routes(),
                 new HistoryEndpoints(ports, ports.history().lastMonth(), ports.history().recentLag()).routes(),
-                new OperatorEndpoints(ports.orders()).routes())
+                new OperatorEndpoints(ports.operatorActions()).routes())
                 .flatMap(List::stream)
                 .forEach(route -> add(route.method(), route.path(), route.endpoint()));
     }
@@ -86,12 +86,12 @@ final class Endpoints {
     private void add(String method, String path, Endpoint endpoint) {
         Handler handler = method.equals("GET")
                 ? call -> reads.run(call.caller().name(), () -> endpoint.handler().handle(call))
-                : call -> order(call, endpoint.handler());
+                : call -> write(call, endpoint.handler());
         paths.computeIfAbsent("/api/v1/" + path, _ -> new TreeMap<>())
                 .put(method, new Endpoint(endpoint.access(), endpoint.takesBody(), handler));
     }
 
-    private ApiResponse order(ApiRequest call, Handler handler) throws InterruptedException {
+    private ApiResponse write(ApiRequest call, Handler handler) throws InterruptedException {
         if (!share.enter(call.caller().name())) {
             return ApiResponse.error(503, "too many of your commands are in progress", "try again");
         }
@@ -172,8 +172,8 @@ final class Endpoints {
 
     private List<Silence> activeSilences() {
         return ports.fleet()
-                .orders()
-                .of(StandingOrder.Kind.SILENCE)
+                .overrides()
+                .of(OperatorOverride.Kind.SILENCE)
                 .stream()
                 .map(Silence::of)
                 .sorted(Silence.SOONEST_END_FIRST)
@@ -194,20 +194,21 @@ final class Endpoints {
         } catch (IllegalArgumentException refused) {
             return ApiResponse.error(400, "for: " + refused.getMessage());
         }
-        StandingOrder order;
+        OperatorOverride override;
         try {
-            order = ports.orders().putSilence(Subject.parse(given.text("subject")), duration, attribution(call, given));
+            override = ports.operatorActions()
+                    .putSilence(Subject.parse(given.text("subject")), duration, attribution(call, given));
         } catch (CommandRejectedException refused) {
             return ApiResponse.error(400, "subject: " + refused.getMessage());
         }
         LOG.atInfo()
-                .addKeyValue("by", order.by())
+                .addKeyValue("by", override.by())
                 .addKeyValue("remote", call.remote())
-                .addKeyValue("subject", order.subject())
-                .addKeyValue("until", order.expiresAt())
-                .addKeyValue("reason", order.reason())
+                .addKeyValue("subject", override.subject())
+                .addKeyValue("until", override.expiresAt())
+                .addKeyValue("reason", override.reason())
                 .log("silence set");
-        return ApiResponse.of(201, Silence.of(order));
+        return ApiResponse.of(201, Silence.of(override));
     }
 
     private ApiResponse endSilence(ApiRequest call) throws InterruptedException {
@@ -222,17 +223,17 @@ final class Endpoints {
         var subject = Subject.parse(given.text("subject"));
         String by = given.text("by", call.caller().author().name());
         var found = ports.fleet()
-                .orders()
-                .of(StandingOrder.Kind.SILENCE)
+                .overrides()
+                .of(OperatorOverride.Kind.SILENCE)
                 .stream()
-                .filter(order -> order.subject().equals(subject))
-                .filter(order -> by.equals(order.by().name()) || by.equals(order.by().toString()))
+                .filter(override -> override.subject().equals(subject))
+                .filter(override -> by.equals(override.by().name()) || by.equals(override.by().toString()))
                 .toList();
         if (found.isEmpty()) {
             return ApiResponse.error(404, "there is no silence of '" + subject + "' by " + by,
                     "GET /api/v1/silences lists them. To end the silence of somebody else, add by=NAME");
         }
-        ports.orders().end(found, call.caller().author(), "");
+        ports.operatorActions().end(found, call.caller().author(), "");
 
         LOG.atInfo()
                 .addKeyValue("by", call.caller().name())
@@ -254,7 +255,7 @@ final class Endpoints {
             throws InterruptedException {
         String title;
         try {
-            title = ports.orders().acknowledge(incident, attribution);
+            title = ports.operatorActions().acknowledge(incident, attribution);
         } catch (CommandRejectedException unknown) {
             return ApiResponse.error(404, String.valueOf(unknown.getMessage()),
                     "use alert.key of an alert in GET /api/v1/alerts");

@@ -33,7 +33,7 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
      *
      * @param version the API version; a page that was loaded for another version reloads itself
      */
-    record Hello(String version, String name, String access, String login) {}
+    record Hello(String version, String name, String access, String authMethod) {}
 
     List<ApiRoute> routes() {
         return List.of(ApiRoute.get("status", Keys.of(), (_, _) -> ApiResponse.of(200, Overview.read(ports.fleet()))),
@@ -48,7 +48,7 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
     /** Splits an overview into the parts that the event stream sends separately. */
     static Map<String, Object> split(Overview overview, Object findings) {
         var parts = new HashMap<String, Object>(Map.of("summary", overview.summary(), "alerts", overview.alerts(),
-                "blocked", overview.blocked(), "inProgress", overview.inProgress(), "orders", overview.orders(),
+                "blocked", overview.blocked(), "inProgress", overview.inProgress(), "overrides", overview.overrides(),
                 "changes", overview.changes(), "stops", overview.stops(), "findings", findings));
         overview.services().forEach(service -> parts.put("service/" + service.status().name(), service));
         overview.clusters().forEach(cluster -> parts.put("cluster/" + cluster.name(), cluster));

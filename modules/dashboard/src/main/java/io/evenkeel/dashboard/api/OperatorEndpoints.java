@@ -8,8 +8,8 @@ import io.evenkeel.admin.Preview;
 import io.evenkeel.admin.status.OverrideRow;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ActionVerdict;
-import io.evenkeel.core.order.DurationLimits;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.DurationLimits;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.dashboard.api.RequestInput.Keys;
 import io.evenkeel.dashboard.api.RequestInput.ValidParameters;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * The endpoints for holds and for the operator commands that start actions. An approval, a switch or an unblock must
  * include the version of its preview, so it is rejected if the situation has changed since the operator saw it.
  */
-record OperatorEndpoints(OperatorActions orders) {
+record OperatorEndpoints(OperatorActions operatorActions) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OperatorEndpoints.class);
 
@@ -32,7 +32,7 @@ record OperatorEndpoints(OperatorActions orders) {
         return List.of(act("POST", "holds", Keys.of("subject", "reason", "for"), this::hold),
                 act("DELETE", "holds", Keys.of("subject").withOptional("id", "reason"), this::release),
                 ApiRoute.get("approvals/preview", Keys.of("incident", "subject"),
-                        (_, given) -> ApiResponse.of(200, orders.previewApproval(decision(given)))),
+                        (_, given) -> ApiResponse.of(200, operatorActions.previewApproval(decision(given)))),
                 act("POST", "approvals", Keys.of("incident", "subject", "version", "reason").withOptional("for"),
                         this::approve),
                 ApiRoute.get("switches/preview", Keys.of("service", "to").withOptional("force"),
@@ -63,44 +63,44 @@ record OperatorEndpoints(OperatorActions orders) {
     private ApiResponse hold(ApiRequest call, ValidParameters given) throws InterruptedException {
         String time = given.text("for");
         var lasting = time.equals(DurationLimits.FOREVER) ? null : duration("for", time);
-        return ApiResponse.of(201, OverrideRow
-                .of(orders.hold(Subject.parse(given.text("subject")), lasting, false, attribution(call, given))));
+        return ApiResponse.of(201, OverrideRow.of(
+                operatorActions.hold(Subject.parse(given.text("subject")), lasting, false, attribution(call, given))));
     }
 
     private ApiResponse release(ApiRequest call, ValidParameters given) throws InterruptedException {
         var subject = Subject.parse(given.text("subject"));
         String id = given.optional("id").filter(text -> !text.isEmpty()).orElse(null);
-        var released =
-                orders.release(StandingOrder.Kind.HOLD, subject, call.caller().author(), given.text("reason", ""), id);
+        var released = operatorActions.release(OperatorOverride.Kind.HOLD, subject, call.caller().author(),
+                given.text("reason", ""), id);
         return ApiResponse.of(200, released.ended().stream().map(OverrideRow::of).toList());
     }
 
     private ApiResponse resume(ApiRequest call, ValidParameters given) throws InterruptedException {
-        var holds = orders.resume(Subject.parse(given.text("subject")), attribution(call, given));
+        var holds = operatorActions.resume(Subject.parse(given.text("subject")), attribution(call, given));
         return ApiResponse.of(202, holds.stream().map(OverrideRow::of).toList());
     }
 
     private ActionVerdict decision(ValidParameters given) {
-        return orders.newestVerdict(given.text("incident"), given.text("subject"));
+        return operatorActions.newestVerdict(given.text("incident"), given.text("subject"));
     }
 
     private ApiResponse approve(ApiRequest call, ValidParameters given) throws InterruptedException {
         var decision = decision(given);
-        var conflict = findConflict(orders.previewApproval(decision), given);
+        var conflict = findConflict(operatorActions.previewApproval(decision), given);
         if (conflict.isPresent()) {
             return conflict.get();
         }
-        orders.approveAsSeen(decision, duration("for", given.text("for", "30m")), attribution(call, given));
+        operatorActions.approveAsSeen(decision, duration("for", given.text("for", "30m")), attribution(call, given));
         return ApiResponse.of(202, Map.of("incident", decision.incident()));
     }
 
     private OperationDraft draft(ApiRequest call, ValidParameters given) {
-        return orders.draftSwitch(given.text("service"), given.text("to"), forced(given),
+        return operatorActions.draftSwitch(given.text("service"), given.text("to"), forced(given),
                 duration("within", given.text("within", "2m")), attribution(call, given));
     }
 
     private OperationDraft draftUnblock(ApiRequest call, ValidParameters given) {
-        return orders.draftUnblock(given.text("service"), forced(given), attribution(call, given));
+        return operatorActions.draftUnblock(given.text("service"), forced(given), attribution(call, given));
     }
 
     private static List<String> forced(ValidParameters given) {
@@ -117,7 +117,7 @@ record OperatorEndpoints(OperatorActions orders) {
         if (conflict.isPresent()) {
             return conflict.get();
         }
-        orders.start(draft);
+        operatorActions.start(draft);
         return ApiResponse.of(202, Map.of("incident", draft.incident()));
     }
 

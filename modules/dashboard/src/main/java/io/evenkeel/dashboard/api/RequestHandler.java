@@ -120,8 +120,8 @@ final class RequestHandler {
      * a stolen cookie could be renewed forever.
      */
     private ApiResponse handleSession(Request request, Caller caller) {
-        var who = ApiResponse.of(200,
-                Map.of("name", caller.name(), "access", caller.access().label(), "login", caller.authMethod().label()));
+        var who = ApiResponse.of(200, Map.of("name", caller.name(), "access", caller.access().label(), "authMethod",
+                caller.authMethod().label()));
         return switch (request.method()) {
             case "GET" -> who;
             case "POST" -> RequestAuthenticator.bearer(request)

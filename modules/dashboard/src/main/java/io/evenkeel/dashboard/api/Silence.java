@@ -1,7 +1,7 @@
 package io.evenkeel.dashboard.api;
 
 import io.evenkeel.core.action.Author;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.time.Instant;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +17,8 @@ record Silence(String subject, Author by, boolean verified, String reason, Insta
             Comparator.comparing(Silence::until, Comparator.nullsLast(Comparator.<Instant>naturalOrder()))
                     .thenComparing(Silence::subject);
 
-    static Silence of(StandingOrder order) {
-        return new Silence(order.subject().toString(), order.by(), order.by().verified(), order.reason(), order.setAt(),
-                order.expiresAt().orElse(null));
+    static Silence of(OperatorOverride override) {
+        return new Silence(override.subject().toString(), override.by(), override.by().verified(), override.reason(),
+                override.setAt(), override.expiresAt().orElse(null));
     }
 }

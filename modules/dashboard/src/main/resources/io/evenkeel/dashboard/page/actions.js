@@ -12,9 +12,9 @@ const command = (...words) => (parameters) => {
 };
 
 /** A button that `starts` something is disabled while the data is stale. A button that stops something never is. */
-const button = (level, order) => may(level)
-  ? html`<button class=${order.style ?? nothing} ?disabled=${order.starts && isStale()}
-      @click=${() => openDialog({ method: 'POST', ...order })}>${order.label ?? order.verb}…</button>`
+const button = (level, action) => may(level)
+  ? html`<button class=${action.style ?? nothing} ?disabled=${action.starts && isStale()}
+      @click=${() => openDialog({ method: 'POST', ...action })}>${action.label ?? action.verb}…</button>`
   : nothing;
 
 export const acknowledge = ({ incident, title }) => button('operate', {

@@ -11,7 +11,7 @@ import { headline, topBar } from './views/header.js';
 import { history, recentHistory } from './views/history.js';
 import { incident } from './views/incident.js';
 import { incidents } from './views/incidents.js';
-import { orders, stops } from './views/orders.js';
+import { overrides, stops } from './views/overrides.js';
 import { progress } from './views/progress.js';
 import { service } from './views/service.js';
 import { services } from './views/services.js';
@@ -37,7 +37,7 @@ const trail = (place) => html`<nav><a href="#/">Overview</a> / ${place}</nav>`;
 const overview = () => state.parts.summary && html`
   <div class="columns">
     <div>${incidents()}${stops()}${services()}${fleet()}${findings()}${recentHistory()}</div>
-    <div>${progress()}${orders()}${changes()}</div>
+    <div>${progress()}${overrides()}${changes()}</div>
   </div>`;
 
 function navigate() {

@@ -215,7 +215,7 @@ class AccessTest {
         assertThat(status(HOLD, "Cookie", cookie, PAGE, "1", "Sec-Fetch-Site", "same-site")).isEqualTo(403);
         assertThat(status(ALERTS, "Cookie", cookie, "Sec-Fetch-Site", "cross-site")).isEqualTo(403);
         assertThat(status("OPTIONS /api/v1/holds", "Origin", "https://evil.example")).isEqualTo(401);
-        assertThat(world.log.view().orders().all()).isEmpty();
+        assertThat(world.log.view().overrides().all()).isEmpty();
     }
 
     @Test

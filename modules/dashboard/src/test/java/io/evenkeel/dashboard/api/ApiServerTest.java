@@ -9,9 +9,9 @@ import io.evenkeel.core.action.Author;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.notification.Notification;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.NotAcknowledgedException;
 import io.evenkeel.http.Port;
@@ -76,8 +76,8 @@ class ApiServerTest {
                 .isEqualTo(200);
         world.log.setReadable(false);
         assertError(client.get("/ready"), 503, "Kafka cannot be read now");
-        world.problems = List.of("kafka: the login is refused");
-        assertError(client.get("/ready"), 503, "kafka: the login is refused");
+        world.problems = List.of("kafka: the credentials are rejected");
+        assertError(client.get("/ready"), 503, "kafka: the credentials are rejected");
     }
 
     @Test
@@ -119,8 +119,8 @@ class ApiServerTest {
                 """
                         {"subject":"primary/d1","by":"ann","verified":true,"reason":"new disk","setAt":"2026-11-22T10:00:00.250Z",\
                         "until":"2026-11-22T11:30:00.250Z"}""");
-        assertThat(world.silences()).containsExactly(new StandingOrder.Silence(
-                new StandingOrder.Terms("ann", Subject.parse("primary/d1"), Author.verified("ann"), "new disk",
+        assertThat(world.silences()).containsExactly(new OperatorOverride.Silence(
+                new OperatorOverride.Terms("ann", Subject.parse("primary/d1"), Author.verified("ann"), "new disk",
                         World.NOW, new Expiry.At(World.NOW.plus(Duration.ofMinutes(90))))));
         assertThat(client.get(SILENCES).body().get(0)).isEqualTo(set.body());
         var ended = client.delete(SILENCES + "?subject=primary/d1");
@@ -159,9 +159,9 @@ class ApiServerTest {
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.body().toString()).isEqualTo(
                 "{\"incident\":\"primary/d1@1\",\"title\":\"primary/d1: NodeDown\",\"by\":\"ann\",\"verified\":true}");
-        assertThat(world.log.oneTimeOrders()).singleElement()
-                .satisfies(order -> assertThat(order).isEqualTo(OneTimeOrder.acknowledgement(order.id(), "primary/d1@1",
-                        Author.verified("ann"), "I look", World.NOW)));
+        assertThat(world.log.operatorCommands()).singleElement()
+                .satisfies(command -> assertThat(command).isEqualTo(OperatorCommand.acknowledgement(command.id(),
+                        "primary/d1@1", Author.verified("ann"), "I look", World.NOW)));
     }
 
     @Test
@@ -170,11 +170,11 @@ class ApiServerTest {
         assertError(client.post(ACKNOWLEDGE, body), 404, "there is no incident", "GET /api/v1/alerts");
         world.log.setReadable(false);
         assertError(client.post(ACKNOWLEDGE, body), 503, "NOT acknowledged", "no broker");
-        assertThat(world.log.oneTimeOrders()).isEmpty();
+        assertThat(world.log.operatorCommands()).isEmpty();
         world.log.setReadable(true);
         world.resolved("storm/primary@1", "storm in primary");
         assertThat(client.post(ACKNOWLEDGE, body).body().path("title").asText()).isEqualTo("storm in primary");
-        assertThat(world.log.oneTimeOrders()).hasSize(1);
+        assertThat(world.log.operatorCommands()).hasSize(1);
     }
 
     @Test
@@ -211,7 +211,7 @@ class ApiServerTest {
         assertError(client.send(as(client.request(SILENCES).POST(BodyPublishers.ofString("{}")), eye)), 403);
         assertError(client.send(as(client.request(SILENCES + "?subject=*").DELETE(), eye)), 403, "operate");
         assertError(client.send(as(client.request(ACKNOWLEDGE).POST(BodyPublishers.noBody()), eye)), 403);
-        assertThat(world.log.oneTimeOrders()).isEmpty();
+        assertThat(world.log.operatorCommands()).isEmpty();
     }
 
     @ParameterizedTest

@@ -98,7 +98,7 @@ class AuthenticationFailuresTest {
     }
 
     @Test
-    void signInSignOutAndEachKindOfForbiddenOrderAreLogged() throws Exception {
+    void signInSignOutAndEachKindOfForbiddenCommandAreLogged() throws Exception {
         var tokens = new Tokens(List.of(new Token("ann", "a test", Permission.READ, () -> Client.TOKEN)));
         var proxy = new ProxySettings(new ProxySettings.SharedSecret("a test", () -> "the-secret-of-the-proxy"),
                 Map.of("sre", Permission.ACT));

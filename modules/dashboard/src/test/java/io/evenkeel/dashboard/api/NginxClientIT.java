@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.action.Author;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.http.Port;
 import io.evenkeel.http.Response;
 import io.evenkeel.http.WebServer;
@@ -101,7 +101,7 @@ class NginxClientIT {
     }
 
     @Test
-    void thePageItsEventsAndAnOrderWorkUnderAPrefix() throws Exception {
+    void thePageItsEventsAndAHoldWorkUnderAPrefix() throws Exception {
         var browser = new ProcessBuilder(PYTHON.toString(), "src/test/python/behind_proxy.py",
                 "http://127.0.0.1:" + port + "/evenkeel/").redirectErrorStream(true).start();
         String output = new String(browser.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -110,12 +110,12 @@ class NginxClientIT {
         assertThat(send("GET /evenkeel/api/v1/events").body().limit(2)).last()
                 .asString()
                 .contains("ann@example.com", "\"act\"", "\"proxy\"");
-        assertThat(world.log.view().orders().all()).extracting(StandingOrder::by)
+        assertThat(world.log.view().overrides().all()).extracting(OperatorOverride::by)
                 .containsExactly(Author.verified("ann@example.com"));
     }
 
     @Test
-    void neitherAnotherSiteNorForgedHeadersCanGiveAnOrder() throws Exception {
+    void neitherAnotherSiteNorForgedHeadersCanChangeAnything() throws Exception {
         String[] forged = {PAGE, "1", "X-Forwarded-User", "bob", "X-Forwarded-Groups", "sre"};
         assertThat(send(HOLD).statusCode()).isEqualTo(403);
         assertThat(send(HOLD, "Authorization", "Bearer wrong").statusCode()).isEqualTo(403);
@@ -131,7 +131,7 @@ class NginxClientIT {
         signedIn = Map.of();
         assertThat(send(HOLD, forged).statusCode()).isEqualTo(401);
 
-        assertThat(world.log.view().orders().all()).isEmpty();
+        assertThat(world.log.view().overrides().all()).isEmpty();
     }
 
     @Test

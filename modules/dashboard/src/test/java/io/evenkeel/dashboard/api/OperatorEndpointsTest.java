@@ -8,9 +8,9 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.Verdict;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.events.Topics;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,7 @@ class OperatorEndpointsTest {
         assertThat(hold.body().path("until").asText()).isEqualTo("2026-11-22T11:00:00.250Z");
         assertThat(client.delete("/api/v1/holds?subject=primary&id=other").status()).isEqualTo(400);
         assertThat(client.delete("/api/v1/holds?subject=primary").body()).containsExactly(hold.body());
-        assertThat(world.log.view().orders().all()).isEmpty();
+        assertThat(world.log.view().overrides().all()).isEmpty();
         assertThat(world.log.view().recentChanges()).extracting(Change::text)
                 .containsExactlyInAnyOrder("ann set the hold on primary: upgrade", "ann released the hold on primary");
     }
@@ -52,8 +52,8 @@ class OperatorEndpointsTest {
         assertThat(client.post("/api/v1/holds", HOLD_EVERYTHING).status()).isEqualTo(201);
 
         world.log.setReadable(true);
-        assertThat(world.log.view().orders().of(StandingOrder.Kind.HOLD)).singleElement()
-                .returns(Optional.empty(), StandingOrder::expiresAt);
+        assertThat(world.log.view().overrides().of(OperatorOverride.Kind.HOLD)).singleElement()
+                .returns(Optional.empty(), OperatorOverride::expiresAt);
     }
 
     @Test
@@ -62,7 +62,7 @@ class OperatorEndpointsTest {
 
         assertThat(client.delete("/api/v1/holds?subject=*").status()).isEqualTo(400);
         assertThat(client.delete("/api/v1/holds?subject=*&reason=fixed").status()).isEqualTo(200);
-        assertThat(world.log.view().orders().all()).isEmpty();
+        assertThat(world.log.view().overrides().all()).isEmpty();
         assertThat(world.log.view().recentChanges()).extracting(Change::text)
                 .containsExactlyInAnyOrder("ann set the hold on everything: bad image",
                         "ann released the hold on everything: fixed");
@@ -75,9 +75,9 @@ class OperatorEndpointsTest {
         decide(2, GateAnswer.notYet(GateName.APPROVAL, "a person must approve it"));
 
         assertThat(approve(seen)).isEqualTo(409);
-        assertThat(world.log.oneTimeOrders()).isEmpty();
+        assertThat(world.log.operatorCommands()).isEmpty();
         assertThat(approve(preview())).isEqualTo(202);
-        assertThat(world.log.oneTimeOrders()).extracting(OneTimeOrder::instruction)
+        assertThat(world.log.operatorCommands()).extracting(OperatorCommand::instruction)
                 .containsExactly(new Instruction.Approve(INCIDENT, "primary/d1", 2L));
     }
 
@@ -95,7 +95,7 @@ class OperatorEndpointsTest {
         decide(1, GateAnswer.yes(GateName.APPROVAL, "by bob"));
 
         assertThat(approve(preview())).isEqualTo(409);
-        assertThat(world.log.oneTimeOrders()).isEmpty();
+        assertThat(world.log.operatorCommands()).isEmpty();
     }
 
     private void decide(long version, GateAnswer gate) {

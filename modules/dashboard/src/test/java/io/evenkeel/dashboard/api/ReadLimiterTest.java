@@ -23,11 +23,11 @@ class ReadLimiterTest {
     private static final String EVE = "the-token-of-eve-0";
 
     @Test
-    void readsThatHangStarveNeitherOrdersNorReadinessNorOtherCallers() throws Exception {
+    void readsThatHangStarveNeitherCommandsNorReadinessNorOtherCallers() throws Exception {
         var world = new World().ports();
         var past = new InMemoryLog(() -> World.NOW);
-        var ports = new ApiPorts(world.fleet(), new History(new Topics(), past, () -> World.NOW), world.orders(),
-                world.probeInterval(), world.problems(), _ -> Optional.empty(), Map::of);
+        var ports = new ApiPorts(world.fleet(), new History(new Topics(), past, () -> World.NOW),
+                world.operatorActions(), world.probeInterval(), world.problems(), _ -> Optional.empty(), Map::of);
         var tokens = new Tokens(List.of(new Token("ann", "a test", Permission.ACT, () -> Client.TOKEN),
                 new Token("eve", "a test", Permission.READ, () -> EVE)));
         try (var server = ApiServer.start(new ApiSettings("127.0.0.1", 0, Optional.empty()), tokens, ports);
@@ -57,7 +57,7 @@ class ReadLimiterTest {
     }
 
     @Test
-    void neitherOrdersOfOneCallerNorChecksOfReadinessStarveAHold() throws Exception {
+    void neitherCommandsOfOneCallerNorChecksOfReadinessStarveAHold() throws Exception {
         var world = new World().ports();
         var past = new InMemoryLog(() -> World.NOW);
         var history = new History(new Topics(), past, () -> World.NOW);

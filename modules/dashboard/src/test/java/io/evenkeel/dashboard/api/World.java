@@ -11,8 +11,8 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.events.Topics;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The real view and orders, on topics in memory. */
+/** The real view and operator actions, on topics in memory. */
 final class World {
 
     static final Instant NOW = Instant.parse("2026-11-22T10:00:00.250Z");
@@ -49,7 +49,7 @@ final class World {
     }
 
     void silenced(String subject, Instant until) {
-        var silence = new StandingOrder.Silence(new StandingOrder.Terms("1", Subject.parse(subject),
+        var silence = new OperatorOverride.Silence(new OperatorOverride.Terms("1", Subject.parse(subject),
                 Author.verified("bob"), "known disk", NOW.minusSeconds(1), new Expiry.At(until)));
         log.set(silence);
     }
@@ -63,7 +63,7 @@ final class World {
                 title, List.of(), null, NOW, NOW));
     }
 
-    List<StandingOrder> silences() {
-        return log.view().orders().all();
+    List<OperatorOverride> silences() {
+        return log.view().overrides().all();
     }
 }

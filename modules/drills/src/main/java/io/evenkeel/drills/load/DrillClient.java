@@ -61,30 +61,30 @@ public final class DrillClient implements AutoCloseable {
      */
     public record Plan(String name, URI url, boolean isEvenkeel, WriteKind writes, String index, boolean judged) {}
 
-    /** @param mark the tag of this client's documents: see {@link DrillIndex} */
-    public DrillClient(Plan plan, ServiceAccess access, String mark) {
-        this(plan, access, mark, new ClientFactory(plan.url(), access));
+    /** @param tag the tag of this client's documents: see {@link DrillIndex} */
+    public DrillClient(Plan plan, ServiceAccess access, String tag) {
+        this(plan, access, tag, new ClientFactory(plan.url(), access));
     }
 
-    DrillClient(Plan plan, ServiceAccess access, String mark, ClientFactory factory) {
+    DrillClient(Plan plan, ServiceAccess access, String tag, ClientFactory factory) {
         this.plan = plan;
         this.access = access;
         this.factory = factory;
-        index = connect(mark);
+        index = connect(tag);
         queue = plan.writes() == WriteKind.QUEUED ? new QueuedWrites(access.kafka()) : null;
         var _ = clock.scheduleAtFixedRate(() -> callers.execute(this::playRound), 0, INTERVAL.toMillis(),
                 TimeUnit.MILLISECONDS);
     }
 
-    private DrillIndex connect(String mark) {
+    private DrillIndex connect(String tag) {
         return new DrillIndex(plan.isEvenkeel() ? factory.evenkeel(meters) : factory.plain(), access, plan.index(),
-                mark);
+                tag);
     }
 
     /** Replaces the client and its connections, as a restart of the application does. The DNS cache remains. */
     public synchronized void restart() {
         var old = index;
-        index = connect(old.mark());
+        index = connect(old.tag());
         disconnect(old);
     }
 
@@ -140,7 +140,7 @@ public final class DrillClient implements AutoCloseable {
     }
 
     private String idPrefix() {
-        return index.mark() + "-";
+        return index.tag() + "-";
     }
 
     private DrillIndex.Hits search(List<Integer> wanted) throws IOException {
@@ -208,7 +208,7 @@ public final class DrillClient implements AutoCloseable {
 
     /** Identifies the cluster that it would use after a {@link #restart}; empty if that cluster does not respond. */
     public Optional<String> clusterAfterRestart() {
-        var fresh = connect(index.mark());
+        var fresh = connect(index.tag());
         try {
             return attempt(fresh::uuid);
         } finally {

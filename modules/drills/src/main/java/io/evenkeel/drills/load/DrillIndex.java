@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * Reads and writes the documents of one client in a drill's index. It uses the client's transport directly, because the
  * typed API rejects OpenSearch and Elasticsearch 8. Thread-safe.
  *
- * @param mark a tag that distinguishes these documents from those of other clients and drills; lower-case letters and
+ * @param tag a tag that distinguishes these documents from those of other clients and drills; lower-case letters and
  *     digits
  */
-record DrillIndex(ElasticsearchClient client, ServiceAccess access, String name, String mark) {
+record DrillIndex(ElasticsearchClient client, ServiceAccess access, String name, String tag) {
 
     private static final String JSON = "application/json";
 
@@ -38,7 +38,7 @@ record DrillIndex(ElasticsearchClient client, ServiceAccess access, String name,
     private record JsonResponse(JsonNode body, boolean isFallback) {}
 
     Map<String, Object> document(int number) {
-        return Map.of("mark", mark, "number", number, access.timeField(), Instant.now().toString());
+        return Map.of("tag", tag, "number", number, access.timeField(), Instant.now().toString());
     }
 
     /** Writes a document. Elasticsearch generates the id, so a write that is applied twice shows up as a duplicate. */
@@ -57,7 +57,7 @@ record DrillIndex(ElasticsearchClient client, ServiceAccess access, String name,
      * @param numbers the writes to look for; not much more than {@link Ledger#BATCH}
      */
     Hits search(Collection<Integer> numbers) throws IOException {
-        var filters = List.of(Map.of("term", Map.of("mark", mark)), Map.of("terms", Map.of("number", numbers)));
+        var filters = List.of(Map.of("term", Map.of("tag", tag)), Map.of("terms", Map.of("number", numbers)));
         var answer = send("POST", "/_search", Json.bytes(Map.of("size", 2 * numbers.size(), "_source",
                 List.of("number"), "query", Map.of("bool", Map.of("filter", filters)))));
         if (answer.body().path("timed_out").asBoolean()

@@ -2,7 +2,7 @@ package io.evenkeel.drills.load;
 
 import java.util.Locale;
 
-/** How an application's write reaches the passive cluster. There is one constant for each value of {@code filledBy}. */
+/** How an application's write reaches the passive cluster. There is one constant for each value of {@code syncedBy}. */
 public enum WriteKind {
 
     /** It goes to the active cluster, and Evenkeel replicates it. */

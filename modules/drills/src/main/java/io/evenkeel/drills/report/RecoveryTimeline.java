@@ -21,7 +21,7 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.notification.Notification;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.operator.OperatorCommand;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -162,8 +162,8 @@ public record RecoveryTimeline(List<Milestone> stages, int pages, int actions, L
             case Alert alert ->
                 Stream.of(alert.label(Labels.CLUSTER), alert.label(Labels.SERVICE)).map(Subject.Named::new);
             case Notification sent -> sent.alerts().stream().flatMap(RecoveryTimeline::subjects);
-            case OneTimeOrder order ->
-                Approval.of(order).map(given -> Subject.parse(given.subject()).withoutNode()).stream();
+            case OperatorCommand operatorCommand ->
+                Approval.of(operatorCommand).map(given -> Subject.parse(given.subject()).withoutNode()).stream();
             default -> Stream.empty();
         };
     }
@@ -203,8 +203,8 @@ public record RecoveryTimeline(List<Milestone> stages, int pages, int actions, L
                 new Entry(after, "Traffic", move.service() + " is served by " + move.active());
             case Decision decision ->
                 new Entry(after, "Decision", decision.subject() + ": " + decision.result() + ", " + decision.reason());
-            case OneTimeOrder order ->
-                Approval.of(order).map(given -> new Entry(after, "Approval", given.text())).orElse(null);
+            case OperatorCommand operatorCommand ->
+                Approval.of(operatorCommand).map(given -> new Entry(after, "Approval", given.text())).orElse(null);
             case ActionOutcome outcome when outcome.status().isEnd()
                     && outcome.status() != ActionOutcome.Status.POSTPONED ->
                 new Entry(after, "Action", outcome.status() + ": " + outcome.detail());

@@ -1,6 +1,6 @@
 package io.evenkeel.elasticsearch.definition;
 
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import java.util.List;
 
 /**
@@ -18,8 +18,9 @@ public final class ReservedNames {
     /** The prefix of the templates that exist only while replication creates an index. */
     public static final String TEMPORARY_PREFIX = "evenkeel-creating-";
 
-    private static final List<String> NAMES = List.of(Mark.CANARY_INDEX, REPLICATION_STATE, UNREPLICATED_WRITES);
-    private static final List<String> PREFIXES = List.of(".", Mark.ALIAS_PREFIX, RETIRED_PREFIX, TEMPORARY_PREFIX);
+    private static final List<String> NAMES =
+            List.of(FallbackAlias.CANARY_INDEX, REPLICATION_STATE, UNREPLICATED_WRITES);
+    private static final List<String> PREFIXES = List.of(".", FallbackAlias.PREFIX, RETIRED_PREFIX, TEMPORARY_PREFIX);
 
     private ReservedNames() {}
 

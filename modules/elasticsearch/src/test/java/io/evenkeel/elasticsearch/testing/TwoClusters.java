@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Two real clusters of one node each, with a common folder for snapshots.
+ * Two real clusters of one node each, with a common directory for snapshots.
  *
  * <p>
  * {@code -Dengine=opensearch-3} tests another engine of the lab. {@code -DstandbyEngine} sets only that of the standby.
@@ -140,7 +140,7 @@ public final class TwoClusters implements AutoCloseable {
         nodes.forEach(node -> ElasticsearchHealth.awaitGreen(List.of(node), Duration.ofMinutes(5), _ -> {}));
     }
 
-    /** The keys of a login in the configuration. A node without security ignores it. */
+    /** The configuration keys of a user's credentials. A node without security ignores them. */
     public String auth() {
         return "user: %s, password: {file: %s}".formatted(NodeCredentials.USER, password);
     }

@@ -40,53 +40,53 @@ public record AclCheck(Admin admin, Collection<String> topics, Collection<String
      */
     public List<AclGrant> missing(List<AclGrant> needed) throws InterruptedException {
         var missing = new ArrayList<AclGrant>();
-        for (var right : needed) {
-            var operations = missing(right);
+        for (var grant : needed) {
+            var operations = missing(grant);
             if (!operations.isEmpty()) {
-                missing.add(right.only(operations));
+                missing.add(grant.only(operations));
             }
         }
         return missing;
     }
 
-    private Set<AclOperation> missing(AclGrant right) throws InterruptedException {
-        return switch (right.resource()) {
-            case TOPIC -> ofTopics(right, topics.stream().filter(right::covers).toList());
-            case GROUP -> ofGroups(right, groups.stream().filter(right::covers).toList());
-            case TRANSACTIONAL_ID -> mayWriteTransactions(right) ? Set.of() : right.operations();
-            default -> throw new IllegalArgumentException("no check for " + right.resource());
+    private Set<AclOperation> missing(AclGrant grant) throws InterruptedException {
+        return switch (grant.resource()) {
+            case TOPIC -> ofTopics(grant, topics.stream().filter(grant::covers).toList());
+            case GROUP -> ofGroups(grant, groups.stream().filter(grant::covers).toList());
+            case TRANSACTIONAL_ID -> mayWriteTransactions(grant) ? Set.of() : grant.operations();
+            default -> throw new IllegalArgumentException("no check for " + grant.resource());
         };
     }
 
-    private Set<AclOperation> ofTopics(AclGrant right, List<String> names) throws InterruptedException {
+    private Set<AclOperation> ofTopics(AclGrant grant, List<String> names) throws InterruptedException {
         var missing = EnumSet.noneOf(AclOperation.class);
         var options = new DescribeTopicsOptions().includeAuthorizedOperations(true);
         for (var entry : admin.describeTopics(names, options).topicNameValues().entrySet()) {
             try {
                 missing.addAll(
-                        without(right.operations(), KafkaFailures.await(entry.getValue()).authorizedOperations()));
+                        without(grant.operations(), KafkaFailures.await(entry.getValue()).authorizedOperations()));
             } catch (UnknownTopicOrPartitionException _) {
-                if (right.operations().contains(CREATE) && !mayCreate(entry.getKey())) {
+                if (grant.operations().contains(CREATE) && !mayCreate(entry.getKey())) {
                     missing.add(CREATE);
                 }
             } catch (AuthorizationException _) {
-                missing.addAll(right.operations());
+                missing.addAll(grant.operations());
             }
         }
         return missing;
     }
 
-    private Set<AclOperation> ofGroups(AclGrant right, List<String> names) throws InterruptedException {
+    private Set<AclOperation> ofGroups(AclGrant grant, List<String> names) throws InterruptedException {
         var missing = EnumSet.noneOf(AclOperation.class);
         var options = new DescribeConsumerGroupsOptions().includeAuthorizedOperations(true);
         for (var group : admin.describeConsumerGroups(names, options).describedGroups().values()) {
             try {
-                missing.addAll(without(right.operations(), KafkaFailures.await(group).authorizedOperations()));
+                missing.addAll(without(grant.operations(), KafkaFailures.await(group).authorizedOperations()));
             } catch (GroupIdNotFoundException _) {
                 // Treat the ACL as present. The group has no members yet, but without any ACL on it, Kafka would have
                 // denied the request instead.
             } catch (AuthorizationException _) {
-                missing.addAll(right.operations());
+                missing.addAll(grant.operations());
             }
         }
         return missing;
@@ -112,8 +112,8 @@ public record AclCheck(Admin admin, Collection<String> topics, Collection<String
     }
 
     /** Tests the ACL by fencing an unused transactional ID, which needs the same ACL as writing and has no effect. */
-    private boolean mayWriteTransactions(AclGrant right) throws InterruptedException {
-        return isAllowed(admin.fenceProducers(List.of(right.names().getFirst() + "rights-check")).all());
+    private boolean mayWriteTransactions(AclGrant grant) throws InterruptedException {
+        return isAllowed(admin.fenceProducers(List.of(grant.names().getFirst() + "acl-check")).all());
     }
 
     private static boolean isAllowed(KafkaFuture<Void> request) throws InterruptedException {

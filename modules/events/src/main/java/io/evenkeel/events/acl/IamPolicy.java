@@ -30,14 +30,14 @@ public final class IamPolicy {
         }
         var statements = new ArrayList<Map<String, Object>>();
         statements.add(statement(Set.of("Connect", "DescribeCluster", "WriteDataIdempotently"), List.of(cluster)));
-        for (var right : acls) {
+        for (var grant : acls) {
             var actions = new TreeSet<String>();
-            right.operations().forEach(operation -> actions.addAll(actions(right.resource(), operation)));
+            grant.operations().forEach(operation -> actions.addAll(actions(grant.resource(), operation)));
             statements.add(statement(actions,
-                    right.names()
+                    grant.names()
                             .stream()
-                            .map(name -> cluster.replace(":cluster/", ":" + type(right.resource()) + "/") + "/" + name
-                                    + (right.prefixed() ? "*" : ""))
+                            .map(name -> cluster.replace(":cluster/", ":" + type(grant.resource()) + "/") + "/" + name
+                                    + (grant.prefixed() ? "*" : ""))
                             .toList()));
         }
         var policy = new LinkedHashMap<String, Object>();

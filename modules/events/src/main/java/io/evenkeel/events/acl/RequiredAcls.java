@@ -25,7 +25,7 @@ public final class RequiredAcls {
 
     /** Returns all ACL bindings of a role, for use with Kafka's admin client. */
     public static List<AclBinding> acls(String user, Role role, Topics topics) {
-        return of(role, topics).stream().flatMap(right -> right.acls(user).stream()).toList();
+        return of(role, topics).stream().flatMap(grant -> grant.acls(user).stream()).toList();
     }
 
     /**
@@ -47,7 +47,7 @@ public final class RequiredAcls {
             case AGENT -> List.of(on(List.of(topics.targets()), READ, DESCRIBE_CONFIGS),
                     on(topics.writtenByAgents(), WRITE, DESCRIBE_CONFIGS));
             case SERVE -> List.of(new AclGrant(TOPIC, readByServe(topics), false, Set.of(READ)),
-                    on(List.of(topics.standingOrders(), topics.oneTimeOrders()), WRITE),
+                    on(List.of(topics.overrides(), topics.operatorCommands()), WRITE),
                     new AclGrant(GROUP, List.of(topics.decisionGroup()), false, Set.of(DESCRIBE)));
             case WRITER -> List.of(beginning(TOPIC, topics.writesPrefix(), CREATE, READ, DESCRIBE_CONFIGS),
                     on(List.of(topics.writeCheckpoints()), CREATE, READ, WRITE, DESCRIBE_CONFIGS),
@@ -57,7 +57,7 @@ public final class RequiredAcls {
                     beginning(GROUP, topics.writesPrefix(), READ));
             case PRODUCER -> List.of(beginning(TOPIC, topics.writesPrefix(), WRITE));
             case OPERATOR -> List.of(beginning(TOPIC, prefix, READ),
-                    on(List.of(topics.standingOrders(), topics.oneTimeOrders(), topics.policies(), topics.targets(),
+                    on(List.of(topics.overrides(), topics.operatorCommands(), topics.policies(), topics.targets(),
                             topics.writeCheckpoints(), topics.drills()), WRITE),
                     new AclGrant(GROUP, List.of(topics.decisionGroup()), false, Set.of(DESCRIBE)),
                     beginning(GROUP, topics.writesPrefix(), DESCRIBE));
@@ -72,7 +72,7 @@ public final class RequiredAcls {
      * also expose the documents in the write queues.
      */
     private static List<String> readByServe(Topics topics) {
-        var events = Stream.of(topics.alerts(), topics.standingOrders(), topics.oneTimeOrders(), topics.notifications(),
+        var events = Stream.of(topics.alerts(), topics.overrides(), topics.operatorCommands(), topics.notifications(),
                 topics.decisions(), topics.healthProgress(), topics.targets(), topics.nodeStates(),
                 topics.clusterStates(), topics.clusterHistory(), topics.nodeTransitions(), topics.clusterTransitions(),
                 topics.failoverTransitions(), topics.actionOutcomes(), topics.policies(), topics.decisionInputs(),

@@ -16,7 +16,7 @@ import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DefinitionReading;
-import io.evenkeel.core.facts.MarkReading;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -37,7 +37,7 @@ import org.apache.avro.specific.SpecificRecord;
 
 /**
  * Converts events between their domain objects and their Avro records. Overrides and operator commands are the
- * exception: they are written as JSON by {@link OrderJson}.
+ * exception: they are written as JSON by {@link OperatorJson}.
  */
 public final class EventCodec {
 
@@ -76,7 +76,7 @@ public final class EventCodec {
             case Notification notification -> NotificationCodec.encode(notification);
             case Delivery delivery -> NotificationCodec.encode(delivery);
             case TrafficCheck check -> FailoverCodec.encode(check);
-            case MarkReading reading -> FailoverCodec.encode(reading);
+            case FallbackAliasReading reading -> FailoverCodec.encode(reading);
             case QueueReading reading -> ComparisonCodec.encode(reading);
             case ReplicationReading reading -> ReplicationCodec.encode(reading);
             case DefinitionReading reading -> ComparisonCodec.encode(reading);
@@ -131,7 +131,7 @@ public final class EventCodec {
             case io.evenkeel.events.avro.Notification notification -> NotificationCodec.decode(notification);
             case io.evenkeel.events.avro.Delivery delivery -> NotificationCodec.decode(delivery);
             case io.evenkeel.events.avro.TrafficCheck check -> FailoverCodec.decode(check);
-            case io.evenkeel.events.avro.MarkReading reading -> FailoverCodec.decode(reading);
+            case io.evenkeel.events.avro.FallbackAliasReading reading -> FailoverCodec.decode(reading);
             case io.evenkeel.events.avro.ReplicationReading reading -> ReplicationCodec.decode(reading);
             case io.evenkeel.events.avro.DefinitionReading reading -> ComparisonCodec.decode(reading);
             case io.evenkeel.events.avro.QueueReading reading -> ComparisonCodec.decode(reading);

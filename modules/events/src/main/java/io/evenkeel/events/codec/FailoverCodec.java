@@ -4,14 +4,14 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.FailoverTransition;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.event.Readiness;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.Steering;
 import io.evenkeel.core.decision.event.TrafficMove;
-import io.evenkeel.core.facts.MarkReading;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.core.facts.MetricHistory;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.events.avro.BlockingGate;
@@ -56,7 +56,7 @@ final class FailoverCodec {
                 .setDecidedBy(status.steering().decidedBy())
                 .setReason(status.steering().reason())
                 .setSteering(status.steering().mode().name())
-                .setMarks(status.marks().stream().map(FailoverCodec::encode).toList())
+                .setFallbackAliases(status.fallbackAliases().stream().map(FailoverCodec::encode).toList())
                 .setRewind(rewind == null ? null : rewind.mode().name())
                 .setRewindReason(rewind == null ? null : rewind.reason())
                 .setExpiryBlocker(rewind == null ? null : rewind.expiryBlocker())
@@ -75,7 +75,7 @@ final class FailoverCodec {
         return new ServiceStatus(new ServiceId(avro.getService()), new ClusterId(avro.getActive()),
                 phase(avro.getSwitchingTo()), AvroValues.instant(avro.getSinceMicros()), avro.getVersion(),
                 new Steering(mode(avro.getSteering()), avro.getDecidedBy().equals("route53"), avro.getReason()),
-                avro.getMarks().stream().map(FailoverCodec::decode).toList(),
+                avro.getFallbackAliases().stream().map(FailoverCodec::decode).toList(),
                 avro.getRewind() == null ? null : rewind(avro),
                 avro.getMovedAtMicros() == null
                         ? null
@@ -106,29 +106,31 @@ final class FailoverCodec {
                 avro.getExpiryBlocker(), avro.getCloseBlocker());
     }
 
-    private static io.evenkeel.events.avro.Mark encode(Mark mark) {
-        return new io.evenkeel.events.avro.Mark(mark.cluster().value(), mark.wish().name(), mark.reason(),
-                AvroValues.microsOrNull(mark.checkedAt()));
+    private static io.evenkeel.events.avro.FallbackAlias encode(FallbackAlias alias) {
+        return new io.evenkeel.events.avro.FallbackAlias(alias.cluster().value(), alias.wish().name(), alias.reason(),
+                AvroValues.microsOrNull(alias.checkedAt()));
     }
 
     /**
      * Decodes the wanted state of a fallback alias. A value that only a newer Evenkeel version knows is read as LEAVE,
      * which does not change the alias.
      */
-    private static Mark decode(io.evenkeel.events.avro.Mark avro) {
-        var wish = Arrays.stream(Mark.Wish.values()).filter(each -> each.name().equals(avro.getWish())).findFirst();
-        return new Mark(new ClusterId(avro.getCluster()), wish.orElse(Mark.Wish.LEAVE), avro.getReason(),
-                AvroValues.instantOrNull(avro.getCheckedAtMicros()));
+    private static FallbackAlias decode(io.evenkeel.events.avro.FallbackAlias avro) {
+        var wish = Arrays.stream(FallbackAlias.Wish.values())
+                .filter(each -> each.name().equals(avro.getWish()))
+                .findFirst();
+        return new FallbackAlias(new ClusterId(avro.getCluster()), wish.orElse(FallbackAlias.Wish.LEAVE),
+                avro.getReason(), AvroValues.instantOrNull(avro.getCheckedAtMicros()));
     }
 
-    static io.evenkeel.events.avro.MarkReading encode(MarkReading reading) {
-        return new io.evenkeel.events.avro.MarkReading(reading.service().value(), reading.cluster().value(),
+    static io.evenkeel.events.avro.FallbackAliasReading encode(FallbackAliasReading reading) {
+        return new io.evenkeel.events.avro.FallbackAliasReading(reading.service().value(), reading.cluster().value(),
                 reading.present(), reading.problem());
     }
 
-    static MarkReading decode(io.evenkeel.events.avro.MarkReading avro) {
-        return new MarkReading(new ServiceId(avro.getService()), new ClusterId(avro.getCluster()), avro.getPresent(),
-                avro.getProblem());
+    static FallbackAliasReading decode(io.evenkeel.events.avro.FallbackAliasReading avro) {
+        return new FallbackAliasReading(new ServiceId(avro.getService()), new ClusterId(avro.getCluster()),
+                avro.getPresent(), avro.getProblem());
     }
 
     /**

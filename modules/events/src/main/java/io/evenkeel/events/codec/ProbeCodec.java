@@ -4,9 +4,9 @@ import static io.evenkeel.events.codec.AvroValues.cut;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
+import io.evenkeel.core.probe.AuthProblem;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;
-import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeResult.ClusterProbed;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
@@ -103,16 +103,17 @@ final class ProbeCodec {
                 .setAgent(source.agent())
                 .setBootId(source.bootId())
                 .setCounter(source.counter())
-                .setUnreliableReason(source.doubt())
+                .setUnreliableReason(source.unreliableReason())
                 .build();
     }
 
     static ProbeSource source(io.evenkeel.events.avro.ProbeSource avro) {
         // Treat an empty reason as no reason. Third-party programs publish probe results too, and an empty string must
         // not mark all of their failures as unreliable.
-        String doubt = avro.getUnreliableReason();
+        String unreliableReason = avro.getUnreliableReason();
         return new ProbeSource(avro.getVantage(), cut(avro.getZone()), cut(avro.getAgent()), cut(avro.getBootId()),
-                avro.getCounter(), doubt == null || doubt.isEmpty() ? null : cut(doubt));
+                avro.getCounter(),
+                unreliableReason == null || unreliableReason.isEmpty() ? null : cut(unreliableReason));
     }
 
     private static Outcome outcome(io.evenkeel.events.avro.ProbeResult avro) {
@@ -130,7 +131,7 @@ final class ProbeCodec {
                 .setStatus(AvroValues.same(HealthStatus.class, view.status()))
                 .setMaster(AvroValues.same(Master.class, view.master()))
                 .setMembers(members(view.members()))
-                .setLogin(AvroValues.same(io.evenkeel.events.avro.LoginProblem.class, view.login()))
+                .setAuthProblem(AvroValues.same(io.evenkeel.events.avro.AuthProblem.class, view.authProblem()))
                 .setDetail(view.detail())
                 .setSearches(view.searches().stream().map(ProbeCodec::sample).toList())
                 .setProgress(AvroValues.same(io.evenkeel.events.avro.SearchProgress.class, view.progress()))
@@ -156,7 +157,7 @@ final class ProbeCodec {
                 AvroValues.sameOr(Proof.NOTHING, avro.getCanary()),
                 AvroValues.same(ClusterView.HealthStatus.class, avro.getStatus()),
                 AvroValues.same(ClusterView.Master.class, avro.getMaster()), members(avro.getMembers()),
-                AvroValues.sameOr(LoginProblem.NONE, avro.getLogin()), cut(avro.getDetail()),
+                AvroValues.sameOr(AuthProblem.NONE, avro.getAuthProblem()), cut(avro.getDetail()),
                 avro.getEndpoint() == null
                         ? null
                         : new ClusterView.Endpoint(cut(avro.getEndpoint()),

@@ -5,7 +5,7 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.events.avro.RemedyKind;
 import java.util.List;
@@ -18,11 +18,11 @@ final class RemedyCodec {
 
     private RemedyCodec() {}
 
-    static List<io.evenkeel.events.avro.Remedy> toAvro(List<Remedy.Order> remedies) {
+    static List<io.evenkeel.events.avro.Remedy> toAvro(List<Remedy.ForGate> remedies) {
         return remedies.stream().map(remedy -> builder(remedy).build()).toList();
     }
 
-    private static io.evenkeel.events.avro.Remedy.Builder builder(Remedy.Order remedy) {
+    private static io.evenkeel.events.avro.Remedy.Builder builder(Remedy.ForGate remedy) {
         return switch (remedy) {
             case Remedy.Approve(var incident, var service) ->
                 builder(RemedyKind.APPROVE, service).setIncident(incident);
@@ -30,7 +30,7 @@ final class RemedyCodec {
             case Remedy.Disarm(var subject, var action) -> builder(RemedyKind.DISARM, subject).setAction(name(action));
             case Remedy.Hold(var subject) -> builder(RemedyKind.HOLD, subject);
             case Remedy.Release(var kind, var subject, var id) ->
-                builder(RemedyKind.RELEASE, subject).setOrderKind(kind.name()).setOrderId(id);
+                builder(RemedyKind.RELEASE, subject).setOverrideKind(kind.name()).setOverrideId(id);
             case Remedy.Resume(var subject) -> builder(RemedyKind.RESUME, subject);
             case Remedy.Switch(var service, var to, var forced) ->
                 builder(RemedyKind.SWITCH, service).setTo(to.value()).setForced(forced == null ? null : forced.label());
@@ -46,11 +46,11 @@ final class RemedyCodec {
     }
 
     /** Decodes a gate's remedies, leaving out the kinds that this Evenkeel version does not know. */
-    static List<Remedy.Order> fromAvro(List<io.evenkeel.events.avro.Remedy> remedies) {
+    static List<Remedy.ForGate> fromAvro(List<io.evenkeel.events.avro.Remedy> remedies) {
         return remedies.stream().flatMap(avro -> Stream.ofNullable(remedy(avro))).toList();
     }
 
-    private static Remedy.@Nullable Order remedy(io.evenkeel.events.avro.Remedy avro) {
+    private static Remedy.@Nullable ForGate remedy(io.evenkeel.events.avro.Remedy avro) {
         return switch (avro.getKind()) {
             case APPROVE -> new Remedy.Approve(AvroValues.required("incident", avro.getIncident()),
                     avro.getSubject() == null ? null : new ServiceId(subject(avro)));
@@ -58,8 +58,8 @@ final class RemedyCodec {
             case DISARM -> new Remedy.Disarm(Subject.parse(subject(avro)), action(avro));
             case HOLD -> new Remedy.Hold(Subject.parse(subject(avro)));
             case RELEASE -> {
-                var kind = StandingOrder.Kind.valueOf(AvroValues.required("orderKind", avro.getOrderKind()));
-                yield new Remedy.Release(kind, kind.subject(subject(avro)), avro.getOrderId());
+                var kind = OperatorOverride.Kind.valueOf(AvroValues.required("overrideKind", avro.getOverrideKind()));
+                yield new Remedy.Release(kind, kind.subject(subject(avro)), avro.getOverrideId());
             }
             case RESUME -> new Remedy.Resume(Subject.parse(subject(avro)));
             case SWITCH ->

@@ -125,7 +125,7 @@ public final class KafkaFailures {
         return switch (refusal) {
             case SslAuthenticationException tls -> "The TLS handshake with Kafka failed: " + innermost(tls)
                     + ". Check ssl.truststore.location and the certificates of the brokers";
-            case AuthenticationException login -> "Kafka rejects the credentials: " + login.getMessage()
+            case AuthenticationException rejected -> "Kafka rejects the credentials: " + rejected.getMessage()
                     + ". Check user and password in kafka.properties, or with Amazon MSK the IAM policy of this role";
             // The admin client does not report which topics are affected, so the set may be empty.
             case TopicAuthorizationException topics when !topics.unauthorizedTopics().isEmpty() ->

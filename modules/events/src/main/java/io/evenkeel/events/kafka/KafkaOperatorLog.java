@@ -1,9 +1,9 @@
 package io.evenkeel.events.kafka;
 
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OrderRelease;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideRelease;
 import io.evenkeel.events.Topics;
 import java.time.Instant;
 import java.util.HashMap;
@@ -15,8 +15,8 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.Serializer;
 
 /**
- * The Kafka implementation of {@link OperatorLog}. It writes to the topics {@code standing-orders},
- * {@code one-time-orders} and {@code drills}. Each method returns or throws within 11 s.
+ * The Kafka implementation of {@link OperatorLog}. It writes to the topics {@code overrides}, {@code operator-commands}
+ * and {@code drills}. Each method returns or throws within 11 s.
  */
 public final class KafkaOperatorLog implements OperatorLog, AutoCloseable {
 
@@ -51,19 +51,19 @@ public final class KafkaOperatorLog implements OperatorLog, AutoCloseable {
     }
 
     @Override
-    public StandingOrder set(StandingOrder order) throws InterruptedException {
-        var written = await(publisher.send(topics.standingOrders(), order));
-        return written.hasTimestamp() ? order.appendedAt(Instant.ofEpochMilli(written.timestamp())) : order;
+    public OperatorOverride set(OperatorOverride override) throws InterruptedException {
+        var written = await(publisher.send(topics.overrides(), override));
+        return written.hasTimestamp() ? override.appendedAt(Instant.ofEpochMilli(written.timestamp())) : override;
     }
 
     @Override
-    public void release(OrderRelease release) throws InterruptedException {
-        await(publisher.send(topics.standingOrders(), release));
+    public void release(OverrideRelease release) throws InterruptedException {
+        await(publisher.send(topics.overrides(), release));
     }
 
     @Override
-    public void give(OneTimeOrder order) throws InterruptedException {
-        await(publisher.send(topics.oneTimeOrders(), order));
+    public void give(OperatorCommand command) throws InterruptedException {
+        await(publisher.send(topics.operatorCommands(), command));
     }
 
     @Override

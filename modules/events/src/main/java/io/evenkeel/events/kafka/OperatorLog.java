@@ -1,9 +1,9 @@
 package io.evenkeel.events.kafka;
 
 import io.evenkeel.core.drill.DrillRun;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OrderRelease;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideRelease;
 import java.time.Instant;
 
 /**
@@ -17,21 +17,21 @@ public interface OperatorLog {
      *
      * @throws NotAcknowledgedException if the override cannot be assumed to be in force
      */
-    StandingOrder set(StandingOrder order) throws InterruptedException;
+    OperatorOverride set(OperatorOverride override) throws InterruptedException;
 
     /**
      * Releases an override.
      *
      * @throws NotAcknowledgedException if the override must be assumed to be still in force
      */
-    void release(OrderRelease release) throws InterruptedException;
+    void release(OverrideRelease release) throws InterruptedException;
 
     /**
      * Submits an operator command.
      *
      * @throws NotAcknowledgedException if the command cannot be assumed to be in force
      */
-    void give(OneTimeOrder order) throws InterruptedException;
+    void give(OperatorCommand command) throws InterruptedException;
 
     /**
      * Stores a drill run, and returns the time at which Kafka appended it.

@@ -30,16 +30,16 @@ public final class ReloadingSaslCallbackHandler implements AuthenticateCallbackH
 
     @Override
     public void handle(Callback[] callbacks) throws UnsupportedCallbackException {
-        var login = JaasContext
+        var options = JaasContext
                 .loadClientContext(Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(FileReferences.quoted(jaas))))
                 .configurationEntries()
                 .getFirst()
                 .getOptions();
         for (var callback : callbacks) {
             switch (callback) {
-                case NameCallback name -> name.setName(String.valueOf(login.get("username")));
+                case NameCallback name -> name.setName(String.valueOf(options.get("username")));
                 case PasswordCallback password ->
-                    password.setPassword(String.valueOf(login.get("password")).toCharArray());
+                    password.setPassword(String.valueOf(options.get("password")).toCharArray());
                 case ScramExtensionsCallback _ -> {
                     // Extensions are only used for delegation tokens, which do not come from files.
                 }

@@ -118,15 +118,15 @@ public final class EnvironmentProxy extends ProxySelector {
     }
 
     /** Returns an authenticator for the user and password in the proxy URL. They are sent only to the proxy. */
-    public Authenticator login() {
+    public Authenticator authenticator() {
         return new Authenticator() {
             @Override
             protected @Nullable PasswordAuthentication getPasswordAuthentication() {
                 if (getRequestorType() != RequestorType.PROXY) {
                     return null;
                 }
-                return proxyFor("https").or(() -> proxyFor("http")).map(URI::getUserInfo).map(login -> {
-                    String[] parts = login.split(":", 2);
+                return proxyFor("https").or(() -> proxyFor("http")).map(URI::getUserInfo).map(userInfo -> {
+                    String[] parts = userInfo.split(":", 2);
                     return new PasswordAuthentication(parts[0], (parts.length > 1 ? parts[1] : "").toCharArray());
                 }).orElse(null);
             }
@@ -137,7 +137,7 @@ public final class EnvironmentProxy extends ProxySelector {
     public HttpURLConnection open(URI target, Duration connectTimeout, Duration readTimeout) {
         try {
             var connection = (HttpURLConnection) target.toURL().openConnection(select(target).getFirst());
-            connection.setAuthenticator(login());
+            connection.setAuthenticator(authenticator());
             connection.setConnectTimeout(Math.toIntExact(connectTimeout.toMillis()));
             connection.setReadTimeout(Math.toIntExact(readTimeout.toMillis()));
             return connection;

@@ -37,7 +37,7 @@ public final class RegistryClient implements AutoCloseable {
     public static final String SHARED = "evenkeel.registry.client";
 
     /** The setting for the directory in which the cache is saved. The file is used only while the registry is down. */
-    public static final String DIRECTORY = "evenkeel.registry.folder";
+    public static final String DIRECTORY = "evenkeel.registry.directory";
 
     private static final Logger LOG = LoggerFactory.getLogger(RegistryClient.class);
 
@@ -157,7 +157,7 @@ public final class RegistryClient implements AutoCloseable {
                 LOG.atWarn()
                         .addKeyValue("error", failed.toString())
                         .log("failed to save the schemas, so the next start needs the registry:"
-                                + " set kafka.stateFolder to a writable directory");
+                                + " set kafka.stateDirectory to a writable directory");
             }
         }
     }

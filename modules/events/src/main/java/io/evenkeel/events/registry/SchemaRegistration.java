@@ -14,8 +14,8 @@ import io.evenkeel.events.avro.DefinitionReading;
 import io.evenkeel.events.avro.Delivery;
 import io.evenkeel.events.avro.DrillRun;
 import io.evenkeel.events.avro.FailoverTransition;
+import io.evenkeel.events.avro.FallbackAliasReading;
 import io.evenkeel.events.avro.HealthProgress;
-import io.evenkeel.events.avro.MarkReading;
 import io.evenkeel.events.avro.NodeStatus;
 import io.evenkeel.events.avro.NodeTransition;
 import io.evenkeel.events.avro.Notification;
@@ -180,7 +180,8 @@ public final class SchemaRegistration {
                 List.of(NodeTransition.SCHEMA$, ClusterTransition.SCHEMA$, VantageTransition.SCHEMA$,
                         FailoverTransition.SCHEMA$, TrafficCheck.SCHEMA$, ActionOutcome.SCHEMA$, Target.SCHEMA$,
                         ClusterFacts.SCHEMA$, DataComparison.SCHEMA$, QueueReading.SCHEMA$, DefinitionReading.SCHEMA$,
-                        ReplicationReading.SCHEMA$, MarkReading.SCHEMA$, HealthProgress.SCHEMA$, Tick.SCHEMA$));
+                        ReplicationReading.SCHEMA$, FallbackAliasReading.SCHEMA$, HealthProgress.SCHEMA$,
+                        Tick.SCHEMA$));
         schemas.put(topics.decisions(), List.of(ActionVerdict.SCHEMA$, OperationProgress.SCHEMA$, Stop.SCHEMA$));
         schemas.put(topics.actionRequests(), List.of(ActionRequest.SCHEMA$));
         schemas.put(topics.actionOutcomes(), List.of(ActionOutcome.SCHEMA$));

@@ -4,7 +4,7 @@ import io.evenkeel.events.UndecodableEventException;
 import io.evenkeel.events.UndecodableEventException.Reason;
 import io.evenkeel.events.codec.EventCodec;
 import io.evenkeel.events.codec.EventTypes;
-import io.evenkeel.events.codec.OrderJson;
+import io.evenkeel.events.codec.OperatorJson;
 import io.evenkeel.events.registry.RegistryUnavailableException;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,8 +36,8 @@ public final class EventDeserializer implements Deserializer<Object> {
         if (data == null) {
             return null;
         }
-        if (OrderJson.wrote(data)) {
-            return OrderJson.read(data);
+        if (OperatorJson.wrote(data)) {
+            return OperatorJson.read(data);
         }
         if (avro == null) {
             throw new IllegalStateException("deserialize before configure");

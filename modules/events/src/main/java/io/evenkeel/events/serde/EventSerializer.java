@@ -6,7 +6,7 @@ import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.codec.EventCodec;
 import io.evenkeel.events.codec.EventTypes;
-import io.evenkeel.events.codec.OrderJson;
+import io.evenkeel.events.codec.OperatorJson;
 import io.evenkeel.events.registry.SubjectNames;
 import io.evenkeel.events.signing.Signer;
 import java.util.EnumMap;
@@ -61,8 +61,8 @@ public final class EventSerializer implements Serializer<Object> {
         if (event == null) {
             return null;
         }
-        if (OrderJson.writes(event)) {
-            return OrderJson.written(event);
+        if (OperatorJson.writes(event)) {
+            return OperatorJson.written(event);
         }
         var serializer = avro.get(SubjectNames.of(topic));
         if (serializer == null) {

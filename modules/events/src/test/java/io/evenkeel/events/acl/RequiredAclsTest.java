@@ -9,7 +9,7 @@ final class RequiredAclsTest {
 
     @Test
     void everythingOfRunBeginsWithThePrefix() {
-        assertThat(RequiredAcls.of(Role.RUN, new Topics("acme."))).extracting(right -> right.command("User:run"))
+        assertThat(RequiredAcls.of(Role.RUN, new Topics("acme."))).extracting(grant -> grant.command("User:run"))
                 .containsExactly(
                         "kafka-acls.sh --add --allow-principal User:run --operation Read --operation Write"
                                 + " --operation Create --operation DescribeConfigs --topic acme."
@@ -22,13 +22,13 @@ final class RequiredAclsTest {
 
     @Test
     void anApplicationCanOnlyQueueWrites() {
-        assertThat(RequiredAcls.of(Role.PRODUCER, new Topics())).extracting(right -> right.command("User:app"))
+        assertThat(RequiredAcls.of(Role.PRODUCER, new Topics())).extracting(grant -> grant.command("User:app"))
                 .satisfiesExactly(writes -> assertThat(writes).contains("--operation Write --topic evenkeel.writes."));
     }
 
     @Test
     void anAgentJoinsOnlyTheGroupOfItsVantage() {
-        assertThat(RequiredAcls.ofAgent("a", new Topics())).extracting(right -> right.command("User:a"))
+        assertThat(RequiredAcls.ofAgent("a", new Topics())).extracting(grant -> grant.command("User:a"))
                 .filteredOn(command -> command.contains("--group"))
                 .containsExactly(
                         "kafka-acls.sh --add --allow-principal User:a --operation Read --group evenkeel.agents.a");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each case needs its own JVM. A test cannot mount a folder noexec, so one that takes no files stands for it. */
+/** Each case needs its own JVM. A test cannot mount a directory noexec, so one that takes no files stands for it. */
 @Tag("long")
 @Tag("components")
 final class CodecsFaultIT {
@@ -32,12 +32,12 @@ final class CodecsFaultIT {
     }
 
     @Test
-    void theLibrariesAreUnpackedElsewhereIfTheTemporaryFolderIsUseless(@TempDir Path home) throws Exception {
+    void theLibrariesAreUnpackedElsewhereIfTheTemporaryDirectoryIsUseless(@TempDir Path home) throws Exception {
         assertThat(start(USELESS, home.toString())).contains("all codecs work");
     }
 
     @Test
-    void withoutAnyFolderTheStartSaysWhatToDo() throws Exception {
+    void withoutAnyDirectoryTheStartSaysWhatToDo() throws Exception {
         assertThat(start(USELESS, USELESS)).contains("not mounted noexec", "-Djava.io.tmpdir=DIR")
                 .doesNotContain("all codecs work");
     }

@@ -36,8 +36,7 @@ class EventPublisherTest {
             assertThat(publisher.send(topics.targets(), SampleEvents.target()).toCompletableFuture()).isCompleted();
             assertThat(publisher.send(topics.probeResults().carrying(Tick.class), "w", 7, new Tick("w", 1))
                     .toCompletableFuture()).isCompleted();
-            assertThat(publisher.sendTombstone(topics.standingOrders(), "hold/a", 0).toCompletableFuture())
-                    .isCompleted();
+            assertThat(publisher.sendTombstone(topics.overrides(), "hold/a", 0).toCompletableFuture()).isCompleted();
         }
         assertThat(kafka.history()).extracting(sent -> sent.key() + " " + sent.partition())
                 .containsExactly("search-eu/data-1 " + Partitioning.SPREAD.forCluster(SampleEvents.CLUSTER), "w 7",
@@ -74,7 +73,7 @@ class EventPublisherTest {
 
     /** Kafka's producer stays broken after this, so an agent would deliver nothing until its restart. */
     @Test
-    void aNewProducerReplacesOneWhoseLoginWasRefused() {
+    void aNewProducerReplacesOneWhoseCredentialsWereRejected() {
         var broken = kafka(true, TEXT);
         broken.sendException = new KafkaException("in an error state", new SaslAuthenticationException("no"));
         var working = kafka(true, TEXT);
@@ -99,15 +98,14 @@ class EventPublisherTest {
         var working = kafka(true, TEXT);
         var producers = new ArrayDeque<Producer<String, Object>>(List.of(old, working));
         try (var publisher = new EventPublisher(producers::removeFirst, Duration.ZERO)) {
-            var _ = publisher.sendTombstone(topics.standingOrders(), "times out", 0);
+            var _ = publisher.sendTombstone(topics.overrides(), "times out", 0);
             meanwhile.add(() -> {
                 old.errorNext(new TimeoutException("15 s"));
-                var _ = publisher.sendTombstone(topics.standingOrders(), "renews", 0);
+                var _ = publisher.sendTombstone(topics.overrides(), "renews", 0);
                 throw new KafkaException("Producer closed while send in progress");
             });
 
-            assertThat(publisher.sendTombstone(topics.standingOrders(), "waits", 0).toCompletableFuture())
-                    .isCompleted();
+            assertThat(publisher.sendTombstone(topics.overrides(), "waits", 0).toCompletableFuture()).isCompleted();
         }
         assertThat(working.history()).extracting(ProducerRecord::key).containsExactly("renews", "waits");
     }

@@ -18,7 +18,7 @@ final class ReloadingSaslCallbackHandlerTest {
     private Path directory;
 
     @Test
-    void eachLoginUsesThePasswordThatTheFileHasThen() throws Exception {
+    void eachAuthenticationUsesThePasswordThatTheFileHasThen() throws Exception {
         var file = Files.writeString(directory.resolve("password"), "old\n");
         var settings = new KafkaSettings(Map.of("bootstrap.servers", "b:1", "sasl.mechanism", "SCRAM-SHA-512",
                 "sasl.jaas.config", "org.apache.kafka.common.security.scram.ScramLoginModule required"
@@ -27,12 +27,12 @@ final class ReloadingSaslCallbackHandlerTest {
         assertThat(settings.get("sasl.jaas.config")).asString().contains("password=\"old\"");
         assertThat(settings).containsEntry("sasl.client.callback.handler.class",
                 ReloadingSaslCallbackHandler.class.getName());
-        var login = new ReloadingSaslCallbackHandler();
-        login.configure(settings, "SCRAM-SHA-512", List.of());
+        var handler = new ReloadingSaslCallbackHandler();
+        handler.configure(settings, "SCRAM-SHA-512", List.of());
         Files.writeString(file, "n\"e\\w");
         var name = new NameCallback("name");
         var password = new PasswordCallback("password", false);
-        login.handle(new Callback[]{name, password});
+        handler.handle(new Callback[]{name, password});
         assertThat(name.getName()).isEqualTo("run");
         assertThat(new String(password.getPassword())).isEqualTo("n\"e\\w");
     }

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients of a broker with TLS, logins and rights that somebody changes while they run. */
+/** Clients of a broker with TLS, credentials and ACLs that somebody changes while they run. */
 @Tag("long")
 @Tag("modules")
 final class SecuredKafkaFaultIT {
@@ -78,34 +78,34 @@ final class SecuredKafkaFaultIT {
             return new AclCheck(admin, topics.all().stream().map(TopicSpec::name).toList(),
                     List.of(topics.prefix() + "actions", topics.prefix() + "agents.a",
                             topics.prefix() + "writes.search.products.a"))
-                    .missing(rights(role, topics));
+                    .missing(grants(role, topics));
         }
     }
 
-    private static List<AclGrant> rights(Role role, Topics topics) {
+    private static List<AclGrant> grants(Role role, Topics topics) {
         return role == Role.AGENT ? RequiredAcls.ofAgent("a", topics) : RequiredAcls.of(role, topics);
     }
 
     @Test
-    void theListedRightsSufficeAndEachMissingOneIsNamed() throws Exception {
-        var topics = new Topics("rights.");
+    void theListedAclsSufficeAndEachMissingOneIsNamed() throws Exception {
+        var topics = new Topics("acls.");
         for (var role : List.of(Role.RUN, Role.AGENT, Role.SERVE, Role.OPERATOR)) {
-            String user = "rights-" + role;
+            String user = "acls-" + role;
             kafka.users()
                     .addUser(user, "secret",
-                            rights(role, topics).stream().flatMap(right -> right.acls(user).stream()).toList());
+                            grants(role, topics).stream().flatMap(grant -> grant.acls(user).stream()).toList());
             var settings = new KafkaSettings(kafka.as(user, "secret"));
             if (role == Role.RUN) {
                 createTopics(settings, topics);
             }
             assertThat(missing(settings, role, topics)).as("missing for " + role).isEmpty();
-            for (var right : rights(role, topics)) {
-                for (var operation : right.operations()) {
-                    var taken = new AclGrant(right.resource(), right.names(), right.prefixed(), Set.of(operation));
+            for (var grant : grants(role, topics)) {
+                for (var operation : grant.operations()) {
+                    var taken = new AclGrant(grant.resource(), grant.names(), grant.prefixed(), Set.of(operation));
                     kafka.users().revoke(taken.acls(user));
                     // Create counts only for a topic that does not exist, and a group that nobody has joined can't be
                     // checked.
-                    if (operation != AclOperation.CREATE && !right.names().contains("rights.decision")) {
+                    if (operation != AclOperation.CREATE && !grant.names().contains("acls.decision")) {
                         await().atMost(SOON)
                                 .untilAsserted(() -> assertThat(missing(settings, role, topics))
                                         .as(role + " without " + taken)
@@ -126,7 +126,7 @@ final class SecuredKafkaFaultIT {
                 .addUser("least", "secret",
                         RequiredAcls.ofAgent("a", topics)
                                 .stream()
-                                .flatMap(right -> right.acls("least").stream())
+                                .flatMap(grant -> grant.acls("least").stream())
                                 .toList());
         var settings = new KafkaSettings(kafka.as("least", "secret"));
         await().atMost(SOON).untilAsserted(() -> assertThat(missing(settings, Role.AGENT, topics)).isEmpty());
@@ -182,10 +182,10 @@ final class SecuredKafkaFaultIT {
             List<TopicSpec<?>> own = switch (role) {
                 case RUN -> all;
                 case AGENT -> List.of(topics.probeResults(), topics.clusterFacts(), topics.dataComparisons());
-                case SERVE -> List.of(topics.standingOrders(), topics.oneTimeOrders());
+                case SERVE -> List.of(topics.overrides(), topics.operatorCommands());
                 case WRITER -> List.of(topics.writeCheckpoints(), topics.deadLetters(), topics.problems());
                 case PRODUCER -> List.of(queue);
-                case OPERATOR -> List.of(topics.standingOrders(), topics.oneTimeOrders(), topics.policies(),
+                case OPERATOR -> List.of(topics.overrides(), topics.operatorCommands(), topics.policies(),
                         topics.targets(), topics.writeCheckpoints(), topics.drills());
                 case READER -> List.of();
             };
@@ -234,7 +234,7 @@ final class SecuredKafkaFaultIT {
 
     /** The consumer must validate its offset with the new leader, which holds a fetch of other partitions. */
     @Test
-    void aReaderFollowsAPartitionToAnotherBrokerAlthoughLoginsExpireSoon() throws Exception {
+    void aReaderFollowsAPartitionToAnotherBrokerAlthoughSessionsExpireSoon() throws Exception {
         var topics = new Topics("moved.");
         var topic = topics.targets();
         var read = ConcurrentHashMap.<Object>newKeySet();
@@ -269,7 +269,7 @@ final class SecuredKafkaFaultIT {
     }
 
     @Test
-    void aStartWaitsForALoginAndNamesIt() throws Exception {
+    void aStartWaitsForAuthenticationAndNamesIt() throws Exception {
         var topics = new Topics("late.");
         var settings = new KafkaSettings(kafka.as("late", "secret"));
         var reasons = new CopyOnWriteArrayList<String>();

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.evenkeel.core.action.Author;
 import io.evenkeel.core.cluster.Subject;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.testing.RealParts;
 import io.evenkeel.testkit.kafka.SharedKafka;
@@ -35,16 +35,16 @@ final class TopicReaderFaultIT {
 
     @Test
     void aRecordBehindAnOpenTransactionIsWaitedFor() throws Exception {
-        var topic = new Topics(SharedKafka.topicPrefix()).standingOrders();
-        var hold = new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.parse("shop"), Author.verified("anna"),
-                "maintenance", Instant.EPOCH, Expiry.never()), false);
-        var read = new CopyOnWriteArrayList<StandingOrder>();
+        var topic = new Topics(SharedKafka.topicPrefix()).overrides();
+        var hold = new OperatorOverride.Hold(new OperatorOverride.Terms("1", Subject.parse("shop"),
+                Author.verified("anna"), "maintenance", Instant.EPOCH, Expiry.never()), false);
+        var read = new CopyOnWriteArrayList<OperatorOverride>();
         try (var parts = RealParts.start(directory.resolve("parts"))) {
             parts.createTopics(List.of(topic));
             var settings = parts.kafka().transactionalProducer("other", "other");
             try (var other = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
                     var reader = TopicReader.fromBeginning(parts.kafka(), "reader", parts.serdes().deserializer())) {
-                reader.follow(topic.carrying(StandingOrder.class), entry -> read.add(entry.value())).start();
+                reader.follow(topic.carrying(OperatorOverride.class), entry -> read.add(entry.value())).start();
                 other.initTransactions();
                 other.beginTransaction();
                 var _ = other.send(new ProducerRecord<>(topic.name(), 0, "hold/*#1".getBytes(UTF_8), null));
@@ -57,7 +57,7 @@ final class TopicReaderFaultIT {
                 other.abortTransaction();
 
                 assertThat(caughtUp).succeedsWithin(LIMIT);
-                assertThat(read).extracting(order -> order.subject().toString()).containsExactly("shop");
+                assertThat(read).extracting(override -> override.subject().toString()).containsExactly("shop");
                 // Now the topic ends with the marker of a transaction, which is no record.
                 assertThat(reader.awaitCaughtUp(LIMIT)).isTrue();
             }

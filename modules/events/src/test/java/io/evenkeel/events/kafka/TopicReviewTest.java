@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class TopicReviewTest {
 
-    private static final TopicSpec<?> TOPIC = new Topics("test.").standingOrders();
+    private static final TopicSpec<?> TOPIC = new Topics("test.").overrides();
 
     private static Optional<TopicProblem> review(int partitions, String cleanupPolicy) {
         return TopicReview.difference(TOPIC, partitions,

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A registry with a private CA and a login, which does not allow everything. */
+/** A registry with a private CA and a user, who is not allowed everything. */
 @Tag("long")
 @Tag("components")
 final class SecuredRegistryFaultIT {
@@ -51,9 +51,9 @@ final class SecuredRegistryFaultIT {
         registry.close();
     }
 
-    private Map<String, String> settings(String login, Path trusted) {
+    private Map<String, String> settings(String credentials, Path trusted) {
         return new HashMap<>(Map.of("schema.registry.url", registry.url().toString(), "auto.register.schemas", "true",
-                "basic.auth.credentials.source", "USER_INFO", "basic.auth.user.info", login,
+                "basic.auth.credentials.source", "USER_INFO", "basic.auth.user.info", credentials,
                 "schema.registry.ssl.truststore.type", "PEM", "schema.registry.ssl.truststore.location",
                 trusted.toString()));
     }

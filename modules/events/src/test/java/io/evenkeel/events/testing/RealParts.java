@@ -55,7 +55,7 @@ public final class RealParts implements AutoCloseable {
         publisher = new EventPublisher(kafka, "test", serdes.serializer());
     }
 
-    /** The folder is gone afterwards. */
+    /** The directory is gone afterwards. */
     public static RealParts start(Path directory) {
         return new RealParts(directory, true);
     }

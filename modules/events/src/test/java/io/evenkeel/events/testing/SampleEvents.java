@@ -20,8 +20,8 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.event.GateAnswer;
-import io.evenkeel.core.decision.event.Mark;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.Readiness;
@@ -41,9 +41,9 @@ import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.FactGroup;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.core.facts.IndexCheck;
 import io.evenkeel.core.facts.IndexData;
-import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.MetricHistory;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.ReplicatedData;
@@ -73,10 +73,10 @@ import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.notification.Link;
 import io.evenkeel.core.notification.Notification;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.probe.AuthProblem;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;
-import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.ProbeResult.ClusterProbed;
 import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.core.probe.ProbeResult.NodeReported;
@@ -196,7 +196,7 @@ public final class SampleEvents {
                                 new ClusterView(3, 3, Proof.SERVED, ClusterView.HealthStatus.GREEN,
                                         ClusterView.Master.SEEN,
                                         new ClusterView.Members.Listed(new TreeSet<>(List.of("data-1", "data-2"))),
-                                        LoginProblem.REFUSED, "", new ClusterView.Endpoint("https://lb", Proof.GONE),
+                                        AuthProblem.REFUSED, "", new ClusterView.Endpoint("https://lb", Proof.GONE),
                                         List.of(new SearchSample("https://lb", SearchSample.Result.UNANSWERED,
                                                 Duration.ofMillis(7))),
                                         SearchProgress.STALLED),
@@ -223,15 +223,17 @@ public final class SampleEvents {
                         new ServiceStatus(new ServiceId("search"), CLUSTER,
                                 new ServicePhase.Switching(new ClusterId("standby")), T0, 17,
                                 new Steering(Steering.Mode.BLIND, true, "no agent reports"),
-                                List.of(Mark.remove(CLUSTER, "primary is FAILED"),
-                                        new Mark(new ClusterId("standby"), Mark.Wish.SET, "it has the data", T0)),
+                                List.of(FallbackAlias.remove(CLUSTER, "primary is FAILED"),
+                                        new FallbackAlias(new ClusterId("standby"), FallbackAlias.Wish.SET,
+                                                "it has the data", T0)),
                                 new RewindPermit(RewindPermit.Mode.MANUAL, "dry run", "alex holds primary",
                                         "primary is DEGRADED"),
                                 new TrafficMove(T0, true),
                                 new Readiness(List.of(new Readiness.Block(GateName.CATCH_UP, "behind")),
                                         List.of(new Readiness.Block(GateName.HOLD, "held")))),
-                        new MarkReading(new ServiceId("search"), CLUSTER, true, "the login is refused"),
-                        new MarkReading(new ServiceId("search"), CLUSTER, null, "no answer"),
+                        new FallbackAliasReading(new ServiceId("search"), CLUSTER, true,
+                                "the credentials are rejected"),
+                        new FallbackAliasReading(new ServiceId("search"), CLUSTER, null, "no answer"),
                         new ActionVerdict("inc-1", NODE.toString(), Action.REPLACE_INSTANCE, Verdict.DRY_RUN,
                                 "not armed",
                                 List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.YES, "none"),
@@ -242,7 +244,7 @@ public final class SampleEvents {
                                                         new Remedy.Arm(Subject.everything(), null),
                                                         new Remedy.Disarm(Subject.parse("search"), Action.FAIL_OVER),
                                                         new Remedy.Hold(Subject.parse("primary/data-1")),
-                                                        new Remedy.Release(StandingOrder.Kind.HOLD,
+                                                        new Remedy.Release(OperatorOverride.Kind.HOLD,
                                                                 Subject.parse("primary"), "3f9a1c2b"),
                                                         new Remedy.Resume(new Subject.Zone("zone-a")),
                                                         new Remedy.Switch(new ServiceId("search"),
@@ -262,7 +264,7 @@ public final class SampleEvents {
                         new ActionRequest("req-3", "inc-3",
                                 new Command.ClusterTask(Command.ClusterTask.Kind.EXCLUDE_NODE, REPLACE.command(),
                                         "node-id"),
-                                T0, T0.plusSeconds(60), 0, "r1", "ordered",
+                                T0, T0.plusSeconds(60), 0, "r1", "requested",
                                 new Mandate(Author.verified("ann"), T0, List.of(GateName.EVIDENCE))),
                         new ActionOutcome(REPLACE, ActionOutcome.Status.ALREADY_DONE, "host-7/4711", 2,
                                 T0.plusSeconds(30), T0, "already terminating", "aws undo"),
@@ -317,7 +319,7 @@ public final class SampleEvents {
                         new QueueReading(new ServiceId("search"), CLUSTER, "products", Duration.ZERO, null, false,
                                 "no answer", null),
                         new TrafficCheck(new ServiceId("search"), Duration.ofMillis(7), "primary", "standby", true,
-                                List.of("no SECONDARY record"), List.of("the right to change it"),
+                                List.of("no SECONDARY record"), List.of("the permission to change it"),
                                 new MetricHistory(T0, T0.plusSeconds(180), T0.plusSeconds(120), T0.plusSeconds(60)),
                                 List.of(CLUSTER)));
     }

@@ -152,7 +152,7 @@ final class AgentTakeOverFaultIT {
 
     private String configuration(PipelineBench bench, ProbedNodes nodes) {
         return """
-                kafka: {bootstrapServers: "%s", topicPrefix: "%s", replicationFactor: 1, stateFolder: %s}
+                kafka: {bootstrapServers: "%s", topicPrefix: "%s", replicationFactor: 1, stateDirectory: %s}
                 schemaRegistry: {url: "%s", autoRegister: true}
                 vantages: [{name: a, zone: a}]
                 clusters:

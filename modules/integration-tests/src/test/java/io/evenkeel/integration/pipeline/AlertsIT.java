@@ -95,7 +95,7 @@ final class AlertsIT {
     }
 
     @Test
-    void everyOrderIsListedAndReleased() throws Exception {
+    void everyOverrideIsListedAndReleased() throws Exception {
         bench.reports("loud").expect();
         assertThat(call(0, "hold", "loud/n1", "--reason", "r", "--config", config))
                 .contains("Stopped: loud/n1 is not replaced", "other nodes of loud may still be replaced");

@@ -109,9 +109,9 @@ final class AnswersIT {
     }
 
     @Test
-    void runReportsThatItCannotReadTheMark() {
+    void runReportsThatItCannotReadTheFallbackAlias() {
         eventually(() -> assertThat(
-                shared.fleet().decision().state().mark(new ServiceId("search"), new ClusterId("standby")))
+                shared.fleet().decision().state().fallbackAlias(new ServiceId("search"), new ClusterId("standby")))
                 .hasValueSatisfying(known -> assertThat(known.reading().problem()).contains("ConnectException")));
     }
 

@@ -118,9 +118,9 @@ final class ApiFaultIT {
     void aSilenceLastsUntilItIsReleased() throws Exception {
         api.post(201, SILENCES, "{\"subject\": \"cluster=quiet\", \"reason\": \"known disk\", \"for\": \"1h\"}");
         assertThat(api.get(200, SILENCES).findValuesAsText("subject")).contains("cluster=quiet");
-        assertThat(PipelineBench.overrides(config)).map(
-                order -> Stream.of("kind", "subject", "by", "reason").map(key -> order.path(key).asText()).toList())
-                .contains(List.of("SILENCE", "cluster=quiet", "ann", "known disk"));
+        assertThat(PipelineBench.overrides(config)).map(override -> Stream.of("kind", "subject", "by", "reason")
+                .map(key -> override.path(key).asText())
+                .toList()).contains(List.of("SILENCE", "cluster=quiet", "ann", "known disk"));
         down(bench.reports("quiet"));
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(firing("quiet").findValuesAsText("suppressed"))
@@ -138,7 +138,7 @@ final class ApiFaultIT {
     }
 
     @Test
-    void ordersGivenWhileThePipelineIsDownAreAppliedLater() throws Exception {
+    void commandsGivenWhileThePipelineIsDownAreAppliedLater() throws Exception {
         down(bench.reports("orphan"));
         await().atMost(LIMIT).untilAsserted(() -> assertThat(hook.taken("orphan")).startsWith("FIRING 1"));
         run.kill9();

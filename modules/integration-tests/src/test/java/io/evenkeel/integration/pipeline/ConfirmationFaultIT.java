@@ -115,7 +115,7 @@ final class ConfirmationFaultIT {
                   - id: %s
                     nodes: [%s]
                     probe: {interval: %s, timeout: %s}
-                    health: {failureThreshold: 3, recoveryThreshold: 1, minimumHealthy: 0s}
+                    health: {failureThreshold: 3, successThreshold: 1, minimumHealthy: 0s}
                 """.formatted(id, nodes, interval, timeout).indent(2);
     }
 

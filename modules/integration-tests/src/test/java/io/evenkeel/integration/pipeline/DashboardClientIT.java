@@ -86,7 +86,7 @@ final class DashboardClientIT {
                   seeds: ["%s"]
                   canaryIndex: canary
                   probe: {interval: 2s, timeout: 1s}
-                  health: {failureThreshold: 1, recoveryThreshold: 1, minimumHealthy: 0s, staleAfter: 30m}
+                  health: {failureThreshold: 1, successThreshold: 1, minimumHealthy: 0s, staleAfter: 30m}
                 """.formatted(id, seed).indent(2)).collect(Collectors.joining());
         try (var route53 = bench.route53()) {
             return bench.run("run", "{name: vantage-a, zone: us-east-1a}", clusters,

@@ -126,7 +126,7 @@ final class LargeFleetFaultIT {
         return CLUSTERS.stream().map(id -> """
                 - id: %s
                   seeds: ["http://127.0.0.1:1"]
-                  health: {failureThreshold: 1, recoveryThreshold: 1, minimumHealthy: 0s, staleAfter: 30m}
+                  health: {failureThreshold: 1, successThreshold: 1, minimumHealthy: 0s, staleAfter: 30m}
                 """.formatted(id).indent(2)).collect(Collectors.joining());
     }
 

@@ -24,8 +24,8 @@ import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.notification.Notification;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideKeys;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeSource;
@@ -103,7 +103,7 @@ final class LostStateFaultIT {
         run = bench.run("run", "{name: vantage-a, zone: zone-a}",
                 CLUSTERS.stream()
                         .map(id -> """
-                                - {id: %s, seeds: ["http://127.0.0.1:1"], health: {failureThreshold: 1, recoveryThreshold: 1, minimumHealthy: 0s, staleAfter: 30m}}
+                                - {id: %s, seeds: ["http://127.0.0.1:1"], health: {failureThreshold: 1, successThreshold: 1, minimumHealthy: 0s, staleAfter: 30m}}
                                 """
                                 .formatted(id))
                         .collect(Collectors.joining()),
@@ -142,7 +142,7 @@ final class LostStateFaultIT {
     @Test
     void aServiceStaysOnItsStandbyWhateverElseIsLost() throws Exception {
         var others = new ArrayList<>(topics.all());
-        others.removeAll(List.of(topics.policies(), topics.standingOrders()));
+        others.removeAll(List.of(topics.policies(), topics.overrides()));
         lose(others);
         until(fleet -> isReady(fleet) && fleet.clusters().size() == 2 && fleet.clusterTarget("primary").isPresent());
         failOver();
@@ -155,7 +155,7 @@ final class LostStateFaultIT {
             await().atMost(LIMIT).until(() -> !states.seen().isEmpty() && isOnStandby(states.seen().getLast().event()));
             assertThat(states.seen().stream().map(seen -> isOnStandby(seen.event())).toList()).isSorted();
         }
-        until(fleet -> fleet.decision().state().standingOrders().values().size() == 1 && fleet.decision()
+        until(fleet -> fleet.decision().state().storedOverrides().values().size() == 1 && fleet.decision()
                 .state()
                 .services()
                 .values()
@@ -165,20 +165,20 @@ final class LostStateFaultIT {
     }
 
     @Test
-    void nothingIsDoneAfterOrdersOrPoliciesWereLostUntilAPersonArms() throws Exception {
+    void nothingIsDoneAfterOverridesOrPoliciesWereLostUntilAPersonArms() throws Exception {
         call(0, "hold", "*", "--by", "ann", "--reason", "upgrade", "--config", config);
         until(fleet -> fleet.decision()
                 .state()
-                .standingOrders()
+                .storedOverrides()
                 .values()
                 .stream()
-                .anyMatch(StandingOrder.Hold.class::isInstance));
-        lose(List.of(topics.standingOrders()));
-        var orders = PipelineBench.overrides(config);
-        assertThat(orders.findValuesAsText("id")).contains(OverrideKeys.AFTER_LOSS_ID);
-        assertThat(orders.findValuesAsText("reason")).contains("upgrade")
-                .anyMatch(reason -> reason.contains(topics.standingOrders().name()));
-        awaitAlert(AlertName.RECORDS_LOST, topics.standingOrders().name());
+                .anyMatch(OperatorOverride.Hold.class::isInstance));
+        lose(List.of(topics.overrides()));
+        var overrides = PipelineBench.overrides(config);
+        assertThat(overrides.findValuesAsText("id")).contains(OverrideKeys.AFTER_LOSS_ID);
+        assertThat(overrides.findValuesAsText("reason")).contains("upgrade")
+                .anyMatch(reason -> reason.contains(topics.overrides().name()));
+        awaitAlert(AlertName.RECORDS_LOST, topics.overrides().name());
         call(0, "release", "*", "--by", "ann", "--reason", "done", "--config", config);
         PipelineBench.arm(config);
 
@@ -313,7 +313,7 @@ final class LostStateFaultIT {
         try (var admin = Admin.create(bench.kafka().admin("test"));
                 var stuck = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             admin.incrementalAlterConfigs(Map.of(
-                    new ConfigResource(ConfigResource.Type.TOPIC, topics.standingOrders().name()),
+                    new ConfigResource(ConfigResource.Type.TOPIC, topics.overrides().name()),
                     List.of(new AlterConfigOp(new ConfigEntry("cleanup.policy", "delete"), AlterConfigOp.OpType.SET))))
                     .all()
                     .get();

@@ -144,7 +144,7 @@ final class ManagedDomainClientIT {
                         %s
                         services:
                           - {name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
-                             indices: [{name: evenkeel-drill, filledBy: replication}]}
+                             indices: [{name: evenkeel-drill, syncedBy: replication}]}
                         writer: {clusters: {primary: {sigv4: {region: us-east-1}}, standby: {sigv4: {region: us-west-2}}}}
                         """
                         .formatted(item(PRIMARY, primary) + item(STANDBY, standby)));
@@ -269,7 +269,7 @@ final class ManagedDomainClientIT {
                 clusters:
                 %s
                 services:
-                  - {name: search, primary: primary, standby: standby, indices: [{name: %s, filledBy: replication}],
+                  - {name: search, primary: primary, standby: standby, indices: [{name: %s, syncedBy: replication}],
                      dns: {strategy: health-check, healthCheckId: none, checkRecords: false}}
                 writer: {clusters: {primary: {sigv4: {region: us-east-1}}, standby: {sigv4: {region: us-west-2}}}}
                 """.formatted(item(PRIMARY, primary) + item(STANDBY, standby), shop.name));
@@ -396,8 +396,8 @@ final class ManagedDomainClientIT {
             bench.run("run", "{name: a, zone: a}", item(PRIMARY, primary) + item(STANDBY, standby),
                     """
                             services:
-                              - {name: search, primary: primary, standby: standby, indices: [{name: orders-*, filledBy: external, timeField: at, maxLag: 20s}, {name: products, filledBy: queue, partitions: 1},
-                                   {name: "%s*", filledBy: replication, maxLag: 2m}],
+                              - {name: search, primary: primary, standby: standby, indices: [{name: orders-*, syncedBy: external, timeField: at, maxLag: 20s}, {name: products, syncedBy: queue, partitions: 1},
+                                   {name: "%s*", syncedBy: replication, maxLag: 2m}],
                                  dns: {strategy: health-check, healthCheckId: %s, hostedZoneId: %s, recordName: search.lab, resolver: "127.0.0.1:%d"}}
                             writer:
                               clusters: {primary: {sigv4: {region: us-east-1}}, standby: {sigv4: {region: us-west-2}}}

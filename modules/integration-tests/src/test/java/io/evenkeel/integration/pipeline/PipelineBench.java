@@ -296,7 +296,7 @@ final class PipelineBench implements AutoCloseable {
         String[] arguments = {"status", "--output", "json", "--config", config};
         var out = new StringWriter();
         Evenkeel.commandLine(arguments, AdminSessions::open).setOut(new PrintWriter(out, true)).execute(arguments);
-        return Json.tree(out.toString()).required("orders");
+        return Json.tree(out.toString()).required("overrides");
     }
 
     /** The names of the alerts that {@code evenkeel alerts} lists. */
@@ -308,7 +308,7 @@ final class PipelineBench implements AutoCloseable {
 
     private String configuration(String vantages, String clusterItems, String decision) {
         return """
-                kafka: {bootstrapServers: "%s", topicPrefix: "%s", replicationFactor: 1, stateFolder: %s}
+                kafka: {bootstrapServers: "%s", topicPrefix: "%s", replicationFactor: 1, stateDirectory: %s}
                 schemaRegistry: {url: "%s", autoRegister: true}
                 vantages: [%s]
                 clusters:
@@ -327,7 +327,7 @@ final class PipelineBench implements AutoCloseable {
                   - id: %s
                     seeds: ["http://127.0.0.1:1"]
                     probe: {interval: 2s, timeout: 1s}
-                    health: {failureThreshold: 1, recoveryThreshold: 1, minimumHealthy: 0s, staleAfter: 2m, flapping: {high: 1000, low: 999}}\
+                    health: {failureThreshold: 1, successThreshold: 1, minimumHealthy: 0s, staleAfter: 2m, flapping: {high: 1000, low: 999}}\
                 """
                 .formatted(id)
                 .indent(2)

@@ -81,8 +81,8 @@ final class RehearsalFaultIT {
             create(route53, zone, "unused.lab", right);
             create(route53, other, "elsewhere.lab", right);
 
-            dns.put("no-right", "strategy: health-check, checkRecords: false, healthCheckId: " + secret);
-            problems.put("no-right", "AccessDenied");
+            dns.put("no-permission", "strategy: health-check, checkRecords: false, healthCheckId: " + secret);
+            problems.put("no-permission", "AccessDenied");
             dns.put("no-record", "strategy: health-check, recordName: none.lab, hostedZoneId: " + zone
                     + ", healthCheckId: " + right);
             problems.put("no-record", "needs a PRIMARY and a SECONDARY failover record none.lab");

@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * {@code run} and an agent on three brokers whose certificates, logins and rights change. Each time a node dies
+ * {@code run} and an agent on three brokers whose certificates, credentials and ACLs change. Each time a node dies
  * meanwhile: it is replaced, or people learn why not.
  */
 @Tag("long")
@@ -111,7 +111,7 @@ final class SecuredClusterFaultIT {
         for (var role : PORTS.keySet()) {
             kafka.users()
                     .addUser(user(role), "secret",
-                            rights(role).stream().flatMap(right -> right.acls(user(role)).stream()).toList());
+                            grants(role).stream().flatMap(grant -> grant.acls(user(role)).stream()).toList());
         }
         awaitAllReady();
         PipelineBench.arm(directory.resolve(user(Role.RUN) + ".yaml").toString());
@@ -133,7 +133,7 @@ final class SecuredClusterFaultIT {
         }
     }
 
-    private static List<AclGrant> rights(Role role) {
+    private static List<AclGrant> grants(Role role) {
         return role == Role.AGENT ? RequiredAcls.ofAgent("a", TOPICS) : RequiredAcls.of(role, TOPICS);
     }
 
@@ -151,7 +151,7 @@ final class SecuredClusterFaultIT {
                                 kafka:
                                   bootstrapServers: "%s"
                                   topicPrefix: acme.
-                                  stateFolder: %s
+                                  stateDirectory: %s
                                   signingKey: {file: %s}
                                   properties: {%s}
                                 schemaRegistry: {url: "%s", autoRegister: true}
@@ -162,13 +162,13 @@ final class SecuredClusterFaultIT {
                                     autoScalingGroups: [%s]
                                     canaryIndex: canary
                                     probe: {interval: 2s, timeout: 1s}
-                                    health: {failureThreshold: 1, recoveryThreshold: 1, minimumHealthy: 0s, startupGrace: 5s, flapping: {high: 1000, low: 999}}
+                                    health: {failureThreshold: 1, successThreshold: 1, minimumHealthy: 0s, startupGrace: 5s, flapping: {high: 1000, low: 999}}
                                 decision:
                                   armed: true
                                   replaceAfter: 1s
                                   replaceCoolDown: 0s
                                   limits: {perHour: 100}
-                                  brake: {incidents: 100}
+                                  circuitBreaker: {incidents: 100}
                                   facts: {use: "off"}
                                 actions: {home: %s}
                                 alerts:
@@ -261,7 +261,7 @@ final class SecuredClusterFaultIT {
     }
 
     @Test
-    void aMinuteOfRefusedLoginsEndsNothing() throws Exception {
+    void aMinuteOfRejectedCredentialsEndsNothing() throws Exception {
         for (var role : PORTS.keySet()) {
             kafka.users().setPassword(user(role), "another");
         }
@@ -279,20 +279,20 @@ final class SecuredClusterFaultIT {
         awaitAllReady();
     }
 
-    static Stream<Arguments> rights() {
+    static Stream<Arguments> grants() {
         return PORTS.keySet()
                 .stream()
-                .flatMap(role -> rights(role).stream()
-                        .flatMap(right -> right.operations()
+                .flatMap(role -> grants(role).stream()
+                        .flatMap(grant -> grant.operations()
                                 .stream()
                                 // It counts only while a topic is missing.
                                 .filter(operation -> operation != AclOperation.CREATE)
                                 .filter(operation -> isUsedWhileIdle(role, operation))
-                                .map(operation -> Arguments.of(role, new AclGrant(right.resource(), right.names(),
-                                        right.prefixed(), Set.of(operation))))));
+                                .map(operation -> Arguments.of(role, new AclGrant(grant.resource(), grant.names(),
+                                        grant.prefixed(), Set.of(operation))))));
     }
 
-    /** A running process checks its rights only after Kafka has refused it something. */
+    /** A running process checks its ACLs only after Kafka has refused it something. */
     private static boolean isUsedWhileIdle(Role role, AclOperation operation) {
         return role == Role.SERVE
                 ? operation == AclOperation.READ
@@ -300,19 +300,19 @@ final class SecuredClusterFaultIT {
     }
 
     @ParameterizedTest
-    @MethodSource("rights")
-    void aMissingRightIsNamedAndEndsNothing(Role role, AclGrant right) throws Exception {
+    @MethodSource("grants")
+    void aMissingAclIsNamedAndEndsNothing(Role role, AclGrant grant) throws Exception {
         int messages = people.chat().messages().size();
-        kafka.users().revoke(right.acls(user(role)));
+        kafka.users().revoke(grant.acls(user(role)));
         String victim = aNodeDies();
         try {
             awaitReady(role, "503");
-            // In parts: without Write, the agent can't check its other rights on the topic, so /ready lists them too.
-            awaitReady(role, right.command("User:" + user(role)).split(" (?=--)"));
+            // In parts: without Write, the agent can't check its other ACLs on the topic, so /ready lists them too.
+            awaitReady(role, grant.command("User:" + user(role)).split(" (?=--)"));
             String outcome = await().atMost(LIMIT).until(() -> outcome(victim, messages), text -> !text.isEmpty());
-            System.out.println(role + " without " + right.operations() + " on " + right.names() + ": " + outcome);
+            System.out.println(role + " without " + grant.operations() + " on " + grant.names() + ": " + outcome);
         } finally {
-            kafka.users().grant(right.acls(user(role)));
+            kafka.users().grant(grant.acls(user(role)));
         }
         awaitReplaced(victim);
         awaitAllReady();

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code evenkeel run} on a broker whose logins, certificates and rights change. */
+/** {@code evenkeel run} on a broker whose credentials, certificates and ACLs change. */
 @Tag("long")
 @Tag("secured")
 final class SecuredPipelineFaultIT {
@@ -71,7 +71,7 @@ final class SecuredPipelineFaultIT {
                           bootstrapServers: %s
                           topicPrefix: acme.
                           replicationFactor: 1
-                          stateFolder: %s
+                          stateDirectory: %s
                           properties: {%s}
                         schemaRegistry: {url: "%s", autoRegister: true}
                         vantages: [{name: a, zone: a}]
@@ -109,8 +109,8 @@ final class SecuredPipelineFaultIT {
         kafka.users().revoke(settings.acls("run"));
         awaitReady(run, "503", "--operation DescribeConfigs --topic acme.");
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(PipelineBench.firingAlerts(configuration()))
-                        .contains(AlertName.RIGHTS_MISSING));
+                .untilAsserted(
+                        () -> assertThat(PipelineBench.firingAlerts(configuration())).contains(AlertName.ACLS_MISSING));
         kafka.users().grant(settings.acls("run"));
         awaitReady(run, "200");
 

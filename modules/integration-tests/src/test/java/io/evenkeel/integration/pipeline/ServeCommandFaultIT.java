@@ -51,7 +51,7 @@ final class ServeCommandFaultIT {
                 schemaRegistry: {url: "http://127.0.0.1:1"}
                 vantages: [{name: va, zone: z1}]
                 clusters: [{id: only, seeds: ["http://127.0.0.1:1"]}]
-                """ + api.replace("FOLDER", directory.toString()), UTF_8);
+                """ + api.replace("DIRECTORY", directory.toString()), UTF_8);
         return bench.evenkeel("serve", List.of("serve", "--config", file.toString()));
     }
 
@@ -68,7 +68,7 @@ final class ServeCommandFaultIT {
     @Test
     void aShortTokenIsRefusedWithItsNameAndSource() throws Exception {
         Files.writeString(directory.resolve("short"), "short-secret-01", UTF_8);
-        var serve = serve("api: {port: 0, tokens: [{name: ann, token: {file: FOLDER/short}}]}\n");
+        var serve = serve("api: {port: 0, tokens: [{name: ann, token: {file: DIRECTORY/short}}]}\n");
         assertEnds(serve, 2, "api.tokens: the token of ann (file " + directory.resolve("short")
                 + ") must have at least 16 characters");
         assertThat(serve.log()).content().doesNotContain("short-secret-01");
@@ -78,7 +78,7 @@ final class ServeCommandFaultIT {
     void aPortInUseIsReportedInOneLine() throws Exception {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertEnds(
-                    serve("api: {port: %d, tokens: [{name: ann, token: {file: FOLDER/token}}]}\n"
+                    serve("api: {port: %d, tokens: [{name: ann, token: {file: DIRECTORY/token}}]}\n"
                             .formatted(taken.getLocalPort())),
                     1, "the API cannot listen on 127.0.0.1:" + taken.getLocalPort() + ": ");
         }
@@ -87,8 +87,8 @@ final class ServeCommandFaultIT {
     @Test
     void withoutKafkaItRefusesRequestsAndStillStops() throws Exception {
         var serve = serve("""
-                api: {port: 0, tokens: [{name: ann, token: {file: FOLDER/token}},
-                                        {name: bob, token: {file: FOLDER/no-such-file}}]}
+                api: {port: 0, tokens: [{name: ann, token: {file: DIRECTORY/token}},
+                                        {name: bob, token: {file: DIRECTORY/no-such-file}}]}
                 """);
         try (var api = ApiClient.of(serve, TOKEN)) {
             assertThat(api.get(503, "/ready").path("error").asText()).contains("Kafka");

@@ -42,7 +42,7 @@ final class SharedPipeline implements AutoCloseable {
                     CLUSTERS.stream().map(id -> FakeAgent.clusterItem(id, 1)).collect(Collectors.joining()),
                     """
                             services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
-                            decision: {armed: false, standbyHealthyFor: 0s, failOverAfter: 0s, brake: {incidents: 1000}, facts: {use: off}}
+                            decision: {armed: false, standbyHealthyFor: 0s, failOverAfter: 0s, circuitBreaker: {incidents: 1000}, facts: {use: off}}
                             """
                             .formatted(PipelineBench.healthCheck(route53, "search"))
                             + hook.configuration(directory, "1s"));
@@ -60,7 +60,7 @@ final class SharedPipeline implements AutoCloseable {
         return hook;
     }
 
-    /** The configuration of the process. Its folder is {@code actions.home}. */
+    /** The configuration of the process. Its directory is {@code actions.home}. */
     Path file() {
         return directory.resolve("run.yaml");
     }
@@ -69,9 +69,9 @@ final class SharedPipeline implements AutoCloseable {
         return session.fleet();
     }
 
-    private void deleteOrders() {
-        for (var order : fleet().orders().all()) {
-            bench.publisher().sendTombstone(TOPICS.standingOrders(), order.key(), 0).toCompletableFuture().join();
+    private void deleteOverrides() {
+        for (var override : fleet().overrides().all()) {
+            bench.publisher().sendTombstone(TOPICS.overrides(), override.key(), 0).toCompletableFuture().join();
         }
     }
 
@@ -82,7 +82,9 @@ final class SharedPipeline implements AutoCloseable {
         hook.close();
     }
 
-    /** Starts the pipeline for the first test that needs it, and ends it after the last. No order outlasts a test. */
+    /**
+     * Starts the pipeline for the first test that needs it, and ends it after the last. No override outlasts a test.
+     */
     static final class Resolver implements ParameterResolver, AfterEachCallback {
 
         @Override
@@ -97,7 +99,7 @@ final class SharedPipeline implements AutoCloseable {
 
         @Override
         public void afterEach(ExtensionContext context) {
-            shared(context).deleteOrders();
+            shared(context).deleteOverrides();
         }
 
         private static SharedPipeline shared(ExtensionContext context) {

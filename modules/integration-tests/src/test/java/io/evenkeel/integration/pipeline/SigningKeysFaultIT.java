@@ -74,24 +74,23 @@ final class SigningKeysFaultIT {
         for (String owner : List.of("run", "a", "us-east-1a")) {
             Files.writeString(directory.resolve(owner), owner.repeat(32));
         }
-        return Files.writeString(directory.resolve("evenkeel.yaml"),
-                """
-                        kafka: {bootstrapServers: "%s", topicPrefix: "%s", replicationFactor: 1, stateFolder: DIR/state,
-                                signingKey: {file: DIR/run}}
-                        schemaRegistry: {url: "%s", autoRegister: true}
-                        vantages:
-                          - {name: a, zone: a, signingKey: {file: DIR/a}}
-                          - {name: us-east-1a, zone: us-east-1a, signingKey: {file: DIR/us-east-1a}}
-                        clusters:
-                          - id: one
-                            nodes: %s
-                            probe: {interval: 2s, timeout: 1s}
-                            health: {failureThreshold: 1, recoveryThreshold: 1, minimumHealthy: 0s, staleAfter: 5m}
-                        actions: {home: DIR}
-                        metrics: {enabled: false}
-                        agent: {health: {enabled: false}, metrics: {enabled: false}}
-                        """.replace("DIR", directory.toString())
-                        .formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(), bench.registry().url(),
-                                nodes.configuration(List.of("n0"))));
+        return Files.writeString(directory.resolve("evenkeel.yaml"), """
+                kafka: {bootstrapServers: "%s", topicPrefix: "%s", replicationFactor: 1, stateDirectory: DIR/state,
+                        signingKey: {file: DIR/run}}
+                schemaRegistry: {url: "%s", autoRegister: true}
+                vantages:
+                  - {name: a, zone: a, signingKey: {file: DIR/a}}
+                  - {name: us-east-1a, zone: us-east-1a, signingKey: {file: DIR/us-east-1a}}
+                clusters:
+                  - id: one
+                    nodes: %s
+                    probe: {interval: 2s, timeout: 1s}
+                    health: {failureThreshold: 1, successThreshold: 1, minimumHealthy: 0s, staleAfter: 5m}
+                actions: {home: DIR}
+                metrics: {enabled: false}
+                agent: {health: {enabled: false}, metrics: {enabled: false}}
+                """.replace("DIR", directory.toString())
+                .formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(), bench.registry().url(),
+                        nodes.configuration(List.of("n0"))));
     }
 }

@@ -171,7 +171,7 @@ final class StuckApplicationFaultIT {
                     """
                             services:
                               - {name: search, primary: primary, standby: standby,
-                                 indices: [{name: shop, filledBy: replication, maxLag: 20s}, {name: evenkeel-drill, filledBy: replication}],
+                                 indices: [{name: shop, syncedBy: replication, maxLag: 20s}, {name: evenkeel-drill, syncedBy: replication}],
                                  dns: {strategy: health-check, healthCheckId: %s, hostedZoneId: %s, recordName: search.lab, resolver: "127.0.0.1:%d"}}
                             writer: {metrics: {enabled: false}}
                             agent: {health: {enabled: false}, metrics: {enabled: false}}

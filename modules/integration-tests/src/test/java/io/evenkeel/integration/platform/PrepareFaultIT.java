@@ -53,7 +53,7 @@ final class PrepareFaultIT {
                 primary: primary
                 standby: standby
                 dns: {strategy: health-check, healthCheckId: h, checkRecords: false}
-                indices: [{name: shop, filledBy: replication}]
+                indices: [{name: shop, syncedBy: replication}]
             writer:
               clusters:
                 primary: {<writer>, manage: {<manage>}}
@@ -135,7 +135,7 @@ final class PrepareFaultIT {
     }
 
     @Test
-    void eachLoginCanDoOnlyItsOwnWork() throws Exception {
+    void eachUserCanDoOnlyItsOwnWork() throws Exception {
         prepare(FILE);
 
         assertThat(status(auth("writer"), "PUT", "/shop-1/_doc/1")).as("a write creates no index").isEqualTo(403);
@@ -194,7 +194,7 @@ final class PrepareFaultIT {
     }
 
     @Test
-    void aUserThatCannotLogInFails() {
+    void aUserThatCannotAuthenticateFails() {
         assertThat(prepare(FILE.replace("<agent>", "user: \"a:b\", password: {file: " + directory.resolve("a") + "}")))
                 .anyMatch(change -> change.startsWith("primary user a:b FAILED"));
     }

@@ -3,7 +3,7 @@ package io.evenkeel.integration.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
-import io.evenkeel.actions.FallbackAlias;
+import io.evenkeel.actions.FallbackAliasClient;
 import io.evenkeel.actions.elasticsearch.AdminAccess;
 import io.evenkeel.actions.elasticsearch.CanaryAlias;
 import io.evenkeel.channels.secret.Secrets;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** What {@code doctor} says about the logins of a real Elasticsearch 8, and what they allow. */
+/** What {@code doctor} says about the users of a real Elasticsearch 8, and what they allow. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
 @Tag("secured")
@@ -99,16 +99,16 @@ final class SecuredDoctorFaultIT {
     }
 
     @Test
-    void theMarkNeedsOnlyThePreparedPrivileges() throws IOException, InterruptedException {
-        try (var admin = mark(ClusterRole.ADMIN); var agent = mark(ClusterRole.AGENT)) {
-            assertThat(agent.read()).isInstanceOf(FallbackAlias.Unread.class).asString().contains("Denied");
-            assertThat(admin.read()).isInstanceOf(FallbackAlias.Seen.class);
+    void theFallbackAliasNeedsOnlyThePreparedPrivileges() throws IOException, InterruptedException {
+        try (var admin = aliasClient(ClusterRole.ADMIN); var agent = aliasClient(ClusterRole.AGENT)) {
+            assertThat(agent.read()).isInstanceOf(FallbackAliasClient.Unread.class).asString().contains("Denied");
+            assertThat(admin.read()).isInstanceOf(FallbackAliasClient.Seen.class);
             assertThat(admin.set()).isInstanceOf(CallResult.Done.class);
             assertThat(statusForAnApplication()).isEqualTo(200);
             assertThat(Indices.call(node.url(), "GET", "/evenkeel-canary/_alias", ""))
                     .contains("evenkeel-readable-search");
 
-            assertThat(admin.read()).isInstanceOfSatisfying(FallbackAlias.Seen.class,
+            assertThat(admin.read()).isInstanceOfSatisfying(FallbackAliasClient.Seen.class,
                     seen -> assertThat(seen.present()).isTrue());
             assertThat(admin.remove()).isInstanceOf(CallResult.Done.class);
             assertThat(statusForAnApplication()).isEqualTo(404);
@@ -177,7 +177,7 @@ final class SecuredDoctorFaultIT {
                     primary: primary
                     standby: standby
                     dns: {strategy: health-check, healthCheckId: h, checkRecords: false}
-                    indices: [{name: cart-*, filledBy: replication}]
+                    indices: [{name: cart-*, syncedBy: replication}]
                 """.formatted(node.url(), distribution.certificate()));
         var printed = new StringWriter();
         Evenkeel.commandLine()
@@ -191,7 +191,7 @@ final class SecuredDoctorFaultIT {
                 .toList();
     }
 
-    private FallbackAlias mark(ClusterRole role) throws IOException {
+    private FallbackAliasClient aliasClient(ClusterRole role) throws IOException {
         var auth = RequestCredentials.of("ApiKey " + Files.readString(keyFile(role)).strip());
         return new CanaryAlias(
                 new AdminAccess(new ClusterId("primary"), List.of(node.url()), auth, NodeCredentials::tls),
@@ -224,7 +224,7 @@ final class SecuredDoctorFaultIT {
                     primary: primary
                     standby: standby
                     dns: {strategy: health-check, healthCheckId: h, checkRecords: false}
-                    indices: [{name: %s, filledBy: external, timeField: at}]
+                    indices: [{name: %s, syncedBy: external, timeField: at}]
                 """.formatted(node.url(), distribution.certificate(), keyFile(ClusterRole.AGENT), keyFile(admin),
                 compared));
     }

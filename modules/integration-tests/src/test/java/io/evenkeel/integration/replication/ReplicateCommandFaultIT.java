@@ -102,7 +102,7 @@ final class ReplicateCommandFaultIT extends ShopFixture {
                 schemaRegistry: {url: 'http://127.0.0.1:1'}
                 vantages: [{name: a, zone: a}]
                 clusters: [{id: a, seeds: ['http://127.0.0.1:2']}, {id: b, seeds: ['http://127.0.0.1:3']}]
-                services: [{name: search, primary: a, standby: b, indices: [{name: @-queued, filledBy: queue}],
+                services: [{name: search, primary: a, standby: b, indices: [{name: @-queued, syncedBy: queue}],
                             dns: {strategy: health-check, healthCheckId: none, checkRecords: false}}]
                 """));
 

@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code filledBy: replication}: real writers follow the traffic, and destroy no write of an application. */
+/** {@code syncedBy: replication}: real writers follow the traffic, and destroy no write of an application. */
 @Tag("long")
 @Tag("replication")
 final class ReplicateServiceFaultIT extends ShopServiceFixture {
@@ -268,7 +268,7 @@ final class ReplicateServiceFaultIT extends ShopServiceFixture {
     }
 
     @Test
-    void aClusterThatReturnsEmptyIsFilledOnlyWhenThatIsPermitted() throws Exception {
+    void aClusterThatReturnsEmptyIsSyncedOnlyWhenThatIsPermitted() throws Exception {
         var empty = clusters.startAnother(
                 ElasticsearchNodeSpec.alone("new", "primary", "127.0.0.1", FreePorts.find(), FreePorts.find(), "a"));
         try (var proxy = new FaultyProxy(shop.source)) {

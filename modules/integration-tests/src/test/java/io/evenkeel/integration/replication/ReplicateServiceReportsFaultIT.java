@@ -158,7 +158,7 @@ final class ReplicateServiceReportsFaultIT extends ShopServiceFixture {
         softly.assertThat(service.command(1, "rewind @ --yes")).contains("@-closed");
         shop.call(PRIMARY, "POST", "/@-closed/_open", "");
         softly.assertThat(service.rewind(0, " --yes").path("indices"))
-                .filteredOn(entry -> entry.path("action").asText().equals("REFILL"))
+                .filteredOn(entry -> entry.path("action").asText().equals("RESYNC"))
                 .map(entry -> entry.path("index").asText())
                 .contains("@-day-000002", "@-restored", "@-gone");
         service.startWriter();
@@ -198,7 +198,7 @@ final class ReplicateServiceReportsFaultIT extends ShopServiceFixture {
 
     /** CCR#992 and CCR#1430: an analyzer or a field has not reached the follower. */
     @Test
-    void aFieldWithTwoTypesStopsItsIndexUntilThatIsFilledAgainButAnExtraAnalyzerDoesNot() throws Exception {
+    void aFieldWithTwoTypesStopsItsIndexUntilThatIsResyncedButAnExtraAnalyzerDoesNot() throws Exception {
         List.of("@-analyzer", "@-dynamic", "@-explicit").forEach(index -> create(index, ""));
         startService().kill9();
         shop.call(PRIMARY, "POST", "/@-analyzer/_close", "");
@@ -216,16 +216,16 @@ final class ReplicateServiceReportsFaultIT extends ShopServiceFixture {
         var active = read(STANDBY);
         service.startWriter();
 
-        var refilled = new TreeSet<String>();
-        while (refilled.size() < 2) {
+        var resynced = new TreeSet<String>();
+        while (resynced.size() < 2) {
             var reading = await().atMost(Shop.LIMIT)
                     .until(() -> service.read(PRIMARY), now -> now.state() == State.STOPPED
-                            && refilled.stream().noneMatch(String.valueOf(now.problem())::startsWith));
+                            && resynced.stream().noneMatch(String.valueOf(now.problem())::startsWith));
             String index = String.valueOf(reading.problem()).split(":", 2)[0];
             service.command(0, "rewind @ --yes --resync " + index);
-            refilled.add(index);
+            resynced.add(index);
         }
-        softly.assertThat(refilled).containsExactly(shop.name + "-dynamic", shop.name + "-explicit");
+        softly.assertThat(resynced).containsExactly(shop.name + "-dynamic", shop.name + "-explicit");
         assertBothHave(active, "after --resync");
         softly.assertThat(shop.get(PRIMARY, "/@*/_mapping")).isEqualTo(shop.get(STANDBY, "/@*/_mapping"));
         softly.assertThat(service.unreplicated(1, "")).isEqualTo("text:MISSING");

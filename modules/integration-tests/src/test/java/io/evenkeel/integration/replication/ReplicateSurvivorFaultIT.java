@@ -315,8 +315,8 @@ final class ReplicateSurvivorFaultIT extends ShopServiceFixture {
         var writer = start(1_000);
         var copy = shop.get(STANDBY,
                 "/@/_stats/indexing?filter_path=indices.*.uuid,indices.*.primaries.indexing.index_total");
-        for (String entries : List.of("{name: '@', filledBy: replication, maxLag: 1m}",
-                "{name: '@-*', filledBy: replication}, {name: '@*', filledBy: replication}")) {
+        for (String entries : List.of("{name: '@', syncedBy: replication, maxLag: 1m}",
+                "{name: '@-*', syncedBy: replication}, {name: '@*', syncedBy: replication}")) {
             stop(writer);
             service.editIndices(entries);
             writer = service.startWriter();

@@ -46,7 +46,7 @@ final class ReplicateVerdictReportsFaultIT extends ShopServiceFixture {
     /** Returns the writer, when the standby is ready. */
     private ChildProcess start(String entry) throws IOException, InterruptedException {
         service = new ShopService(shop, clusters, broker.bootstrapServers(), registry.url());
-        service.editIndices("{filledBy: replication, maxLag: 15s, " + entry + "}");
+        service.editIndices("{syncedBy: replication, maxLag: 15s, " + entry + "}");
         var writer = service.startWriter();
         service.awaitCaughtUp(STANDBY);
         awaitVerdict(DataVerdict.CaughtUp.class, Shop.LIMIT);
@@ -127,7 +127,7 @@ final class ReplicateVerdictReportsFaultIT extends ShopServiceFixture {
     }
 
     @Test
-    void anAliasOfTwoIndicesThatMovesBeforeTheyAreFilledBlocksUntilTheyAreCopied() throws Exception {
+    void anAliasOfTwoIndicesThatMovesBeforeTheyHaveDocumentsBlocksUntilTheyAreCopied() throws Exception {
         fill("@-de-v1", LIVE);
         fill("@-en-v1", LIVE);
         start("name: '@*'");
@@ -145,7 +145,7 @@ final class ReplicateVerdictReportsFaultIT extends ShopServiceFixture {
     }
 
     @Test
-    void anAliasThatReturnsInTwoStepsToItsEmptiedIndexBlocksUntilTheRefillIsCopied() throws Exception {
+    void anAliasThatReturnsInTwoStepsToItsEmptiedIndexBlocksUntilTheNewDocumentsAreCopied() throws Exception {
         fill("@-blue", LIVE);
         fill("@-green", "");
         start("name: '@*', aliasesOnly: true");

@@ -86,19 +86,18 @@ final class ShopService implements AutoCloseable {
         commands = new ShopCommands(shop, clusters);
         status = status(PRIMARY, RewindPermit.AUTOMATIC);
         directory = clusters.processes().directory();
-        file = Files.writeString(directory.resolve(shop.name + ".yaml"),
-                shop.expand(
-                        """
-                                kafka: {bootstrapServers: '%s', topicPrefix: @., replicationFactor: 1}
-                                schemaRegistry: {url: '%s', autoRegister: true}
-                                vantages: [{name: a, zone: a}]
-                                clusters: [{id: primary, seeds: ['%s'], %s}, {id: standby, seeds: ['%s'], %s}]
-                                services: [{name: @, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
-                                  indices: [{name: '@*', filledBy: replication, maxLag: 15s}]}]
-                                writer: {clusters: {primary: {%s}, standby: {%s}}, metrics: {port: 0}}
-                                """)
-                        .formatted(brokers, registry, shop.source, access(clusters, PRIMARY), shop.target,
-                                access(clusters, STANDBY), logins(clusters, PRIMARY), logins(clusters, STANDBY)));
+        file = Files.writeString(directory.resolve(shop.name + ".yaml"), shop
+                .expand("""
+                        kafka: {bootstrapServers: '%s', topicPrefix: @., replicationFactor: 1}
+                        schemaRegistry: {url: '%s', autoRegister: true}
+                        vantages: [{name: a, zone: a}]
+                        clusters: [{id: primary, seeds: ['%s'], %s}, {id: standby, seeds: ['%s'], %s}]
+                        services: [{name: @, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
+                          indices: [{name: '@*', syncedBy: replication, maxLag: 15s}]}]
+                        writer: {clusters: {primary: {%s}, standby: {%s}}, metrics: {port: 0}}
+                        """)
+                .formatted(brokers, registry, shop.source, access(clusters, PRIMARY), shop.target,
+                        access(clusters, STANDBY), credentials(clusters, PRIMARY), credentials(clusters, STANDBY)));
         var config = ConfigFile.read(file);
         for (var cluster : config.clusters()) {
             if (clusters.certificate(cluster.id()).isPresent()) {
@@ -124,7 +123,7 @@ final class ShopService implements AutoCloseable {
                 .orElse(clusters.auth());
     }
 
-    private String logins(TwoClusters clusters, ClusterId cluster) {
+    private String credentials(TwoClusters clusters, ClusterId cluster) {
         return clusters.certificate(cluster)
                 .map(_ -> key(cluster, ClusterRole.WRITER) + ", manage: {" + key(cluster, ClusterRole.MANAGE) + "}")
                 .orElse(clusters.auth());

@@ -44,10 +44,10 @@ final class VerdictRandomFaultIT extends ShopServiceFixture {
     private static final int DOCUMENTS = 1_500;
     /** Long enough for a lag to exceed {@code maxLag}, and for a wrong refusal to last too long. */
     private static final Duration LONG = Duration.ofSeconds(45);
-    private static final String REBUILT = "{name: '@-v*', filledBy: replication, maxLag: 20s, aliasesOnly: true}";
+    private static final String REBUILT = "{name: '@-v*', syncedBy: replication, maxLag: 20s, aliasesOnly: true}";
     private static final List<String> ENTRIES = List.of(
-            REBUILT + ", {name: '@-*,-@-tmp-*', filledBy: replication, maxLag: 20s}",
-            "{name: '@-log', filledBy: replication, maxLag: 20s}, {name: '@-i*', filledBy: replication, maxLag: 19s}, "
+            REBUILT + ", {name: '@-*,-@-tmp-*', syncedBy: replication, maxLag: 20s}",
+            "{name: '@-log', syncedBy: replication, maxLag: 20s}, {name: '@-i*', syncedBy: replication, maxLag: 19s}, "
                     + REBUILT);
 
     private interface Step {

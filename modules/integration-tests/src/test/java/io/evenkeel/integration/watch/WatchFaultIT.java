@@ -57,7 +57,7 @@ final class WatchFaultIT {
     private int runs;
 
     @BeforeEach
-    void createFolder() throws IOException {
+    void createDirectory() throws IOException {
         processes = LabProcesses.over(Files.createTempDirectory("evenkeel-watched-"));
         temporary = Files.createDirectory(processes.directory().resolve("tmp"));
         // Maven has just packaged everything. A second build would delete jars that this one uses.

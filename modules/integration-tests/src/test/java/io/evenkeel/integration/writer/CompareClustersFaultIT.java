@@ -49,7 +49,7 @@ final class CompareClustersFaultIT {
 
     @AutoClose
     private static TwoClusters clusters;
-    private static List<String> logins = List.of();
+    private static List<String> credentials = List.of();
 
     private final String shop = "shop-" + UUID.randomUUID().toString().substring(0, 8);
 
@@ -57,11 +57,11 @@ final class CompareClustersFaultIT {
     static void startClusters() throws IOException {
         clusters = new TwoClusters(Files.createTempDirectory("evenkeel-compare"));
         clusters.awaitGreen();
-        logins = Stream.concat(logIn(PRIMARY, "--"), logIn(STANDBY, "--standby-")).toList();
+        credentials = Stream.concat(credentialsOf(PRIMARY, "--"), credentialsOf(STANDBY, "--standby-")).toList();
     }
 
-    /** With the rights that the documentation names. */
-    private static Stream<String> logIn(ClusterId cluster, String prefix) throws IOException {
+    /** With the privileges that the documentation names. */
+    private static Stream<String> credentialsOf(ClusterId cluster, String prefix) throws IOException {
         if (clusters.certificate(cluster).isEmpty()) {
             // Without the option, the standby would get the key of the primary.
             return clusters.certificate(PRIMARY).isPresent() ? Stream.of("--standby-no-credentials") : Stream.empty();
@@ -108,7 +108,7 @@ final class CompareClustersFaultIT {
     private String compare(int exitCode, String... options) {
         var arguments = new ArrayList<>(List.of("compare", clusters.url(PRIMARY).toString(),
                 clusters.url(STANDBY).toString(), "--index", shop + "*"));
-        arguments.addAll(logins);
+        arguments.addAll(credentials);
         arguments.addAll(List.of(options));
         if (!arguments.contains("--max-lag")) {
             arguments.addAll(List.of("--max-lag", "0s"));
@@ -398,7 +398,7 @@ final class CompareClustersFaultIT {
 
     @Test
     void aBusyClusterIsNotTakenForOneWithoutTemplates() throws IOException {
-        assumeTrue(logins.isEmpty());
+        assumeTrue(credentials.isEmpty());
         fill(1);
         var proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         proxy.createContext("/", exchange -> {
@@ -426,9 +426,14 @@ final class CompareClustersFaultIT {
 
         fill(1);
         String url = clusters.url(PRIMARY).toString();
-        assertThat(WriterConfig.command(4,
-                Stream.concat(Stream.of("compare", url, url, "--index", shop),
-                        logins.stream().limit(clusters.certificate(PRIMARY).isEmpty() ? 0 : 4)).toList()))
+        assertThat(
+                WriterConfig
+                        .command(
+                                4, Stream
+                                        .concat(Stream.of("compare", url, url, "--index", shop),
+                                                credentials.stream()
+                                                        .limit(clusters.certificate(PRIMARY).isEmpty() ? 0 : 4))
+                                        .toList()))
                 .contains("the same index");
 
         call(STANDBY, "PUT", "/" + shop + "-red?wait_for_active_shards=0",

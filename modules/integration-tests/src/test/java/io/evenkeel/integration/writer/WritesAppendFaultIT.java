@@ -124,7 +124,7 @@ final class WritesAppendFaultIT {
                 if $inputname == "imfile" then action(type="omkafka" broker=["%s"] topic="%s" template="json"
                   partitions.auto="on" confParam=["enable.idempotence=true"])
                 """.formatted(directory, file, index.kafka.bootstrapServers(), index.topic));
-        // On Ubuntu, AppArmor keeps the installed program out of temporary folders. Its profile goes by the path.
+        // On Ubuntu, AppArmor keeps the installed program out of temporary directories. Its profile goes by the path.
         var program = Files.copy(Path.of("/usr/sbin/rsyslogd"), directory.resolve("rsyslogd"));
         return clusters.processes()
                 .start(new ChildCommand("rsyslog", List.of(program.toString(), "-n", "-iNONE", "-f", config.toString()),

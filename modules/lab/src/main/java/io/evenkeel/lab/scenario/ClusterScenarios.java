@@ -247,7 +247,7 @@ final class ClusterScenarios {
                 t -> t.cluster().equals(LabPlan.STANDBY) && t.to() == ClusterState.DEGRADED, ClusterTransition::reason,
                 TAKEN_OVER_WITHIN);
         awaitFailover(stage);
-        stage.await("the page names each doubt", Alert.class, alert -> alert.lines()
+        stage.await("the page names each caveat", Alert.class, alert -> alert.lines()
                 .stream()
                 .anyMatch(line -> Stream.of("since its outage", "aliases.shop", "red index").allMatch(line::contains)),
                 Alert::title, ACTED_WITHIN);

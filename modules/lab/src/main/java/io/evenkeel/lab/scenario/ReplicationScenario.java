@@ -29,12 +29,12 @@ final class ReplicationScenario {
 
     private final Stage stage;
     private final Lab lab;
-    private final OperatorScenarios orders;
+    private final OperatorScenarios operator;
 
     ReplicationScenario(Stage stage) {
         this.stage = stage;
         lab = stage.lab();
-        orders = new OperatorScenarios(stage);
+        operator = new OperatorScenarios(stage);
     }
 
     void fill(int items) throws InterruptedException {
@@ -46,7 +46,7 @@ final class ReplicationScenario {
 
     void thereAndBack() throws InterruptedException {
         fill(100_000);
-        var client = new ItemClient(orders::resolve);
+        var client = new ItemClient(operator::resolve);
         try (client) {
             failOver(client::acknowledged);
         }
@@ -94,19 +94,19 @@ final class ReplicationScenario {
     }
 
     void switchBack(String index) throws InterruptedException {
-        orders.move(LabPlan.PRIMARY);
+        operator.move(LabPlan.PRIMARY);
 
-        orders.unblock();
+        operator.unblock();
         awaitEqual(index);
     }
 
     void awaitEqual(String index) throws InterruptedException {
         awaitProtected();
-        orders.awaitSuccess("both clusters are equal", List.of("compare", SERVICE, "--index", index, "--full"));
+        operator.awaitSuccess("both clusters are equal", List.of("compare", SERVICE, "--index", index, "--full"));
     }
 
     void awaitProtected() throws InterruptedException {
-        orders.awaitSuccess("the service is protected", List.of("status", "--failover"));
+        operator.awaitSuccess("the service is protected", List.of("status", "--failover"));
     }
 
     private static Optional<String> findLack(Alert alert) {

@@ -1,7 +1,7 @@
 package io.evenkeel.lab.scenario;
 
 import io.evenkeel.core.alert.Alert;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
@@ -37,19 +37,19 @@ final class SurvivorScenarios {
 
     private final Stage stage;
     private final Lab lab;
-    private final OperatorScenarios orders;
+    private final OperatorScenarios operator;
     private final ReplicationScenario replication;
 
     SurvivorScenarios(Stage stage) {
         this.stage = stage;
         lab = stage.lab();
-        orders = new OperatorScenarios(stage);
+        operator = new OperatorScenarios(stage);
         replication = new ReplicationScenario(stage);
     }
 
     void masterDiesFirst() throws InterruptedException {
         replication.fill(1_000);
-        var client = new ItemClient(orders::resolve);
+        var client = new ItemClient(operator::resolve);
         try (client) {
             replication.awaitWrites("the application writes", client::acknowledged, 100);
             stage.fault("kill -9 the master", () -> lab.masters().forEach(ElasticsearchNode::kill9));
@@ -65,11 +65,11 @@ final class SurvivorScenarios {
         replication.fill(1_000);
         Stream.of(CLOSED, LOST).forEach(this::createWithDocuments);
         awaitCopied(CLOSED, LOST);
-        var client = new ItemClient(orders::resolve);
+        var client = new ItemClient(operator::resolve);
         try (client) {
             changeAnalyzer();
             stage.act("an old index is closed", () -> primary("POST", CLOSED + "/_close", ""));
-            orders.awaitSuccess("a switch would still start", switchDryRun());
+            operator.awaitSuccess("a switch would still start", switchDryRun());
             stage.act("an empty index is refused", this::createRefusedIndex);
             var lostShard = loseShard();
             stage.stays("the standby keeps its fallback alias", this::hasFallbackAlias, BEYOND_ALIAS_GRACE);
@@ -82,7 +82,7 @@ final class SurvivorScenarios {
             move(lostShard.resolveSibling("lost"), lostShard);
         }
         stage.act("the primary returns", lab::restartPrimary);
-        orders.awaitSuccess("an operator confirms the rewind", List.of("rewind", SERVICE, "--yes"));
+        operator.awaitSuccess("an operator confirms the rewind", List.of("rewind", SERVICE, "--yes"));
 
         stage.act("and deletes the refused index", () -> primary("DELETE", REFUSED, ""));
         comeBack(client);
@@ -109,21 +109,21 @@ final class SurvivorScenarios {
 
     void diesAfterSwitch() throws InterruptedException {
         replication.fill(1_000);
-        var client = new ItemClient(orders::resolve);
+        var client = new ItemClient(operator::resolve);
         try (client) {
-            orders.move(LabPlan.STANDBY);
-            orders.awaitSuccess("the blocked primary could take over", List.of("status", "--failover"));
-            orders.unblock();
+            operator.move(LabPlan.STANDBY);
+            operator.awaitSuccess("the blocked primary could take over", List.of("status", "--failover"));
+            operator.unblock();
 
-            orders.awaitSuccess("replication has reversed", switchDryRun());
+            operator.awaitSuccess("replication has reversed", switchDryRun());
 
-            orders.move(LabPlan.PRIMARY);
+            operator.move(LabPlan.PRIMARY);
             replication.awaitWrites("the primary takes writes", client::acknowledged, 100);
             killPrimary();
             replication.awaitWrites("the standby is unblocked, and takes writes", client::acknowledged, 100);
         }
         stage.act("the primary returns", lab::restartPrimary);
-        orders.awaitSuccess("an operator confirms the rewind", List.of("rewind", SERVICE, "--yes"));
+        operator.awaitSuccess("an operator confirms the rewind", List.of("rewind", SERVICE, "--yes"));
         comeBack(client);
     }
 
@@ -135,7 +135,7 @@ final class SurvivorScenarios {
         primary("DELETE", REFUSED, "");
         replication.awaitProtected();
 
-        try (var _ = new ItemClient(orders::resolve)) {
+        try (var _ = new ItemClient(operator::resolve)) {
             stage.act("the writer hangs under writes", lab.writer()::pause);
             awaitBlocked("s behind");
             lab.writer().resume();
@@ -155,12 +155,12 @@ final class SurvivorScenarios {
                 Alert::title, WITHIN);
         stage.stays("traffic stays", () -> !isOnStandby(), Duration.ofSeconds(15));
         stage.act("the primary returns", lab::restartPrimary);
-        orders.awaitSuccess("an operator rewinds the standby", List.of("rewind", SERVICE, "--yes"));
+        operator.awaitSuccess("an operator rewinds the standby", List.of("rewind", SERVICE, "--yes"));
         replication.awaitEqual(LabPlan.REPLICATED_INDEX);
     }
 
     private void awaitBlocked(String reason) throws InterruptedException {
-        orders.awaitResult("a failover would be blocked: " + reason, List.of("status", "--failover"),
+        operator.awaitResult("a failover would be blocked: " + reason, List.of("status", "--failover"),
                 result -> result.exitCode() == 1 && result.output().replaceAll("\\s+", " ").contains(reason));
     }
 
@@ -174,7 +174,7 @@ final class SurvivorScenarios {
     }
 
     private void comeBack(ItemClient client) throws InterruptedException {
-        orders.awaitSuccess("the primary is rewound", switchDryRun());
+        operator.awaitSuccess("the primary is rewound", switchDryRun());
         var listed = replication.recover().keySet();
         replication.switchBack(LabPlan.REPLICATED_INDEX);
         replication.requireNoLoss(client, listed);
@@ -230,7 +230,7 @@ final class SurvivorScenarios {
     }
 
     private boolean hasFallbackAlias() {
-        return standby("GET", "/" + Indices.CANARY_INDEX + "/_alias", "").contains(Mark.alias(LabPlan.SERVICE));
+        return standby("GET", "/" + Indices.CANARY_INDEX + "/_alias", "").contains(FallbackAlias.name(LabPlan.SERVICE));
     }
 
     private String primary(String method, String path, String body) {

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Runs {@code ./evenkeel lab ...} with its own folder for temporary files. A process that still uses the folder
+ * Runs {@code ./evenkeel lab ...} with its own directory for temporary files. A process that still uses the directory
  * afterwards was left behind.
  */
 final class LaunchedLab implements AutoCloseable {
@@ -61,7 +61,7 @@ final class LaunchedLab implements AutoCloseable {
         return Files.readString(temporary.resolve("err"), UTF_8);
     }
 
-    /** Command lines of all processes that use the folder: the lab and its children. */
+    /** Command lines of all processes that use the directory: the lab and its children. */
     List<String> processes() throws IOException {
         try (var running = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
             var found = new ArrayList<String>();
@@ -75,7 +75,7 @@ final class LaunchedLab implements AutoCloseable {
         }
     }
 
-    /** The lab's folders. */
+    /** The lab's directories. */
     List<Path> directories() throws IOException {
         try (var inside = Files.list(temporary)) {
             return inside.filter(Files::isDirectory)

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.decision.event.FailoverTransition;
 import io.evenkeel.core.decision.event.OperationProgress;
-import io.evenkeel.core.order.DurationLimits;
+import io.evenkeel.core.operator.DurationLimits;
 import io.evenkeel.drills.report.ClientFigures;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;

@@ -1,10 +1,10 @@
 package io.evenkeel.probe.cluster;
 
+import io.evenkeel.core.probe.AuthProblem;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
 import io.evenkeel.core.probe.ClusterView.Members;
-import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.core.probe.SearchProgress;
 import io.evenkeel.core.remedy.CommandLine;
@@ -47,7 +47,7 @@ final class ClusterViews {
                                 .line("endpoint " + problem + (nodes.detail().isEmpty() ? "" : "; " + nodes.detail())))
                         .orElse(nodes.detail());
         return new ClusterView(nodes.nodesTried(), nodes.nodesAnswered(), nodes.canary(), nodes.status(),
-                nodes.master(), nodes.members(), nodes.login(), detail,
+                nodes.master(), nodes.members(), nodes.authProblem(), detail,
                 new ClusterView.Endpoint(endpoint.url(), endpoint.endpointProof()),
                 Stream.concat(through, nodes.searches().stream()).toList(), SearchProgress.UNKNOWN);
     }
@@ -123,7 +123,7 @@ final class ClusterViews {
                 .flatMap(node -> node.first().sample().stream())
                 .toList();
         return new ClusterView(nodes.size(), responded, canary, status(nodes), master(nodes), members(nodes),
-                canary == Proof.SERVED ? LoginProblem.NONE : login(nodes), detail(nodes, canary), null, searches,
+                canary == Proof.SERVED ? AuthProblem.NONE : authProblem(nodes), detail(nodes, canary), null, searches,
                 SearchProgress.UNKNOWN);
     }
 
@@ -134,11 +134,11 @@ final class ClusterViews {
         return nodes.stream().map(NodeResponses::canaryProof).max(Comparator.naturalOrder()).orElse(Proof.NOTHING);
     }
 
-    private static LoginProblem login(List<NodeResponses> nodes) {
+    private static AuthProblem authProblem(List<NodeResponses> nodes) {
         return nodes.stream()
-                .map(node -> Elasticsearch.login(node.canary()))
+                .map(node -> Elasticsearch.authProblem(node.canary()))
                 .max(Comparator.naturalOrder())
-                .orElse(LoginProblem.NONE);
+                .orElse(AuthProblem.NONE);
     }
 
     /** Returns the worst status among the nodes that see a master. A node without a master always reports red. */

@@ -14,18 +14,18 @@ final class FalseAlarmLimiter {
 
     private final long nanosEach;
     private boolean any;
-    private long refilledAt;
+    private long replenishedAt;
 
     FalseAlarmLimiter(Duration interval) {
         this.nanosEach = interval.multipliedBy(INTERVALS).toNanos();
     }
 
     boolean isAllowed(long now) {
-        return !any || refilledAt - now <= (BURST - 1) * nanosEach;
+        return !any || replenishedAt - now <= (BURST - 1) * nanosEach;
     }
 
     void happened(long now) {
-        refilledAt = (any && refilledAt - now > 0 ? refilledAt : now) + nanosEach;
+        replenishedAt = (any && replenishedAt - now > 0 ? replenishedAt : now) + nanosEach;
         any = true;
     }
 }

@@ -1,9 +1,9 @@
 package io.evenkeel.probe.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.probe.AuthProblem;
 import io.evenkeel.core.probe.ClusterView.HealthStatus;
 import io.evenkeel.core.probe.ClusterView.Master;
-import io.evenkeel.core.probe.LoginProblem;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.elasticsearch.auth.AwsRefusal;
 import io.evenkeel.events.json.Json;
@@ -65,10 +65,10 @@ public final class Elasticsearch {
                 && (answer.status() == 200 || ServerError.in(answer).isPresent());
     }
 
-    public static LoginProblem login(ProbeResponse response) {
+    public static AuthProblem authProblem(ProbeResponse response) {
         return response instanceof ProbeResponse.Response answer
-                ? ServerError.in(answer).map(ServerError::login).orElse(LoginProblem.NONE)
-                : LoginProblem.NONE;
+                ? ServerError.in(answer).map(ServerError::authProblem).orElse(AuthProblem.NONE)
+                : AuthProblem.NONE;
     }
 
     /** Returns a human-readable description of what went wrong. */

@@ -1,7 +1,7 @@
 package io.evenkeel.probe.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.core.probe.LoginProblem;
+import io.evenkeel.core.probe.AuthProblem;
 import io.evenkeel.events.json.Json;
 import java.util.List;
 import java.util.Optional;
@@ -54,18 +54,18 @@ record ServerError(int status, @Nullable String type, @Nullable String reason, L
      * Determines whether a 401 means that the credentials were rejected, or that they could not be checked.
      * Elasticsearch reports "encountered a failure" if it cannot read an API key from its security index.
      */
-    LoginProblem login() {
+    AuthProblem authProblem() {
         if (status != 401) {
-            return LoginProblem.NONE;
+            return AuthProblem.NONE;
         }
         return credentials != null && credentials.contains("encountered a failure")
-                ? LoginProblem.UNAVAILABLE
-                : LoginProblem.REFUSED;
+                ? AuthProblem.UNAVAILABLE
+                : AuthProblem.REFUSED;
     }
 
     private String describeAuthentication() {
         String why = credentials == null ? ": " : " (" + credentials + "): ";
-        return switch (login()) {
+        return switch (authProblem()) {
             case NONE -> "";
             case REFUSED -> "The probes cannot authenticate" + why;
             case UNAVAILABLE -> "All API keys fail" + why;

@@ -166,7 +166,7 @@ class GrayCasesTest {
 
     /** A secured cluster that has lost its data has lost its API keys too, and then it does not show its UUID. */
     @Test
-    void aFailedClusterThatReturnsAndRefusesTheLoginStillPages() {
+    void aFailedClusterThatReturnsAndRejectsTheCredentialsStillPages() {
         primary.each(node -> node.canary(503, ""));
         world.watch(primary, 30);
         primary.each(node -> node.requiring("another key"));

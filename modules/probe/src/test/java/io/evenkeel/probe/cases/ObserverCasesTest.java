@@ -247,7 +247,7 @@ class ObserverCasesTest {
     @ParameterizedTest
     @CsvSource({"apikey authentication for id k1 encountered a failure, PAGE, Authentication fails on primary",
             "api key is expired, WARN, primary rejects Evenkeel's credentials"})
-    void anAlertSaysWhoseLoginsFail(String credentials, Severity severity, String title) {
+    void anAlertSaysWhoseAuthenticationFails(String credentials, Severity severity, String title) {
         try (var world = new CaseWorld().pass(MINUTES)) {
             String body =
                     "{\"error\":{\"type\":\"security_exception\",\"additional_unsuccessful_credentials\":\"API key: "

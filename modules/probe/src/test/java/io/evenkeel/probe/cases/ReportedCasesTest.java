@@ -110,7 +110,7 @@ class ReportedCasesTest {
 
     /** https://github.com/sous-chefs/elasticsearch/issues/70 */
     @Test
-    void aLoadBalancerWhoseHealthCheckCannotLogInIsNoOutage() {
+    void aLoadBalancerWhoseHealthCheckCannotAuthenticateIsNoOutage() {
         try (var world = new CaseWorld(); var balancer = new FakeElasticsearch()) {
             world.primary.seed(balancer.url());
             world.pass(MINUTES);

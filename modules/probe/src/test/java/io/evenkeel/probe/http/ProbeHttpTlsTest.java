@@ -233,7 +233,7 @@ final class ProbeHttpTlsTest {
     }
 
     @Test
-    void theClientCertificateGoesOnlyToTheScopeOfTheLogin() throws Exception {
+    void theClientCertificateGoesOnlyToTheScopeOfTheCredentials() throws Exception {
         var own = new Credentials(RequestCredentials.NONE, here.pem(), here.presented());
         var served = new AtomicInteger();
         var server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -52,7 +52,7 @@ public final class FakeElasticsearch implements AutoCloseable {
     private volatile Scripted factState = new Scripted(200, "{}");
     private volatile Scripted allDisks = new Scripted(200, "{}");
     private volatile Scripted indexSettings = new Scripted(200, "{}");
-    private volatile @Nullable String login;
+    private volatile @Nullable String authorization;
     private volatile String prefix = "";
     private volatile Scripted orders =
             new Scripted(404, "{\"error\":{\"type\":\"index_not_found_exception\"},\"status\":404}");
@@ -115,12 +115,12 @@ public final class FakeElasticsearch implements AutoCloseable {
 
     /** Answers 401 to each request without this header {@code Authorization}. */
     public FakeElasticsearch requiring(String header) {
-        login = header;
+        authorization = header;
         return this;
     }
 
-    /** Paths of the requests that came with a login. */
-    public List<String> requestsWithLogin() {
+    /** Paths of the requests that came with credentials. */
+    public List<String> requestsWithCredentials() {
         return List.copyOf(withAuth);
     }
 
@@ -261,7 +261,7 @@ public final class FakeElasticsearch implements AutoCloseable {
             if (sent != null) {
                 withAuth.add(path);
             }
-            if (login != null && !login.equals(sent)) {
+            if (authorization != null && !authorization.equals(sent)) {
                 answer = new Scripted(401, "{\"error\":{\"type\":\"security_exception\"},\"status\":401}");
             }
             byte[] body = answer.body().getBytes(UTF_8);

@@ -62,9 +62,9 @@ public final class Rewind {
     /**
      * The planned rewind of one index.
      *
-     * @param doubt why an operator must confirm this rewind; null if it can run automatically
+     * @param confirmationReason why an operator must confirm this rewind; null if it can run automatically
      */
-    private record Planned(IndexRewind rewind, @Nullable String doubt, AtomicLong unreplicated) {}
+    private record Planned(IndexRewind rewind, @Nullable String confirmationReason, AtomicLong unreplicated) {}
 
     private final Clusters clusters;
     private final ServiceId service;
@@ -218,7 +218,8 @@ public final class Rewind {
         Parallel.run(tasks);
         scans.reportTo(Progress.NONE, 0);
         rewinds.forEach(planned -> entries.add(new RewindPlan.Entry(planned.rewind().target().name(),
-                RewindPlan.Action.REWIND, planned.unreplicated().get(), planned.doubt(), planned.doubt() != null)));
+                RewindPlan.Action.REWIND, planned.unreplicated().get(), planned.confirmationReason(),
+                planned.confirmationReason() != null)));
     }
 
     /**
@@ -290,9 +291,9 @@ public final class Rewind {
     /**
      * Adds the rewind of one index to the plan, or a resync if source and target have no common history.
      *
-     * @param doubt why an operator must confirm this rewind; null if it can run automatically
+     * @param confirmationReason why an operator must confirm this rewind; null if it can run automatically
      */
-    private void add(IndexRewind rewind, @Nullable String doubt) throws ClusterException {
+    private void add(IndexRewind rewind, @Nullable String confirmationReason) throws ClusterException {
         String name = rewind.target().name();
         var loss = rewind.findLoss();
         if (loss.isPresent()) {
@@ -302,7 +303,7 @@ public final class Rewind {
             rewind.findAliasChange()
                     .ifPresent(change -> changes.put(
                             rewind.target().uuid() + "-aliases-" + requireNonNull(change.note()).hashCode(), change));
-            rewinds.add(new Planned(rewind, rewind.findUnknownStop().orElse(doubt), new AtomicLong()));
+            rewinds.add(new Planned(rewind, rewind.findUnknownStop().orElse(confirmationReason), new AtomicLong()));
         }
     }
 
@@ -313,7 +314,7 @@ public final class Rewind {
             long documents = resync.target() == null ? 0 : clusters.target().count(name);
             resyncs.add(name);
             listResync(name, resync, source, documents);
-            entries.add(new RewindPlan.Entry(name, RewindPlan.Action.REFILL, documents, resync.reason(),
+            entries.add(new RewindPlan.Entry(name, RewindPlan.Action.RESYNC, documents, resync.reason(),
                     !resync.isExpected() && documents > 0));
         }
     }

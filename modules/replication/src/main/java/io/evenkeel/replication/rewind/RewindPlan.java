@@ -18,7 +18,7 @@ public record RewindPlan(List<Entry> indices) {
         /**
          * Keeps the whole index as a hidden clone, and resyncs it if the active cluster has an index with this name.
          */
-        REFILL
+        RESYNC
     }
 
     /**
@@ -36,7 +36,7 @@ public record RewindPlan(List<Entry> indices) {
     }
 
     /** Returns why the rewind must not start automatically, or empty if it may. */
-    public Optional<String> findDoubt() {
+    public Optional<String> findConfirmationReason() {
         for (var entry : indices) {
             if (entry.needsPerson()) {
                 return Optional.of(entry.index() + ": " + entry.reason());

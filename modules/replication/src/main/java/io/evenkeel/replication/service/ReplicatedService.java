@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A service whose entries have {@code filledBy: replication}, together with the clients of its two clusters. The rest
+ * A service whose entries have {@code syncedBy: replication}, together with the clients of its two clusters. The rest
  * of the pipeline uses it to read the state of replication.
  *
  * @param clusters by cluster id

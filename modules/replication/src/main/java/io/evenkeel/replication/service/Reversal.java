@@ -53,7 +53,7 @@ final class Reversal {
      * Why the rewind cannot run without an operator. It is cached, because planning the rewind again could read all
      * document ids.
      */
-    private record Doubt(State state, String problem) {}
+    private record Obstacle(State state, String problem) {}
 
     private final Supplier<RewindPermit> permit;
     /**
@@ -67,7 +67,7 @@ final class Reversal {
     private @Nullable Map<String, Long> writes;
     private Deadline quietAt;
     private boolean wasWritten;
-    private @Nullable Doubt doubt;
+    private @Nullable Obstacle obstacle;
     /** The damage to the old cluster since a verified switchover; null until it has been checked. */
     private @Nullable List<Flaw> flaws;
     private List<String> flawsFoundIn = List.of();
@@ -124,9 +124,9 @@ final class Reversal {
             return Optional.of(waiting(State.REWINDING,
                     "the rewind starts after " + Durations.text(quiet) + " without writes to the inactive cluster"));
         }
-        var obstacle = now.mode() == RewindPermit.Mode.MANUAL ? needsOperator(now.reason()) : doubt;
-        if (obstacle != null) {
-            return Optional.of(waiting(obstacle.state(), obstacle.problem()));
+        var current = now.mode() == RewindPermit.Mode.MANUAL ? needsOperator(now.reason()) : obstacle;
+        if (current != null) {
+            return Optional.of(waiting(current.state(), current.problem()));
         }
         return Optional.empty();
     }
@@ -137,9 +137,9 @@ final class Reversal {
         progress = null;
         var counting = waiting(State.REWINDING, "the unreplicated writes are being counted");
         reports.store(counting);
-        doubt = plan(rewind, () -> proceed(counting, isProgress));
-        if (doubt != null) {
-            return waiting(doubt.state(), doubt.problem());
+        obstacle = plan(rewind, () -> proceed(counting, isProgress));
+        if (obstacle != null) {
+            return waiting(obstacle.state(), obstacle.problem());
         }
         if (!rewind.readWrites().equals(writes)) {
             return stillWritten();
@@ -152,24 +152,24 @@ final class Reversal {
     }
 
     /** Plans the rewind. Returns null if it may run automatically. */
-    private @Nullable Doubt plan(Rewind rewind, ConcurrencyLimits.Work proceed)
+    private @Nullable Obstacle plan(Rewind rewind, ConcurrencyLimits.Work proceed)
             throws ClusterException, InterruptedException {
         var meter = new SyncMeter();
         Progress listener =
                 (task, done, total) -> progress = meter.measure(task, done, total, clock.instant()).orElse(null);
         try {
-            var reason = rewind.plan(List.of(), listener, proceed).findDoubt();
+            var reason = rewind.plan(List.of(), listener, proceed).findConfirmationReason();
             return reason.isPresent() ? needsOperator(reason.get()) : null;
         } catch (ClusterException failed) {
             if (Failure.of(failed).effect() != Effect.REFUSE) {
                 throw failed;
             }
-            return new Doubt(State.REFUSED, "the rewind is impossible: " + failed.getMessage());
+            return new Obstacle(State.REFUSED, "the rewind is impossible: " + failed.getMessage());
         }
     }
 
-    private static Doubt needsOperator(@Nullable String reason) {
-        return new Doubt(State.STOPPED, "an operator must confirm the rewind. Reason: " + reason);
+    private static Obstacle needsOperator(@Nullable String reason) {
+        return new Obstacle(State.STOPPED, "an operator must confirm the rewind. Reason: " + reason);
     }
 
     /**
@@ -191,7 +191,7 @@ final class Reversal {
             wasWritten = writes != null && !writes.entrySet().containsAll(seen.entrySet());
             writes = seen;
             quietAt = Deadline.after(quiet);
-            doubt = null;
+            obstacle = null;
             flaws = null;
         }
     }

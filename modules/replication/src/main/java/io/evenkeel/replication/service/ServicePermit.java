@@ -1,7 +1,7 @@
 package io.evenkeel.replication.service;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
@@ -115,10 +115,10 @@ final class ServicePermit implements Permit {
 
     private boolean isWithdrawn() throws ClusterException {
         var target = service.service().other(active);
-        var alias = current.get().flatMap(status -> status.mark(target));
-        if (alias.isEmpty() || alias.get().wish() != Mark.Wish.REMOVE) {
+        var alias = current.get().flatMap(status -> status.fallbackAlias(target));
+        if (alias.isEmpty() || alias.get().wish() != FallbackAlias.Wish.REMOVE) {
             return false;
         }
-        return service.cluster(target).state().readCatalog(Mark.alias(service.id())).indices().isEmpty();
+        return service.cluster(target).state().readCatalog(FallbackAlias.name(service.id())).indices().isEmpty();
     }
 }

@@ -45,7 +45,7 @@ final class StatusProblems {
         return switch (index.state()) {
             case STOPPED -> state(requireNonNull(index.failure()).code());
             case REFUSED -> State.REFUSED;
-            case FILLING, FOLLOWING, INCOMPLETE, CLOSED, DELETED, WAITING ->
+            case SYNCING, FOLLOWING, INCOMPLETE, CLOSED, DELETED, WAITING ->
                 index.hasFewRejected() ? State.COPYING : State.REFUSED;
         };
     }

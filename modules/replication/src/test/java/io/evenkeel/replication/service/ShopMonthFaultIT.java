@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
@@ -54,7 +54,7 @@ final class ShopMonthFaultIT extends ShopFixture {
     private static final String HOLD = "alex holds primary";
 
     private final ServiceId id = new ServiceId(shop.name);
-    private final String alias = Mark.alias(id);
+    private final String alias = FallbackAlias.name(id);
 
     @AutoClose
     private final ReplicatedService service = new ReplicatedService(
@@ -77,7 +77,7 @@ final class ShopMonthFaultIT extends ShopFixture {
     @BeforeEach
     void createProducts() {
         assumeTrue(TwoClusters.hasAllModules(), "synonyms need the module analysis-common");
-        shop.call(STANDBY, "PUT", "/" + Mark.CANARY_INDEX, "{'settings': {'number_of_replicas': 0}}");
+        shop.call(STANDBY, "PUT", "/" + FallbackAlias.CANARY_INDEX, "{'settings': {'number_of_replicas': 0}}");
         rebuild(0);
     }
 
@@ -89,11 +89,11 @@ final class ShopMonthFaultIT extends ShopFixture {
         boolean isClosing = reading.data() != null
                 && reading.data().flaws().stream().anyMatch(flaw -> flaw.cause() == ReplicatedData.Cause.CLOSING);
         status = status.with(List.of(isClosing
-                ? Mark.remove(STANDBY, "closing")
-                : new Mark(STANDBY, Mark.Wish.SET, "ready", clock.instant())));
+                ? FallbackAlias.remove(STANDBY, "closing")
+                : new FallbackAlias(STANDBY, FallbackAlias.Wish.SET, "ready", clock.instant())));
         boolean hasAlias = !shop.alias(alias).isEmpty();
         if (isClosing ? hasAlias && removesAlias : !hasAlias) {
-            shop.call(STANDBY, isClosing ? "DELETE" : "PUT", "/" + Mark.CANARY_INDEX + "/_alias/" + alias, "");
+            shop.call(STANDBY, isClosing ? "DELETE" : "PUT", "/" + FallbackAlias.CANARY_INDEX + "/_alias/" + alias, "");
         }
         assertThat(reading.state()).as("%s", reading).isEqualTo(ReplicationReading.State.COPYING);
         return reading;
@@ -208,7 +208,8 @@ final class ShopMonthFaultIT extends ShopFixture {
 
         removesAlias = false;
         status = status.with(RewindPermit.AUTOMATIC);
-        runUntil("the close is announced", _ -> status.mark(STANDBY).orElseThrow().wish() == Mark.Wish.REMOVE);
+        runUntil("the close is announced",
+                _ -> status.fallbackAlias(STANDBY).orElseThrow().wish() == FallbackAlias.Wish.REMOVE);
         runFor(Duration.ofSeconds(40));
         assertThat(readTerm()).as("closing would have raised it").isEqualTo(term);
 

@@ -238,14 +238,14 @@ public final class ShopReplication {
         rewind(false);
     }
 
-    /** @param needsOperator whether the plan is expected to have a doubt */
+    /** @param needsOperator whether the plan is expected to need a confirmation */
     public void rewind(boolean needsOperator) throws ClusterException, InterruptedException {
         try (var active = ReplicatorMain.connect(shop.target, NodeCredentials.HEADER, "standby");
                 var old = ReplicatorMain.connect(shop.source, NodeCredentials.HEADER, "primary")) {
             var clusters =
                     new Clusters(new ReplicatedCluster(active), new ReplicatedCluster(old), 4, InstantSource.system());
             var rewind = new Rewind(clusters, new ServiceId(shop.name), selection(), _ -> {});
-            assertThat(rewind.plan(List.of(), Progress.NONE, () -> {}).findDoubt().isPresent())
+            assertThat(rewind.plan(List.of(), Progress.NONE, () -> {}).findConfirmationReason().isPresent())
                     .isEqualTo(needsOperator);
             rewind.run(Rewind.saving(Instant.now()), () -> {});
         }

@@ -2,7 +2,7 @@ package io.evenkeel.server.access;
 
 import static java.util.Objects.requireNonNull;
 
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.drill.DrillRun;
@@ -122,7 +122,8 @@ public record ClusterNeeds(EvenkeelConfig config, EvenkeelConfig.Cluster cluster
             // Evenkeel moves shards only to replace a node, and only an Auto Scaling group can replace one.
             case MOVABLE -> Stream.of("*").filter(_ -> !cluster.autoScalingGroups().isEmpty());
             case CANARY -> Stream.of(cluster.canaryIndex());
-            case MARKS -> services().flatMap(service -> Stream.of(cluster.canaryIndex(), Mark.alias(service.id())));
+            case FALLBACK ->
+                services().flatMap(service -> Stream.of(cluster.canaryIndex(), FallbackAlias.name(service.id())));
             case QUEUED -> config.copiesIn(cluster.id()).stream().flatMap(copy -> withMembers(copy.index().name()));
             case DIRECT -> direct.flatMap(index -> withMembers(index.pattern().inclusion()));
             case REPLICATED ->

@@ -18,7 +18,7 @@ public enum ClusterRole {
      * to exclude a node from shard allocation. Write blocks are recorded in a component template.
      */
     ADMIN("the admin user", "clusters[].admin", grant(Scope.MOVABLE, "monitor", "manage"),
-            grant(Scope.MARKS, "manage", "monitor"), grant(Scope.QUEUED, "maintenance"),
+            grant(Scope.FALLBACK, "manage", "monitor"), grant(Scope.QUEUED, "maintenance"),
             grant(Scope.DIRECT, "manage read", "manage_index_templates")),
     /** The writer cannot create indices, so a write can never recreate a lost index as an empty one. */
     WRITER("the writer user", "writer.clusters.ID.user",
@@ -28,13 +28,13 @@ public enum ClusterRole {
             grant(Scope.REPLICATED, "manage read write", "monitor", "manage_index_templates", "manage_pipeline"),
             grant(Scope.POSITIONS, "manage read write"), grant(Scope.RETIRED, "manage read write")),
     DRILL("the drill user", "drills.user", grant(Scope.DRILL, "read write view_index_metadata"),
-            grant(Scope.MARKS, "read")),
+            grant(Scope.FALLBACK, "read")),
     /** The privileges that Evenkeel's clients need in addition to the application's own role. */
-    APPLICATION("an application user", "--application-user", grant(Scope.MARKS, "read"));
+    APPLICATION("an application user", "--application-user", grant(Scope.FALLBACK, "read"));
 
     /** A category of indices. {@link ClusterNeeds} resolves it to index names. */
     public enum Scope {
-        MOVABLE, CANARY, MARKS, QUEUED, DIRECT, REPLICATED, POSITIONS, RETIRED, DRILL
+        MOVABLE, CANARY, FALLBACK, QUEUED, DIRECT, REPLICATED, POSITIONS, RETIRED, DRILL
     }
 
     /**

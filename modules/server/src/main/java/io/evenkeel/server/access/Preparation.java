@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.actions.aws.SigV4Credentials;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
@@ -157,7 +157,7 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
 
     private static Step canary(String name) {
         return new Step("index", name, List.of(), session -> {
-            if (!name.startsWith(Mark.CANARY_INDEX) && !exists(session.client(), name)) {
+            if (!name.startsWith(FallbackAlias.CANARY_INDEX) && !exists(session.client(), name)) {
                 throw REFUSED.exception("canaryIndex names one of your indices, and it does not exist");
             }
             var outcome = ensureIndex(session.client(), name, "0-all");

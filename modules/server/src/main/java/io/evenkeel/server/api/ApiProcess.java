@@ -69,7 +69,7 @@ public final class ApiProcess {
     /** Connects the API to the read model of this session. See {@link ApiPorts}. */
     public static ApiPorts ports(EvenkeelConfig config, AdminSession session, Supplier<List<String>> problems,
             Supplier<Map<String, Map<String, List<String>>>> findings) {
-        return new ApiPorts(session.fleet(), session.history(), session.orders(),
+        return new ApiPorts(session.fleet(), session.history(), session.operatorActions(),
                 cluster -> probeInterval(config, cluster), problems,
                 id -> IncidentReports.read(session, config.policies().decision().services(), id)
                         .map(report -> new ReportPage(report).html()),
@@ -80,8 +80,8 @@ public final class ApiProcess {
     private static List<String> names(Topics topics, ResourceType type) {
         return RequiredAcls.of(Role.SERVE, topics)
                 .stream()
-                .filter(right -> right.resource() == type)
-                .flatMap(right -> right.names().stream())
+                .filter(grant -> grant.resource() == type)
+                .flatMap(grant -> grant.names().stream())
                 .distinct()
                 .toList();
     }

@@ -10,7 +10,7 @@ import org.yaml.snakeyaml.nodes.Node;
 final class ConfigErrors {
 
     /** Matches the user and password in a URL, which are masked in error messages. */
-    private static final Pattern LOGIN = Pattern.compile("://[^\\s']*@");
+    private static final Pattern USER_INFO = Pattern.compile("://[^\\s']*@");
 
     private final String file;
     // A set, so that a key that is read twice is reported only once.
@@ -27,7 +27,7 @@ final class ConfigErrors {
     void add(Node node, String key, String rule) {
         var mark = node.getStartMark();
         complaints.add(new Complaint(mark.getLine() + 1, mark.getColumn() + 1,
-                key + ": " + LOGIN.matcher(rule).replaceAll("://***@")));
+                key + ": " + USER_INFO.matcher(rule).replaceAll("://***@")));
     }
 
     void throwIfAny() {

@@ -7,7 +7,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.Placement;
 import io.evenkeel.core.health.policy.HealthPolicy;
@@ -19,9 +19,9 @@ import io.evenkeel.events.registry.RegistryClient;
 import io.evenkeel.events.registry.RegistrySettings;
 import io.evenkeel.events.url.HttpUrl;
 import io.evenkeel.probe.ProbePace;
-import io.evenkeel.probe.doubt.Reference;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
 import io.evenkeel.probe.http.ClientCertificate;
+import io.evenkeel.probe.reliability.Reference;
 import io.evenkeel.server.config.EvenkeelConfig.Actions;
 import io.evenkeel.server.config.EvenkeelConfig.Agent;
 import io.evenkeel.server.config.EvenkeelConfig.Cluster;
@@ -77,7 +77,7 @@ final class ConfigReader {
         var kafkaSection = root.section("kafka");
         var kafka = standalone.map(Standalone::kafka).orElseGet(() -> kafka(kafkaSection));
         var registry = standalone.map(Standalone::registry)
-                .orElseGet(() -> registry(root.section("schemaRegistry"), kafka.stateFolder()));
+                .orElseGet(() -> registry(root.section("schemaRegistry"), kafka.stateDirectory()));
         var signingKeys = SigningKeys.read(kafkaSection, root.sections("vantages"));
         var vantages = standalone.map(own -> List.of(own.vantage())).orElseGet(() -> vantages(root));
         var users = new DefaultUsers(root.optionalDirectory("passwordDirectory"));
@@ -153,7 +153,7 @@ final class ConfigReader {
                         "must be at most 100 letters, digits, '.', '_' and '-'", ConfigReader::topicPrefix),
 
                 replicationFactor(section), section.textMap("properties"),
-                Path.of(section.text("stateFolder", defaultStateDirectory())));
+                Path.of(section.text("stateDirectory", defaultStateDirectory())));
     }
 
     /**
@@ -179,7 +179,7 @@ final class ConfigReader {
         }
     }
 
-    private static Registry registry(Section section, Path stateFolder) {
+    private static Registry registry(Section section, Path stateDirectory) {
         var settings = new HashMap<>(section.textMap("properties"));
         if (!section.has("serializer") && !section.has("deserializer")) {
             settings.keySet()
@@ -190,7 +190,7 @@ final class ConfigReader {
                             .reportError(key, "is not a setting of the registry here"));
         }
         settings.put("schema.registry.url", section.url("url").toString());
-        settings.put(RegistryClient.DIRECTORY, stateFolder.toString());
+        settings.put(RegistryClient.DIRECTORY, stateDirectory.toString());
         settings.put("auto.register.schemas", Boolean.toString(section.flag("autoRegister", false)));
         section.optionalText("serializer").ifPresent(name -> settings.put("evenkeel.avro.serializer", name));
         section.optionalText("deserializer").ifPresent(name -> settings.put("evenkeel.avro.deserializer", name));
@@ -264,7 +264,7 @@ final class ConfigReader {
         var nodes = section.sections("nodes").stream().map(ConfigReader::staticNode).toList();
         boolean endpointOnly = seeds.isEmpty() && nodes.isEmpty();
         var cluster = new Cluster(id, section.textOrNull("clusterName"), seeds, nodes, groups(section),
-                aws(section.section("aws")), section.text("canaryIndex", Mark.CANARY_INDEX), pace,
+                aws(section.section("aws")), section.text("canaryIndex", FallbackAlias.CANARY_INDEX), pace,
                 users.read(section, endpointOnly, id, "agent"),
                 users.read(section.section("admin"), endpointOnly, id, "admin"),
                 section.optionalText("caCertificate").map(Path::of), clientCertificate(section),

@@ -128,10 +128,10 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
      *
      * @param bootstrapServers {@code host:port,...}
      * @param properties settings for every Kafka client, such as TLS and SASL
-     * @param stateFolder the directory for the locks and checkpoints of Kafka Streams, and for the cached schemas
+     * @param stateDirectory the directory for the locks and checkpoints of Kafka Streams, and for the cached schemas
      */
     public record Kafka(String bootstrapServers, String topicPrefix, int replicationFactor,
-            Map<String, String> properties, Path stateFolder) {
+            Map<String, String> properties, Path stateDirectory) {
 
         /** Returns the settings that every Kafka client uses. */
         public Map<String, String> clientSettings() {

@@ -28,7 +28,7 @@ record HealthReader(ProbePace pace, Duration replaceAfter, Duration failOverAfte
     HealthPolicy read(Section section) {
         var node = node(section);
         return new HealthPolicy(PolicySet.NO_REVISION, node, new ClusterPolicy(node.failureThreshold(),
-                node.recoveryThreshold(), node.minimumHealthy(), searches(section)));
+                node.successThreshold(), node.minimumHealthy(), searches(section)));
     }
 
     private SearchPolicy searches(Section section) {
@@ -40,7 +40,7 @@ record HealthReader(ProbePace pace, Duration replaceAfter, Duration failOverAfte
     private NodePolicy node(Section section) {
         return new NodePolicy(
                 section.integer("failureThreshold", HealthDefaults.FAILURE_THRESHOLD, 1, Threshold.MAX_WINDOW),
-                section.integer("recoveryThreshold", HealthDefaults.RECOVERY_THRESHOLD, 1, 100),
+                section.integer("successThreshold", HealthDefaults.SUCCESS_THRESHOLD, 1, 100),
                 section.duration("minimumHealthy", HealthDefaults.MINIMUM_HEALTHY, Duration.ZERO, DAY),
                 section.duration("startupGrace", HealthDefaults.STARTUP_GRACE, Duration.ZERO, DAY),
                 section.integer("confirmations", HealthDefaults.CONFIRMATIONS, 0, HealthDefaults.CONFIRMATIONS),

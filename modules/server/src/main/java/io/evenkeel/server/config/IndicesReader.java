@@ -69,15 +69,15 @@ final class IndicesReader {
         requireDataCheck(service, !entries.isEmpty(), standby);
         var direct = new ArrayList<DirectIndex>();
         for (var entry : entries) {
-            String filledBy = entry.text("filledBy", "");
-            switch (filledBy) {
+            String syncedBy = entry.text("syncedBy", "");
+            switch (syncedBy) {
                 case "queue" -> queues.put(entry, queuedIndex(entry, id, primary, standby));
                 case "replication" -> direct.add(replicatedIndex(entry, direct, id, List.of(primary, standby)));
                 case "external" -> direct.add(externalIndex(entry, direct));
                 default -> {
-                    entry.reportError("filledBy",
+                    entry.reportError("syncedBy",
                             "must be replication if Evenkeel copies it to the other cluster, queue if applications write through Kafka, or external if another program copies it"
-                                    + (filledBy.isEmpty() ? "" : "; was '" + filledBy + "'"));
+                                    + (syncedBy.isEmpty() ? "" : "; was '" + syncedBy + "'"));
                     entry.acceptAllKeys();
                 }
             }
@@ -95,7 +95,7 @@ final class IndicesReader {
                     hasIndices
                             ? "must not be false, because the service has indices"
                             : "nothing checks that " + standby
-                                    + " has the data. Add indices, such as [{name: orders, filledBy: replication}]."
+                                    + " has the data. Add indices, such as [{name: orders, syncedBy: replication}]."
                                     + " To fail over even to an empty standby, set checkData: false");
         }
     }
@@ -128,7 +128,7 @@ final class IndicesReader {
                     "must be a name or a pattern, such as orders, logs-* or, with an exclusion, 'shop-*,-shop-tmp-*'. Give each its own entry; was '"
                             + name + "'");
         } else if (!pattern.exclusions().isEmpty() && !(isReplicated && pattern.inclusion().contains("*"))) {
-            entry.reportError("name", "may have exclusions only after a pattern with filledBy: replication, as in"
+            entry.reportError("name", "may have exclusions only after a pattern with syncedBy: replication, as in"
                     + " 'shop-*,-shop-tmp-*'; was '" + name + "'");
         } else if (earlier.stream().anyMatch(each -> each.name().equals(name))) {
             entry.reportError("name", "must be listed once, but an earlier entry has " + name);
@@ -183,9 +183,9 @@ final class IndicesReader {
 
     private QueuedIndex queuedIndex(Section entry, ServiceId service, ClusterId primary, ClusterId standby) {
         if (isStandalone) {
-            entry.reportError("filledBy",
+            entry.reportError("syncedBy",
                     "must not be queue without your own Kafka. Applications cannot reach the embedded"
-                            + " broker, and its one disk would have the only copy of their writes. Use filledBy: replication,"
+                            + " broker, and its one disk would have the only copy of their writes. Use syncedBy: replication,"
                             + " or add kafka, schemaRegistry and vantages");
         }
         String name = entry.text("name");

@@ -32,7 +32,7 @@ final class SafetyReader {
     SafetyPolicy read(boolean hasOneObserver) {
         var approval = hasOneObserver && !section.has("approval") ? EnumSet.allOf(Action.class) : approval();
         return new SafetyPolicy(limits(section.section("limits")), storm(section.section("storm")),
-                brake(section.section("brake")), facts(section.section("facts")),
+                circuitBreaker(section.section("circuitBreaker")), facts(section.section("facts")),
                 section.duration("replaceCoolDown", usual.replaceCoolDown(), Duration.ZERO, Duration.ofDays(7)),
                 usual.approval()).withApproval(approval);
     }
@@ -50,9 +50,10 @@ final class SafetyReader {
                 storm.duration("coolDown", usual.storm().coolDown(), Duration.ZERO, DAY));
     }
 
-    private SafetyPolicy.Brake brake(Section brake) {
-        return new SafetyPolicy.Brake(brake.integer("incidents", usual.brake().incidents(), 1, MANY),
-                brake.duration("window", usual.brake().window(), Duration.ofSeconds(1), DAY));
+    private SafetyPolicy.CircuitBreaker circuitBreaker(Section circuitBreaker) {
+        return new SafetyPolicy.CircuitBreaker(
+                circuitBreaker.integer("incidents", usual.circuitBreaker().incidents(), 1, MANY),
+                circuitBreaker.duration("window", usual.circuitBreaker().window(), Duration.ofSeconds(1), DAY));
     }
 
     private FactUse facts(Section facts) {

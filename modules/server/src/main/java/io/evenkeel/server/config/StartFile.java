@@ -39,7 +39,7 @@ public record StartFile(long pid, Instant since, Instant writtenAt, @Nullable St
     public static Path path(EvenkeelConfig config) {
         return config.standalone()
                 .map(Standalone::startFile)
-                .orElseGet(() -> config.kafka().stateFolder().resolve(config.kafka().topicPrefix() + "starting"));
+                .orElseGet(() -> config.kafka().stateDirectory().resolve(config.kafka().topicPrefix() + "starting"));
     }
 
     /** Returns empty if the file does not exist or cannot be read. */

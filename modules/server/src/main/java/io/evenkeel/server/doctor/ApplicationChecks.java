@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.actions.aws.SigV4Credentials;
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.elasticsearch.auth.AwsRefusal;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.http.Credentials;
@@ -176,7 +176,8 @@ record ApplicationChecks(EvenkeelConfig config, Duration timeout) {
                     .warning(
                             cluster.id() + ": the application may not read the fallback alias, so no search falls back",
                             AccessChecks.PREPARE + " --application-user NAME")
-                    .when(read(http.get(url, "/" + Mark.alias(service.id()) + "/_count", timeout)).status() == 403);
+                    .when(read(http.get(url, "/" + FallbackAlias.name(service.id()) + "/_count", timeout))
+                            .status() == 403);
         }
 
         /**

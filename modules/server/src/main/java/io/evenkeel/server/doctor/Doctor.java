@@ -85,7 +85,7 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
             groups.put("vantages", pipeline::vantages);
             groups.put("failovers", pipeline::failovers);
             groups.put("replacements", pipeline::replacements);
-            groups.put("overrides", () -> pipeline.orders(Instant.now()));
+            groups.put("overrides", () -> pipeline.overrides(Instant.now()));
             groups.put("deliveries", () -> pipeline.deliveries(Instant.now()));
             groups.putAll(new WriterChecks(config, kafka).groups());
         }

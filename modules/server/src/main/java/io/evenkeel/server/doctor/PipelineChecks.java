@@ -8,7 +8,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.health.event.HealthProgress;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Plural;
@@ -278,32 +278,32 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
         }
     }
 
-    List<Finding> orders(Instant now) {
+    List<Finding> overrides(Instant now) {
         try (var session = kafka.openSession()) {
             var findings = new ArrayList<>(List.of(Finding.OK));
             session.fleet()
-                    .orders()
+                    .overrides()
                     .all()
                     .stream()
-                    .filter(order -> order.activeAt(now))
-                    .forEach(order -> findings.add(finding(order, now)));
+                    .filter(override -> override.activeAt(now))
+                    .forEach(override -> findings.add(finding(override, now)));
             session.fleet()
-                    .brake()
-                    .ifPresent(brake -> findings.add(Finding.failed(
-                            "the circuit breaker has tripped, so no node is replaced: " + brake.cause().finding(),
+                    .circuitBreaker()
+                    .ifPresent(circuitBreaker -> findings.add(Finding.failed(
+                            "the circuit breaker has tripped, so no node is replaced: "
+                                    + circuitBreaker.cause().finding(),
                             CommandLine.of(new Remedy.ListAlerts()) + ", then "
-                                    + CommandLine.of(new Remedy.Resume(brake.orderSubject())))));
+                                    + CommandLine.of(new Remedy.Resume(circuitBreaker.resumeSubject())))));
             return findings;
         }
     }
 
-    private static Finding finding(StandingOrder order, Instant now) {
-        boolean old = order.kind() != StandingOrder.Kind.ARM && order.setAt().isBefore(now.minus(FORGOTTEN));
-        return order instanceof StandingOrder.Hold hold && hold.coversEverything()
+    private static Finding finding(OperatorOverride override, Instant now) {
+        boolean old = override.kind() != OperatorOverride.Kind.ARM && override.setAt().isBefore(now.minus(FORGOTTEN));
+        return override instanceof OperatorOverride.Hold hold && hold.coversEverything()
                 ? Finding.failed(hold.by() + " holds everything, so nothing acts: " + hold.reason(),
                         CommandLine.of(Remedy.ending(hold)))
-                : Finding.warning(
-                        order.kind().label() + " of " + order.subject() + " by " + order.by() + " is older than a day",
-                        CommandLine.of(new Remedy.ListOrders())).when(old);
+                : Finding.warning(override.kind().label() + " of " + override.subject() + " by " + override.by()
+                        + " is older than a day", CommandLine.of(new Remedy.ListOverrides())).when(old);
     }
 }

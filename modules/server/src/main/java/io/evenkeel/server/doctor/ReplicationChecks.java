@@ -34,7 +34,7 @@ record ReplicationChecks(EvenkeelConfig config) {
             return Finding.OK;
         } catch (ClusterException failed) {
             if (Failure.of(failed).code() == FailureCode.UNSUPPORTED_CLUSTER) {
-                return Finding.failed(failed.getMessage(), "upgrade " + id + ", or set filledBy to queue or external");
+                return Finding.failed(failed.getMessage(), "upgrade " + id + ", or set syncedBy to queue or external");
             }
             String text = "the APIs of " + id + " are not checked: " + failed.getMessage();
             return failed.kind() == ClusterException.Kind.REFUSED ? Finding.skipped(text) : Finding.unknown(text);

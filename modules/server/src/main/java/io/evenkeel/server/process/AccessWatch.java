@@ -110,7 +110,7 @@ public final class AccessWatch implements AutoCloseable {
     private boolean checkAcls(Admin client) throws InterruptedException {
         String missing = new AclCheck(client, topics, groups).missing(needed)
                 .stream()
-                .map(right -> right.command(principal()))
+                .map(grant -> grant.command(principal()))
                 .collect(Collectors.joining("; "));
         LOG.atInfo().addKeyValue("complete", missing.isEmpty()).log("Kafka ACLs were checked");
         if (missing.isEmpty()) {

@@ -2,7 +2,7 @@ package io.evenkeel.server.run;
 
 import io.evenkeel.actions.ActionHandlers;
 import io.evenkeel.actions.ClusterTasks;
-import io.evenkeel.actions.FallbackAlias;
+import io.evenkeel.actions.FallbackAliasClient;
 import io.evenkeel.actions.FallbackAliasReconciler;
 import io.evenkeel.actions.FallbackAliasReconcilers;
 import io.evenkeel.actions.HoldFile;
@@ -67,7 +67,7 @@ record ActionSetup(EvenkeelConfig config, AwsAdapters aws, PreflightProbe probe)
     }
 
     /** Creates and starts the workers that maintain the fallback aliases. */
-    FallbackAliasReconcilers markKeepers(ServiceStates states, StopSignals signals, TargetCache targets) {
+    FallbackAliasReconcilers fallbackAliasReconcilers(ServiceStates states, StopSignals signals, TargetCache targets) {
         var inputs = new FallbackAliasReconciler.Inputs(states, signals, HoldFile.in(config.actions().home()),
                 System::nanoTime);
         return new FallbackAliasReconcilers(config.services()
@@ -80,7 +80,7 @@ record ActionSetup(EvenkeelConfig config, AwsAdapters aws, PreflightProbe probe)
                 .toList());
     }
 
-    private static FallbackAlias alias(ServiceId service, EvenkeelConfig.Cluster cluster, ClusterIdentity known) {
+    private static FallbackAliasClient alias(ServiceId service, EvenkeelConfig.Cluster cluster, ClusterIdentity known) {
         return new CanaryAlias(admin(cluster), cluster.canaryIndex(), service,
                 new CanaryAlias.Uuids(uuid -> known.origin(uuid) == ClusterIdentity.Origin.OWN,
                         uuid -> known.origin(uuid) == ClusterIdentity.Origin.UNKNOWN));

@@ -88,7 +88,7 @@ final class PeriodicChecks implements AutoCloseable {
         attempt(this::checkTopics);
         try (var changelog = new EventPublisher(kafka, "evenkeel-recovery", (_, bytes) -> (byte[]) bytes)) {
             var recovery = session.recovery(publisher);
-            attempt(recovery::checkOrders);
+            attempt(recovery::checkOverrides);
             attempt(recovery::repeatTargets);
             return attemptToRestore(() -> recovery.restoreDecision(policies, changelog));
         }
@@ -151,7 +151,7 @@ final class PeriodicChecks implements AutoCloseable {
 
     private void compare() {
         var recovery = session.recovery(publisher);
-        recovery.checkOrders();
+        recovery.checkOverrides();
         recovery.repeatTargets();
         recovery.repeatStates();
         recovery.repeatAlerts();

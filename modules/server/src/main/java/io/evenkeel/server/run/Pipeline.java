@@ -177,7 +177,7 @@ public final class Pipeline implements AutoCloseable {
         var states = started(new ServiceStates());
         var signals = new StopSignals(System::nanoTime, config.policies().decision().armed());
         started(new MetricPublishers(rehearsals, states, config.policies().decision().armed()));
-        var marks = started(setup.markKeepers(states, signals, targets));
+        var reconcilers = started(setup.fallbackAliasReconcilers(states, signals, targets));
         var rules = startRules();
         states.follow(kafka, topics, serdes, "evenkeel-services-" + instance);
         discoverTargets(groups, rules.periodicChecks());
@@ -190,7 +190,7 @@ public final class Pipeline implements AutoCloseable {
             var _ = rules.publisher().send(topics.decisionInputs(), reading);
         }));
         if (!rehearsals.isEmpty()) {
-            started(marks.reporter(reading -> {
+            started(reconcilers.reporter(reading -> {
                 var _ = rules.publisher().send(topics.decisionInputs(), reading);
             }, rules.periodicChecks()::report)).start();
             started(new RestartingWorker("traffic-checks",
@@ -385,7 +385,7 @@ public final class Pipeline implements AutoCloseable {
     }
 
     private Path streamsDirectory() {
-        return config.kafka().stateFolder().resolve(instance);
+        return config.kafka().stateDirectory().resolve(instance);
     }
 
     private void startActions(ActionHandlers handlers, StopSignals signals) {

@@ -132,7 +132,7 @@ public final class ProtectionMeters implements AutoCloseable {
         }
         now.lags()
                 .forEach(lag -> rows.add(Name.SERVICE_LAG_SECONDS, lag.seconds(), "service", lag.service(), "cluster",
-                        lag.cluster(), "filled_by", lag.filledBy()));
+                        lag.cluster(), "synced_by", lag.syncedBy()));
         now.alerts()
                 .stream()
                 .collect(Collectors.groupingBy(

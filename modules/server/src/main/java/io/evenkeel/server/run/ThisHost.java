@@ -15,7 +15,7 @@ final class ThisHost {
 
     private static final Path INSTALLED = Path.of("/etc/evenkeel/evenkeel.yaml");
     /** On Linux, the ids below this one belong to root and to service accounts. */
-    private static final int FIRST_LOGIN_UID = 1000;
+    private static final int FIRST_REGULAR_UID = 1000;
 
     private ThisHost() {}
 
@@ -47,7 +47,7 @@ final class ThisHost {
     private static boolean isSystemAccount() {
         try {
             return Files.getAttribute(Path.of("/proc/self"), "unix:uid") instanceof Integer uid
-                    && uid < FIRST_LOGIN_UID;
+                    && uid < FIRST_REGULAR_UID;
         } catch (IOException | UnsupportedOperationException _) {
             return false;
         }

@@ -7,8 +7,8 @@ import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.ServiceStatus;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideKeys;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.elasticsearch.ClusterException;
@@ -41,7 +41,10 @@ final class DirectionCheck implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectionCheck.class);
     private static final Duration INTERVAL = Duration.ofSeconds(3);
-    /** A doubt pages only if it lasts this long, because a single read of Route 53 or of a cluster may fail. */
+    /**
+     * An unconfirmed direction pages only if it lasts this long, because a single read of Route 53 or of a cluster may
+     * fail.
+     */
     static final Duration PAGE_AFTER = Duration.ofSeconds(45);
 
     /** What the check has found for one service. */
@@ -51,16 +54,16 @@ final class DirectionCheck implements AutoCloseable {
         /** Nothing has failed, but the pipeline has no state of the service yet. */
         record Pending() implements Finding {}
 
-        record Doubt(String text) implements Finding {}
+        record Unconfirmed(String text) implements Finding {}
     }
 
-    /** Measures how long the findings have had doubts. The time that the process needs to start does not count. */
-    static final class DoubtTimer {
+    /** Measures how long a direction has been unconfirmed. The time that the process needs to start does not count. */
+    static final class UnconfirmedTimer {
         private @Nullable Duration since;
 
         /** @param now the time of a monotonic clock */
-        boolean isDue(boolean hasDoubts, Duration now) {
-            since = hasDoubts ? Objects.requireNonNullElse(since, now) : null;
+        boolean isDue(boolean isUnconfirmed, Duration now) {
+            since = isUnconfirmed ? Objects.requireNonNullElse(since, now) : null;
             return since != null && now.minus(since).compareTo(PAGE_AFTER) >= 0;
         }
     }
@@ -69,7 +72,7 @@ final class DirectionCheck implements AutoCloseable {
     private final AdminSession session;
     private final EventPublisher publisher;
     private final List<ReplicatedService> services;
-    private final DoubtTimer timer = new DoubtTimer();
+    private final UnconfirmedTimer timer = new UnconfirmedTimer();
     private @Nullable Rehearsals rehearsals;
     private List<String> reported = List.of();
 
@@ -104,28 +107,28 @@ final class DirectionCheck implements AutoCloseable {
     private boolean isConfirmed() throws InterruptedException {
         try {
             var holds = session.fleet()
-                    .orders()
-                    .of(StandingOrder.Kind.HOLD)
+                    .overrides()
+                    .of(OperatorOverride.Kind.HOLD)
                     .stream()
                     .filter(hold -> OverrideKeys.DIRECTION_UNKNOWN_ID.equals(hold.id()))
                     .toList();
             if (holds.isEmpty()) {
                 return true;
             }
-            var doubts = new ArrayList<String>();
+            var unconfirmed = new ArrayList<String>();
             boolean isConfirmed = true;
             for (var service : services) {
                 var finding = examine(service, holds.getFirst().setAt());
                 isConfirmed &= finding instanceof Finding.Confirmed;
-                if (finding instanceof Finding.Doubt(var text)) {
-                    doubts.add(service.id() + ": " + text);
+                if (finding instanceof Finding.Unconfirmed(var text)) {
+                    unconfirmed.add(service.id() + ": " + text);
                 }
             }
             if (isConfirmed) {
-                session.orders().end(holds, Author.EVENKEEL, "nothing in the clusters contradicts Route 53");
-            } else if (timer.isDue(!doubts.isEmpty(), Duration.ofNanos(System.nanoTime()))
-                    && !doubts.equals(reported)) {
-                report(doubts);
+                session.operatorActions().end(holds, Author.EVENKEEL, "nothing in the clusters contradicts Route 53");
+            } else if (timer.isDue(!unconfirmed.isEmpty(), Duration.ofNanos(System.nanoTime()))
+                    && !unconfirmed.equals(reported)) {
+                report(unconfirmed);
             }
             return isConfirmed;
         } catch (ReadFailedException | NotAcknowledgedException failed) {
@@ -152,10 +155,10 @@ final class DirectionCheck implements AutoCloseable {
                 return routing;
             }
             return stored.findConflict(source, service.service().other(source))
-                    .<Finding>map(text -> new Finding.Doubt("Route 53 leads to " + source + ", but " + text))
+                    .<Finding>map(text -> new Finding.Unconfirmed("Route 53 leads to " + source + ", but " + text))
                     .orElse(routing);
         } catch (ClusterException failed) {
-            return new Finding.Doubt(routed.map(active -> "Route 53 leads to " + active + ", but ").orElse("")
+            return new Finding.Unconfirmed(routed.map(active -> "Route 53 leads to " + active + ", but ").orElse("")
                     + "the stored direction cannot be read: " + failed.getMessage());
         }
     }
@@ -168,14 +171,14 @@ final class DirectionCheck implements AutoCloseable {
      */
     static Finding compare(@Nullable String record, Optional<ClusterId> routed) {
         if (record == null) {
-            return new Finding.Doubt("Evenkeel cannot read from Route 53 where the DNS name leads");
+            return new Finding.Unconfirmed("Evenkeel cannot read from Route 53 where the DNS name leads");
         }
         if (routed.isEmpty()) {
             return new Finding.Pending();
         }
         return routed.get().value().equals(record)
                 ? new Finding.Confirmed()
-                : new Finding.Doubt(
+                : new Finding.Unconfirmed(
                         "Route 53 leads to " + record + ", but Evenkeel last saw the traffic on " + routed.get());
     }
 
@@ -198,14 +201,14 @@ final class DirectionCheck implements AutoCloseable {
         }
     }
 
-    private void report(List<String> doubts) {
-        reported = doubts;
-        if (!doubts.isEmpty()) {
+    private void report(List<String> unconfirmed) {
+        reported = unconfirmed;
+        if (!unconfirmed.isEmpty()) {
             LOG.atWarn()
-                    .addKeyValue("doubts", doubts)
+                    .addKeyValue("unconfirmed", unconfirmed)
                     .addKeyValue("next", CommandLine.of(Remedy.CONFIRM_DIRECTION))
                     .log("replication waits until an operator confirms its direction");
         }
-        var _ = publisher.send(session.fleet().config().topics().problems(), RunProblems.unknownDirection(doubts));
+        var _ = publisher.send(session.fleet().config().topics().problems(), RunProblems.unknownDirection(unconfirmed));
     }
 }

@@ -49,7 +49,7 @@ record LocalTopics(Admin admin, Topics topics) {
     private TopicSpec<?> adapt(TopicSpec<?> topic) {
         // Exempt operator commands, action requests and drills from the broker's size limit, which may delete only
         // history.
-        if (List.of(topics.oneTimeOrders(), topics.actionRequests(), topics.drills()).contains(topic)) {
+        if (List.of(topics.operatorCommands(), topics.actionRequests(), topics.drills()).contains(topic)) {
             return topic.with("retention.bytes", "-1");
         }
         // Do not fsync these topics: each of their 12 partitions is written every second, and the next probes replace

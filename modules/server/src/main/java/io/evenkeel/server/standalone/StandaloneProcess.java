@@ -5,7 +5,7 @@ import io.evenkeel.admin.StateRecovery;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.channels.secret.Secrets;
 import io.evenkeel.core.alert.RunProblems;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.dashboard.api.Permission;
 import io.evenkeel.embedded.kafka.EmbeddedBroker;
 import io.evenkeel.events.Host;
@@ -128,7 +128,7 @@ public final class StandaloneProcess {
                     var publisher = new EventPublisher(new KafkaSettings(config.kafka().clientSettings()),
                             "evenkeel-standalone", serdes.serializer());
                     var session = AdminSessions.open(config)) {
-                if (directory.isEmpty() || hasLostOrders(config, session.recovery(publisher))) {
+                if (directory.isEmpty() || hasLostOverrides(config, session.recovery(publisher))) {
                     initialize(config, session, publisher);
                 }
                 var agent = new ProcessReadiness();
@@ -151,7 +151,7 @@ public final class StandaloneProcess {
 
     private EmbeddedServers startServers(EvenkeelConfig config) throws InterruptedException {
         try {
-            directory.prepare(config.kafka().stateFolder());
+            directory.prepare(config.kafka().stateDirectory());
             var servers =
                     new EmbeddedServers(config.standalone().orElseThrow().directory(), LocalTopics.BROKER_SETTINGS);
             var kafka = new KafkaSettings(config.with(servers.access()).kafka().clientSettings());
@@ -180,7 +180,7 @@ public final class StandaloneProcess {
      * Returns whether the broker has lost the overrides. With replication, the first start publishes a hold, so an
      * empty topic of overrides means that data was lost.
      */
-    private static boolean hasLostOrders(EvenkeelConfig config, StateRecovery recovery) {
+    private static boolean hasLostOverrides(EvenkeelConfig config, StateRecovery recovery) {
         return !WriterSetup.replicated(config).isEmpty() && recovery.isOverridesTopicEmpty();
     }
 
@@ -201,7 +201,7 @@ public final class StandaloneProcess {
     }
 
     private static boolean hasArming(AdminSession session) {
-        return !session.fleet().orders().of(StandingOrder.Kind.ARM).isEmpty();
+        return !session.fleet().overrides().of(OperatorOverride.Kind.ARM).isEmpty();
     }
 
     /**

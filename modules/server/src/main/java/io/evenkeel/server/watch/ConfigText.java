@@ -30,7 +30,7 @@ public final class ConfigText {
                 .map(cluster -> cluster(cluster, false) + """
                         canaryIndex: %s
                         probe: {interval: 4s, timeout: 3s}
-                        health: {recoveryThreshold: 1, minimumHealthy: 0s, startupGrace: 0s}
+                        health: {successThreshold: 1, minimumHealthy: 0s, startupGrace: 0s}
                         """.formatted(quoted(Objects.requireNonNullElse(cluster.index(), NO_INDEX))).indent(4))
                 .collect(Collectors.joining());
         return """

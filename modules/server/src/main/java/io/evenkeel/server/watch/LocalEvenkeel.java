@@ -156,7 +156,7 @@ public final class LocalEvenkeel implements AutoCloseable {
     public void retireDeparted(NamedCluster cluster, ClusterLayout layout) throws InterruptedException {
         for (var node : DepartedNodes.of(nodesOf(cluster).toList(), layout, fleet().now())) {
             try {
-                running().session().targetOrders().retire(Subject.of(node), Author.EVENKEEL);
+                running().session().targetOperations().retire(Subject.of(node), Author.EVENKEEL);
             } catch (CommandRejectedException | NotAcknowledgedException notNow) {
                 LOG.atWarn()
                         .addKeyValue("node", node)

@@ -1,7 +1,7 @@
 package io.evenkeel.server.watch;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.elasticsearch.auth.AwsRefusal;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public record NamedCluster(String id, URI url, Auth auth, Optional<Path> ca, @Nullable String index,
         @Nullable String name, boolean endpointOnly) {
 
-    static final String CANARY = Mark.CANARY_INDEX;
+    static final String CANARY = FallbackAlias.CANARY_INDEX;
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     public sealed interface Auth {

@@ -64,7 +64,7 @@ public final class WriterSetup {
         return settings(config, Set.of(), id -> manageAccess(config, id));
     }
 
-    /** The services that have an index with {@code filledBy: replication}. */
+    /** The services that have an index with {@code syncedBy: replication}. */
     public static List<DecisionPolicy.Service> replicated(EvenkeelConfig config) {
         return config.policies()
                 .decision()

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** With the cluster privilege {@code manage}, a user can read any index by snapshot and restore. */
 final class AdminPrivilegesTest {
 
-    private static Privileges ofAdmin(String groups, String filledBy) {
+    private static Privileges ofAdmin(String groups, String syncedBy) {
         var config = ConfigFile.parse("test.yaml", """
                 kafka: {bootstrapServers: "kafka:9092"}
                 schemaRegistry: {url: "http://registry:8081"}
@@ -19,9 +19,9 @@ final class AdminPrivilegesTest {
                   - {id: primary, seeds: ["https://a:9200"], autoScalingGroups: [%s]}
                   - {id: standby, seeds: ["https://b:9200"], autoScalingGroups: [other]}
                 services:
-                  - {name: search, primary: primary, standby: standby, indices: [{name: shop, filledBy: %s}],
+                  - {name: search, primary: primary, standby: standby, indices: [{name: shop, syncedBy: %s}],
                      dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}
-                """.formatted(groups, filledBy), _ -> Optional.empty());
+                """.formatted(groups, syncedBy), _ -> Optional.empty());
         return new ClusterNeeds(config, config.clusters().getFirst()).privileges(ClusterRole.ADMIN);
     }
 

@@ -14,7 +14,7 @@ class SecretFileTest {
     private Path directory;
 
     @Test
-    void missingFoldersAreCreated() throws Exception {
+    void missingDirectoriesAreCreated() throws Exception {
         var file = directory.resolve("secrets/primary/agent");
         SecretFile.write(file, () -> "new");
 

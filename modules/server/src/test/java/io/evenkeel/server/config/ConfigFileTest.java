@@ -49,13 +49,13 @@ class ConfigFileTest {
               topicPrefix: test.
               replicationFactor: 1
               properties: {security.protocol: SSL}
-              stateFolder: /var/lib/evenkeel
+              stateDirectory: /var/lib/evenkeel
             schemaRegistry:
               url: https://registry:8081
               autoRegister: true
               serializer: com.example.Serializer
               deserializer: com.example.Deserializer
-              properties: {basic.auth.user.info: "${REGISTRY_LOGIN}"}
+              properties: {basic.auth.user.info: "${REGISTRY_CREDENTIALS}"}
             vantages: [{name: va, zone: z1}, {name: vb, zone: z2}]
             clusters:
               - id: primary
@@ -67,7 +67,7 @@ class ConfigFileTest {
                 probe: {interval: 10s, timeout: 2s}
                 health:
                   failureThreshold: 4
-                  recoveryThreshold: 5
+                  successThreshold: 5
                   minimumHealthy: 6s
                   staleAfter: 70s
                   slowAfter: 250ms
@@ -96,7 +96,7 @@ class ConfigFileTest {
                        failOverOnQuorumLost: true, failOverOnOverload: true, replaceCoolDown: 8s,
                        limits: {atOnce: 9, perHour: 10, perZone: 11},
                        storm: {nodes: 13, percent: 14, window: 15s, coolDown: 16s},
-                       brake: {incidents: 20, window: 21s}, facts: {use: required},
+                       circuitBreaker: {incidents: 20, window: 21s}, facts: {use: required},
                        approval: [replace, failover]}
             actions: {home: /var/lib/evenkeel, lease: 23s, callTimeout: 7s}
             discoveryInterval: 11s
@@ -110,7 +110,7 @@ class ConfigFileTest {
             """;
 
     private static EvenkeelConfig parse(String text) {
-        var environment = Map.of("API_KEY", "key", "REGISTRY_LOGIN", "me:secret");
+        var environment = Map.of("API_KEY", "key", "REGISTRY_CREDENTIALS", "me:secret");
         return ConfigFile.parse("evenkeel.yaml", text, name -> Optional.ofNullable(environment.get(name)));
     }
 
@@ -153,7 +153,7 @@ class ConfigFileTest {
         assertThat(config.registry().settings()).isEqualTo(Map.of("schema.registry.url", "https://registry:8081",
                 "auto.register.schemas", "true", "evenkeel.avro.serializer", "com.example.Serializer",
                 "evenkeel.avro.deserializer", "com.example.Deserializer", "basic.auth.user.info", "me:secret",
-                "evenkeel.registry.folder", "/var/lib/evenkeel"));
+                "evenkeel.registry.directory", "/var/lib/evenkeel"));
         assertThat(config.vantages()).containsExactly(new Vantage("va", "z1"), new Vantage("vb", "z2"));
         var cluster = config.clusters().getFirst();
         assertThat(cluster.clusterName()).isEqualTo("es");
@@ -181,7 +181,7 @@ class ConfigFileTest {
         assertThat(decision.armed()).isTrue();
         assertThat(decision.safety()).isEqualTo(new SafetyPolicy(new SafetyPolicy.Limits(9, 10, 11),
                 new SafetyPolicy.Storm(13, 14, Duration.ofSeconds(15), Duration.ofSeconds(16)),
-                new SafetyPolicy.Brake(20, Duration.ofSeconds(21)), FactUse.REQUIRED, Duration.ofSeconds(8),
+                new SafetyPolicy.CircuitBreaker(20, Duration.ofSeconds(21)), FactUse.REQUIRED, Duration.ofSeconds(8),
                 new TreeSet<>(Set.of(Action.values()))));
         assertThat(List.of(decision.replaceAfter(), decision.standbyHealthyFor(), decision.failOverCoolDown(),
                 decision.replaceWithin())).extracting(Duration::toSeconds).containsExactly(1L, 2L, 3L, 5L);
@@ -332,9 +332,9 @@ class ConfigFileTest {
         assertThat(cluster.seeds().getFirst().toString()).startsWith("http://es-1");
     }
 
-    /** A URL with a login would show up in logs, topics and alerts. */
+    /** A URL with credentials would show up in logs, topics and alerts. */
     @Test
-    void aUrlWithALoginIsRefusedAndNotPrinted() {
+    void aUrlWithCredentialsIsRefusedAndNotPrinted() {
         for (String auth : List.of("elastic:s3cret", "elastic:s3/cr?et", "s3cret")) {
             assertThatThrownBy(() -> parse(SMALLEST.replace("http://es-1", "https://" + auth + "@es-1")))
                     .isInstanceOf(ConfigException.class)
@@ -365,8 +365,8 @@ class ConfigFileTest {
                     standby: standby
                     dns: {strategy: health-check, healthCheckId: h, hostedZoneId: Z1, recordName: es.example.com}
                     indices:
-                      - {name: orders, filledBy: external, timeField: at, maxLag: 30s}
-                      - {name: logs-*, filledBy: external, timeField: "@timestamp"}
+                      - {name: orders, syncedBy: external, timeField: at, maxLag: 30s}
+                      - {name: logs-*, syncedBy: external, timeField: "@timestamp"}
                 """;
         assertThat(parse(file).policies().decision().services().getFirst().direct())
                 .isEqualTo(DirectIndices.of(new DirectIndex("orders", "at", Duration.ofSeconds(30)),

@@ -28,7 +28,7 @@ final class StandaloneConfigTest {
             passwordDirectory: /etc/evenkeel
             clusters: [{id: a, endpoint: "https://a"}, {id: b, endpoint: "https://b"}]
             services:
-              - {name: search, primary: a, standby: b, indices: [{name: shop, filledBy: replication}],
+              - {name: search, primary: a, standby: b, indices: [{name: shop, syncedBy: replication}],
                  dns: {strategy: health-check, healthCheckId: id, checkRecords: false}}
             """;
     private static final String DISTRIBUTED = """

@@ -39,7 +39,7 @@ final class WritesConfigTest {
                         vantages: [{name: a, zone: a}]
                         clusters: [{id: a, seeds: ["http://a"], apiKey: "${PROBE}"}, {id: b, seeds: ["http://b"]}]
                         services: [{name: search, primary: a, standby: b, dns: {strategy: health-check, healthCheckId: h, checkRecords: false},
-                                    indices: [{name: "order*", filledBy: external, timeField: at}, %s]}]
+                                    indices: [{name: "order*", syncedBy: external, timeField: at}, %s]}]
                         writer: %s"""
                         .formatted(entry, writer),
                 Optional::of);
@@ -48,7 +48,7 @@ final class WritesConfigTest {
     /** Otherwise a page would say that the data is not checked, and no alert would follow its lag. */
     @Test
     void theAlertRulesKnowTheQueuedIndices() {
-        var services = file("{name: products, filledBy: queue}", "{}").alerts().policy().forAlerts().services();
+        var services = file("{name: products, syncedBy: queue}", "{}").alerts().policy().forAlerts().services();
 
         assertThat(services.getFirst().queues()).hasSize(1);
     }
@@ -60,7 +60,7 @@ final class WritesConfigTest {
 
     @Test
     void defaults() {
-        var writes = parse("{name: products, filledBy: queue}");
+        var writes = parse("{name: products, syncedBy: queue}");
 
         var index = writes.indices().getFirst();
         assertThat(index.topic())
@@ -75,7 +75,7 @@ final class WritesConfigTest {
 
     @Test
     void everyKeyIsRead() {
-        var writes = file("{name: products, filledBy: queue, partitions: 3, retention: 1h, epoch: 0}",
+        var writes = file("{name: products, syncedBy: queue, partitions: 3, retention: 1h, epoch: 0}",
                 """
                         {metrics: {port: 1}, parallel: 30, pollInterval: 5s,
                          clusters: {a: {compress: false, urls: ["http://data"], apiKey: "${WRITE}", manage: {apiKey: "${MANAGE}"}}}}""")
@@ -96,7 +96,7 @@ final class WritesConfigTest {
 
     @Test
     void theGatesGetTheMaximumLagOfAQueuedIndex() {
-        var writes = parse("{name: p, filledBy: queue, maxLag: 5m}");
+        var writes = parse("{name: p, syncedBy: queue, maxLag: 5m}");
 
         var index = writes.indices().getFirst();
         assertThat(writes.queuesOf(index.service())).containsExactly(new WriteQueue("p", Duration.ofMinutes(5)));
@@ -104,31 +104,31 @@ final class WritesConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {name: p}                                              | indices[1].filledBy: must be replication
+            {name: p}                                              | indices[1].syncedBy: must be replication
             products                                               | indices[1]: must be
-            {filledBy: queue}                                      | name: is missing
-            {name: p, filledBy: queue, service: search}            | service: is not a key here
-            {name: "*", filledBy: external, timeField: at}         | must be a name or a pattern
-            {name: "p,q", filledBy: external, timeField: at}       | must be a name or a pattern
-            {name: .., filledBy: external, timeField: at}          | must be a name or a pattern
-            {name: "p*,-q", filledBy: external, timeField: at}     | may have exclusions only
-            {name: "p,-q", filledBy: replication}                  | may have exclusions only
-            {name: "p*,q*", filledBy: replication}                 | must be a name or a pattern
-            {name: "p*,-", filledBy: replication}                  | must be a name or a pattern
-            {name: "o*,-orders", filledBy: replication}            | must not overlap with the entry order*
-            {name: p, filledBy: ccr}                               | was 'ccr'
-            {name: p, filledBy: external, timeField: ""}           | timeField: is missing
-            {name: p, filledBy: external}                          | timeField: is missing
-            {name: p, filledBy: external, timeField: at, epoch: 2} | epoch: is not a key here
-            {name: "order*", filledBy: external, timeField: at}    | must be listed once
-            {name: p, filledBy: queue, timeField: at}              | timeField: is not a key here
-            {name: "logs-*", filledBy: queue}                      | must be one index or alias
-            {name: p, filledBy: queue}, {name: p, filledBy: queue} | a/p has a queue already
-            {name: orders, filledBy: queue}                        | must not match the direct index order*
-            {name: p, filledBy: replication, timeField: at}        | timeField: is not a key here
-            {name: p, filledBy: replication, maxLag: 5s}           | maxLag: must be
-            {name: orders, filledBy: replication}                  | must not overlap with the entry order*
-            {name: p, filledBy: queue}, {name: "p*", filledBy: replication} | must not match the direct index p*
+            {syncedBy: queue}                                      | name: is missing
+            {name: p, syncedBy: queue, service: search}            | service: is not a key here
+            {name: "*", syncedBy: external, timeField: at}         | must be a name or a pattern
+            {name: "p,q", syncedBy: external, timeField: at}       | must be a name or a pattern
+            {name: .., syncedBy: external, timeField: at}          | must be a name or a pattern
+            {name: "p*,-q", syncedBy: external, timeField: at}     | may have exclusions only
+            {name: "p,-q", syncedBy: replication}                  | may have exclusions only
+            {name: "p*,q*", syncedBy: replication}                 | must be a name or a pattern
+            {name: "p*,-", syncedBy: replication}                  | must be a name or a pattern
+            {name: "o*,-orders", syncedBy: replication}            | must not overlap with the entry order*
+            {name: p, syncedBy: ccr}                               | was 'ccr'
+            {name: p, syncedBy: external, timeField: ""}           | timeField: is missing
+            {name: p, syncedBy: external}                          | timeField: is missing
+            {name: p, syncedBy: external, timeField: at, epoch: 2} | epoch: is not a key here
+            {name: "order*", syncedBy: external, timeField: at}    | must be listed once
+            {name: p, syncedBy: queue, timeField: at}              | timeField: is not a key here
+            {name: "logs-*", syncedBy: queue}                      | must be one index or alias
+            {name: p, syncedBy: queue}, {name: p, syncedBy: queue} | a/p has a queue already
+            {name: orders, syncedBy: queue}                        | must not match the direct index order*
+            {name: p, syncedBy: replication, timeField: at}        | timeField: is not a key here
+            {name: p, syncedBy: replication, maxLag: 5s}           | maxLag: must be
+            {name: orders, syncedBy: replication}                  | must not overlap with the entry order*
+            {name: p, syncedBy: queue}, {name: "p*", syncedBy: replication} | must not match the direct index p*
             """)
     void mistakesAreNamed(String entry, String complaint) {
         assertThatThrownBy(() -> parse(entry)).hasMessageContaining(complaint);
@@ -136,11 +136,11 @@ final class WritesConfigTest {
 
     @ParameterizedTest
     @CsvSource({"replication", "queue", "external"})
-    void aServiceWithOneClusterInBothRolesIsNamedWhateverFillsItsIndex(String filledBy) {
+    void aServiceWithOneClusterInBothRolesIsNamedWhateverSyncsItsIndex(String syncedBy) {
         assertThatThrownBy(() -> ConfigFile.parse("test.yaml", """
                 clusters: [{id: a}]
-                services: [{name: search, primary: a, standby: a, indices: [{name: p, filledBy: %s}]}]
-                """.formatted(filledBy))).isInstanceOf(ConfigException.class)
+                services: [{name: search, primary: a, standby: a, indices: [{name: p, syncedBy: %s}]}]
+                """.formatted(syncedBy))).isInstanceOf(ConfigException.class)
                 .hasMessageContaining("standby: must not be the same cluster as primary");
     }
 
@@ -156,9 +156,9 @@ final class WritesConfigTest {
     void aQueuedIndexMustNotBeExternalInAnotherServiceOfItsClusters() {
         String withSecondService =
                 """
-                        {name: products, filledBy: queue}]},
+                        {name: products, syncedBy: queue}]},
                           {name: shop, primary: b, standby: a, dns: {strategy: health-check, healthCheckId: i, checkRecords: false},
-                           indices: [{name: "prod*", filledBy: external, timeField: at}""";
+                           indices: [{name: "prod*", syncedBy: external, timeField: at}""";
 
         assertThatThrownBy(() -> parse(withSecondService))
                 .hasMessageContaining("services[0].indices[1].name: must not match the direct index prod*");
@@ -170,8 +170,8 @@ final class WritesConfigTest {
     }
 
     @Test
-    void whatAPatternExcludesMayBeFilledInAnotherWay() {
-        var config = file("{name: 'o*,-order*,-offers', filledBy: replication}, {name: offers, filledBy: queue}", "{}");
+    void whatAPatternExcludesMayBeSyncedInAnotherWay() {
+        var config = file("{name: 'o*,-order*,-offers', syncedBy: replication}, {name: offers, syncedBy: queue}", "{}");
 
         assertThat(config.policies().decision().services().getFirst().indexNames()).containsExactly("offers", "order*",
                 "o*,-order*,-offers");
@@ -179,31 +179,31 @@ final class WritesConfigTest {
 
     @Test
     void theBatchSizeLimitsEveryReaderOfDocuments() {
-        var config = file("{name: p, filledBy: replication}", "{batchSize: 7}");
+        var config = file("{name: p, syncedBy: replication}", "{batchSize: 7}");
 
         assertThat(WriterSetup.manageAccess(config, PRIMARY).batchSize()).isEqualTo(7);
         assertThat(WriterSetup.readAccess(config, PRIMARY).batchSize()).isEqualTo(7);
-        assertThatThrownBy(() -> file("{name: p, filledBy: replication}", "{batchSize: 0}"))
+        assertThatThrownBy(() -> file("{name: p, syncedBy: replication}", "{batchSize: 0}"))
                 .hasMessageContaining("batchSize");
     }
 
     @Test
     void aRetentionBelongsToThePatternOfItsEntry() {
-        assertThat(parse("{name: 'day-*,-day-tmp', filledBy: replication, keepDeleted: 7d}").keepDeleted())
+        assertThat(parse("{name: 'day-*,-day-tmp', syncedBy: replication, keepDeleted: 7d}").keepDeleted())
                 .isEqualTo(Map.of(new ServiceId("search"), Map.of("day-*", Duration.ofDays(7))));
-        assertThatThrownBy(() -> parse("{name: p, filledBy: replication, keepDeleted: 7m}"))
+        assertThatThrownBy(() -> parse("{name: p, syncedBy: replication, keepDeleted: 7m}"))
                 .hasMessageContaining("keepDeleted: must be a duration from 1h");
     }
 
     @Test
     void onlyAReplicatedEntryCanBeUsedThroughAliasesOnly() {
-        assertThat(file("{name: p, filledBy: replication, aliasesOnly: true}", "{}").services().getFirst().direct())
+        assertThat(file("{name: p, syncedBy: replication, aliasesOnly: true}", "{}").services().getFirst().direct())
                 .extracting(DirectIndex::aliasesOnly)
                 .containsExactly(false, true);
-        assertThatThrownBy(() -> parse("{name: p, filledBy: external, timeField: at, aliasesOnly: true}"))
+        assertThatThrownBy(() -> parse("{name: p, syncedBy: external, timeField: at, aliasesOnly: true}"))
                 .hasMessageContaining("aliasesOnly");
         assertThatThrownBy(() -> parse(
-                "{name: 'p*', filledBy: replication, aliasesOnly: true}, {name: p-audit, filledBy: replication}"))
+                "{name: 'p*', syncedBy: replication, aliasesOnly: true}, {name: p-audit, syncedBy: replication}"))
                 .hasMessageContaining("must come before the entry p*");
     }
 

@@ -48,7 +48,7 @@ class ApplicationChecksTest {
                 vantages: [{name: a, zone: a}]
                 clusters: [{id: a, endpoint: "http://127.0.0.1:%d"}, {id: b, endpoint: "http://127.0.0.1:%d"}]
                 services:
-                  - {name: search, primary: a, standby: b, indices: [{name: orders, filledBy: replication}],
+                  - {name: search, primary: a, standby: b, indices: [{name: orders, syncedBy: replication}],
                      dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}
                 """.formatted(primary.getAddress().getPort(), standby.getAddress().getPort()));
         var service = config.services().getFirst();

@@ -46,7 +46,7 @@ class ClusterChecksTest {
                       - {id: b, seeds: ["http://127.0.0.1:1"]}
                     services:
                       - {name: search, primary: a, standby: b, dns: {strategy: health-check, healthCheckId: h, checkRecords: false},
-                         indices: [{name: orders, filledBy: external, timeField: time}, {name: products, filledBy: queue}]}
+                         indices: [{name: orders, syncedBy: external, timeField: time}, {name: products, syncedBy: queue}]}
                     writer:
                       clusters: {a: {apiKey: "${writer}"}}
                     """;
@@ -72,7 +72,7 @@ class ClusterChecksTest {
     private HttpServer cluster;
     private volatile String refusedPath = "none";
     private volatile int refusal = 403;
-    /** Login, index and privilege. */
+    /** User, index and privilege. */
     private volatile String lacking = "";
 
     @BeforeEach
@@ -226,7 +226,7 @@ class ClusterChecksTest {
     @Test
     void excludedIndicesAreListedAsUnprotected() {
         var config =
-                config(FILE.replace("{name: products, filledBy: queue}", "{name: 'r*,-rev*', filledBy: replication}"));
+                config(FILE.replace("{name: products, syncedBy: queue}", "{name: 'r*,-rev*', syncedBy: replication}"));
 
         assertThat(new CoverageChecks(config).beforeStart()).map(Finding::text)
                 .filteredOn(text -> text.contains("reviews"))
@@ -268,7 +268,7 @@ class ClusterChecksTest {
     }
 
     private static String withExternal(String names) {
-        String entry = "{name: $0, filledBy: external, timeField: time}";
+        String entry = "{name: $0, syncedBy: external, timeField: time}";
         return FILE.replace(entry.replace("$0", "orders"), names.replaceAll("[^, ]+", entry));
     }
 
@@ -305,7 +305,7 @@ class ClusterChecksTest {
     }
 
     @Test
-    void aSecuredClusterWithoutAnAdminLoginIsAWarning() throws Exception {
+    void aSecuredClusterWithoutAnAdminUserIsAWarning() throws Exception {
         assertThat(problems(FILE.replace(", admin: {apiKey: \"${admin}\"}", ""))).extracting(Finding::level)
                 .containsExactly(Finding.Level.WARNING);
     }

@@ -128,7 +128,7 @@ final class PipelineChecksFaultIT {
                         schemaRegistry: {url: "%s"}
                         vantages: [{name: a, zone: a}]
                         clusters: [{id: primary, seeds: ["http://127.0.0.1:1"]}, {id: standby, seeds: ["http://127.0.0.1:2"]}]
-                        services: [{name: search, primary: primary, standby: standby, indices: [{name: orders, filledBy: queue}],
+                        services: [{name: search, primary: primary, standby: standby, indices: [{name: orders, syncedBy: queue}],
                           dns: {strategy: health-check, healthCheckId: none, checkRecords: false}}]
                         alerts: {route: {channels: [chat]}, channels: {chat: {type: slack, url: {file: none}}}}
                         """

@@ -63,11 +63,11 @@ class MetricsEndpointTest {
             assertThat(ask(endpoint, "GET", "/ready").body()).isEqualTo("start: in progress\n");
             readiness.started();
             assertThat(ask(endpoint, "GET", "/ready").statusCode()).isEqualTo(200);
-            readiness.set("kafka", "refuses the login");
+            readiness.set("kafka", "rejects the credentials");
             readiness.check("health", () -> Optional.of("is REBALANCING"));
             var answer = ask(endpoint, "GET", "/ready");
             assertThat(answer.statusCode()).isEqualTo(503);
-            assertThat(answer.body()).isEqualTo("health: is REBALANCING\nkafka: refuses the login\n");
+            assertThat(answer.body()).isEqualTo("health: is REBALANCING\nkafka: rejects the credentials\n");
             readiness.clear("kafka");
             assertThat(ask(endpoint, "GET", "/ready").body()).doesNotContain("kafka");
         }

@@ -44,13 +44,13 @@ final class SecretDestinationsTest {
     private static final Duration PATIENT = Duration.ofSeconds(20);
 
     private final List<String> stolen = new CopyOnWriteArrayList<>();
-    private final List<String> logins = new CopyOnWriteArrayList<>();
+    private final List<String> credentials = new CopyOnWriteArrayList<>();
     private final HttpServer thief = serve(exchange -> {
         stolen.add(exchange.getRequestURI().toString());
         exchange.close();
     });
     private final HttpServer configured = serve(exchange -> {
-        logins.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
+        credentials.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
         exchange.getResponseHeaders().add("Location", url(thief) + "/");
         exchange.sendResponseHeaders(307, -1);
         exchange.close();
@@ -114,7 +114,7 @@ final class SecretDestinationsTest {
     }
 
     @Test
-    void theLocalNodeGetsTheLoginOnlyIfItsAddressWasGiven() {
+    void theLocalNodeGetsTheCredentialsOnlyIfItsAddressWasGiven() {
         String usual = HealthEndpointSettings.NODE_URL;
 
         assertThat(AgentSetup.accessToLocalNode(Optional.empty(), config).areWithheldFrom(usual)).isTrue();
@@ -126,7 +126,7 @@ final class SecretDestinationsTest {
         // Each client reports a redirect in its own way.
         var _ = catchThrowable(request);
 
-        assertThat(logins).containsOnly(auth);
+        assertThat(credentials).containsOnly(auth);
         assertThat(stolen).isEmpty();
     }
 

@@ -20,8 +20,8 @@ final class DirectionCheckTest {
     }
 
     @Test
-    void onlyTheTimeWithDoubtsCountsTowardThePage() {
-        var timer = new DirectionCheck.DoubtTimer();
+    void onlyTheUnconfirmedTimeCountsTowardThePage() {
+        var timer = new DirectionCheck.UnconfirmedTimer();
 
         assertThat(timer.isDue(false, Duration.ofSeconds(0))).isFalse();
         assertThat(timer.isDue(true, Duration.ofSeconds(100))).isFalse();

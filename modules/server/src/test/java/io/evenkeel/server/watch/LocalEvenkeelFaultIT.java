@@ -36,11 +36,11 @@ final class LocalEvenkeelFaultIT {
     private static final String PASSWORD = "not-for-others";
 
     @Test
-    void everyPortRequiresALoginAndNoFileIsOpenToOthers() throws Exception {
-        var logins = new CopyOnWriteArraySet<String>();
+    void everyPortRequiresCredentialsAndNoFileIsOpenToOthers() throws Exception {
+        var credentials = new CopyOnWriteArraySet<String>();
         var cluster =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", exchange -> {
-                    logins.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
+                    credentials.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
                     exchange.sendResponseHeaders(503, -1);
                     exchange.close();
                 });
@@ -52,14 +52,14 @@ final class LocalEvenkeelFaultIT {
             local.start(List.of(watched), Optional.empty(), _ -> Optional.of(PASSWORD));
             local.serve(0);
             await().atMost(Duration.ofMinutes(2))
-                    .until(() -> local.fleet().clusterTarget("primary").isPresent() && !logins.isEmpty());
+                    .until(() -> local.fleet().clusterTarget("primary").isPresent() && !credentials.isEmpty());
 
             var ports = new HashSet<>(SocketOwners.listeningPorts(ProcessHandle.current().pid()));
             ports.removeAll(others);
             assertThat(ports).as("broker, controller, registry and dashboard")
                     .hasSize(4)
                     .allSatisfy(LocalEvenkeelFaultIT::assertRefuses);
-            assertThat(logins).singleElement().asString().startsWith("Basic ");
+            assertThat(credentials).singleElement().asString().startsWith("Basic ");
             assertPrivate(local.running().config());
         } finally {
             cluster.stop(0);
@@ -99,7 +99,7 @@ final class LocalEvenkeelFaultIT {
     }
 
     private static void assertPrivate(EvenkeelConfig config) throws IOException {
-        var directory = config.kafka().stateFolder().getParent();
+        var directory = config.kafka().stateDirectory().getParent();
         assertThat(directory.resolve("kafka")).isNotEmptyDirectory();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory))).isEqualTo("rwx------");
         String own = config.registry().settings().getOrDefault("basic.auth.user.info", "").replaceFirst(".*:", "");

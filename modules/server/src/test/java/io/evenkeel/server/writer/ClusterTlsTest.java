@@ -21,7 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The writer sends its login only to a server whose certificate is for that address. */
+/** The writer sends its credentials only to a server whose certificate is for that address. */
 class ClusterTlsTest {
 
     @Test

@@ -11,20 +11,20 @@ final class RequestBudget {
     private final double perSecond;
     private final LongSupplier nanoTime;
     private double tokens;
-    private long refilledAt;
+    private long replenishedAt;
 
     RequestBudget(int perSecond, LongSupplier nanoTime) {
         this.perSecond = perSecond;
         this.nanoTime = nanoTime;
         this.tokens = perSecond;
-        this.refilledAt = nanoTime.getAsLong();
+        this.replenishedAt = nanoTime.getAsLong();
     }
 
     /** Takes one request from the budget; false if there is none left. */
     synchronized boolean take() {
         long now = nanoTime.getAsLong();
-        tokens = Math.min(perSecond, tokens + (now - refilledAt) / NANOS_PER_SECOND * perSecond);
-        refilledAt = now;
+        tokens = Math.min(perSecond, tokens + (now - replenishedAt) / NANOS_PER_SECOND * perSecond);
+        replenishedAt = now;
         if (tokens < 1) {
             return false;
         }

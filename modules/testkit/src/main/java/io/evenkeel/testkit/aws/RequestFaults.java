@@ -66,7 +66,7 @@ public final class RequestFaults {
         return calls;
     }
 
-    /** From now on the caller has no right to this action on this resource, such as a health check. */
+    /** From now on the caller has no permission for this action on this resource, such as a health check. */
     public void deny(String action, String about) {
         denied.add(new Denied(action, about));
     }

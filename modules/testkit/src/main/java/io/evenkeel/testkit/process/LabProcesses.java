@@ -165,7 +165,7 @@ public final class LabProcesses implements AutoCloseable {
         remaining.forEach(how);
         reaper.close();
         if (!keepsLogs && Files.exists(directory)) {
-            LOG.atWarn().setMessage("folder left behind").addKeyValue("folder", directory).log();
+            LOG.atWarn().setMessage("directory left behind").addKeyValue("directory", directory).log();
         }
     }
 }

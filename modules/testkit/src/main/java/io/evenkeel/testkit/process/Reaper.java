@@ -22,12 +22,12 @@ final class Reaper implements AutoCloseable {
     private static final int PATIENCE_SECONDS = 20;
 
     private final Process shell;
-    private final BufferedWriter orders;
+    private final BufferedWriter commands;
     private boolean closed;
 
     private Reaper(Process shell) {
         this.shell = shell;
-        this.orders = shell.outputWriter(StandardCharsets.UTF_8);
+        this.commands = shell.outputWriter(StandardCharsets.UTF_8);
     }
 
     static Reaper start() {
@@ -47,43 +47,43 @@ final class Reaper implements AutoCloseable {
     }
 
     void add(long pid) {
-        order("add " + pid);
+        send("add " + pid);
     }
 
     void remove(long pid) {
-        order("remove " + pid);
+        send("remove " + pid);
     }
 
     /** @param directory absolute; the reaper deletes it at the end */
     void directory(Path directory) {
         if (!directory.isAbsolute() || directory.getNameCount() < 2) {
             throw new IllegalArgumentException(
-                    "folder must be absolute and below a folder of the root, was " + directory);
+                    "directory must be absolute and below a directory of the root, was " + directory);
         }
-        order("folder " + directory);
+        send("directory " + directory);
     }
 
     /** @param name an entry of the lab's directory that is not deleted */
     void keep(String name) {
-        order("keep " + name);
+        send("keep " + name);
     }
 
     long pid() {
         return shell.pid();
     }
 
-    private synchronized void order(String line) {
+    private synchronized void send(String line) {
         if (closed) {
             return;
         }
         try {
-            orders.write(line + "\n");
-            orders.flush();
+            commands.write(line + "\n");
+            commands.flush();
         } catch (IOException e) {
             // The lab still works. Only the clean-up after a crash is missing.
             LOG.atWarn()
                     .setMessage("reaper lost")
-                    .addKeyValue("order", line)
+                    .addKeyValue("command", line)
                     .addKeyValue("error", e.getMessage())
                     .log();
         }
@@ -95,7 +95,7 @@ final class Reaper implements AutoCloseable {
         try {
             synchronized (this) {
                 closed = true;
-                orders.close();
+                commands.close();
             }
             if (!shell.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 LOG.atWarn().setMessage("reaper still busy").addKeyValue("pid", shell.pid()).log();

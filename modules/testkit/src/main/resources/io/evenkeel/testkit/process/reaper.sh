@@ -1,8 +1,8 @@
 # Outlives the lab and kills the processes that it left behind. Standard input is a pipe from the lab, one command per line:
-#   add PID      kill this process, and its process group if it leads one, when the pipe closes
-#   remove PID   forget it
-#   folder PATH  delete this directory when the pipe closes
-#   keep NAME    but keep this entry of the directory
+#   add PID         kill this process, and its process group if it leads one, when the pipe closes
+#   remove PID      forget it
+#   directory PATH  delete this directory when the pipe closes
+#   keep NAME       but keep this entry of the directory
 # The pipe closes when the lab ends in any way, kill -9 among them.
 trap '' INT TERM HUP
 
@@ -20,10 +20,10 @@ started() {
 }
 
 children=' '
-folder=''
+directory=''
 keep=''
-while read -r order value; do
-    case $order in
+while read -r command value; do
+    case $command in
         add)
             start=$(started "$value")
             [ -n "$start" ] && children="$children$value:$start " ;;
@@ -33,7 +33,7 @@ while read -r order value; do
                 [ "${child%%:*}" = "$value" ] || kept="$kept$child "
             done
             children=$kept ;;
-        folder) folder=$value ;;
+        directory) directory=$value ;;
         keep) keep=$value ;;
     esac
 done
@@ -47,13 +47,13 @@ for child in $children; do
     fi
 done
 
-if [ -n "$folder" ] && [ -n "$keep" ]; then
-    find "$folder" -mindepth 1 -maxdepth 1 ! -name "$keep" -exec rm -rf -- {} +
-elif [ -n "$folder" ]; then
+if [ -n "$directory" ] && [ -n "$keep" ]; then
+    find "$directory" -mindepth 1 -maxdepth 1 ! -name "$keep" -exec rm -rf -- {} +
+elif [ -n "$directory" ]; then
     # A process that is just dying may still write into it.
     for _ in 1 2 3 4 5; do
-        rm -rf -- "$folder" 2>/dev/null
-        [ -e "$folder" ] || break
+        rm -rf -- "$directory" 2>/dev/null
+        [ -e "$directory" ] || break
         sleep 1
     done
 fi

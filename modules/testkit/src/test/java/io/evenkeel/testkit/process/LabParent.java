@@ -13,7 +13,7 @@ final class LabParent {
 
     private LabParent() {}
 
-    /** Arguments: the lab's folder, and a folder that outlives it for what the test reads. */
+    /** Arguments: the lab's directory, and a directory that outlives it for what the test reads. */
     public static void main(String[] args) throws Exception {
         var outside = Path.of(args[1]);
         var processes = LabProcesses.over(Path.of(args[0]));

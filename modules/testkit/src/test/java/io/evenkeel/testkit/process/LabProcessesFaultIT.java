@@ -82,7 +82,7 @@ final class LabProcessesFaultIT {
         var ended = sleeper();
         try (var reaper = Reaper.start()) {
             reaper.add(ended.pid());
-            // An order that was carried out shows that the shell has set its traps.
+            // A command that was carried out shows that the shell has set its traps.
             reaper.directory(Files.createDirectory(above.resolve("data")));
             await().atMost(LIMIT).until(() -> ignoresTerm(reaper.pid()));
             for (var signal : List.of("INT", "TERM", "HUP")) {

@@ -17,7 +17,7 @@ import org.apache.kafka.streams.processor.api.ProcessorSupplier;
  * {@code decision-inputs}, which gives all inputs one total order.
  *
  * <pre>
- * node-, cluster- and vantage-transitions, health-progress, action-outcomes, standing-orders, one-time-orders,
+ * node-, cluster- and vantage-transitions, health-progress, action-outcomes, overrides, operator-commands,
  * cluster-facts, data-comparisons -> admit -> copy -> decision-inputs
  * </pre>
  */
@@ -42,8 +42,8 @@ public final class CopyTopology {
         // order of their append times.
         var source = new PositionedSource(READ,
                 List.of(topics.nodeTransitions(), topics.clusterTransitions(), topics.vantageTransitions(),
-                        topics.healthProgress(), topics.actionOutcomes(), topics.standingOrders(),
-                        topics.oneTimeOrders(), topics.dataComparisons(), topics.clusterFacts()),
+                        topics.healthProgress(), topics.actionOutcomes(), topics.overrides(), topics.operatorCommands(),
+                        topics.dataComparisons(), topics.clusterFacts()),
                 STORE);
         source.addTo(topology, topics, serdes, ADMIT);
         StateStores.inMemory(STORE).forEach(topology::addStateStore);

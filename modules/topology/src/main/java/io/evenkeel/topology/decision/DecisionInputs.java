@@ -5,7 +5,7 @@ import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DefinitionReading;
-import io.evenkeel.core.facts.MarkReading;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -13,10 +13,10 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.VantageTransition;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.OrderRelease;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideKeys;
+import io.evenkeel.core.operator.OverrideRelease;
 import io.evenkeel.events.Tick;
 import io.evenkeel.events.signing.Signer;
 import io.evenkeel.topology.copy.Origin;
@@ -41,21 +41,21 @@ public final class DecisionInputs {
             case VantageTransition transition -> Optional.of(new DecisionInput.VantageChanged(transition));
             case HealthProgress progress -> Optional.of(new DecisionInput.HealthProgressed(progress));
             case ActionOutcome outcome -> Optional.of(new DecisionInput.OutcomeReported(outcome));
-            case StandingOrder order -> Optional.of(new DecisionInput.StandingOrderSet(order));
-            case OneTimeOrder order -> Optional.of(new DecisionInput.OneTimeOrderGiven(order));
+            case OperatorOverride override -> Optional.of(new DecisionInput.OverrideSet(override));
+            case OperatorCommand command -> Optional.of(new DecisionInput.OperatorCommandGiven(command));
             case ClusterFacts facts ->
                 Optional.of(new DecisionInput.FactsRead(facts, Signer.vantageIn(record.headers()), writtenAt(record)));
             case DataComparison comparison -> Optional.of(
                     new DecisionInput.DataCompared(comparison, Signer.vantageIn(record.headers()), writtenAt(record)));
             case TrafficCheck check -> Optional.of(new DecisionInput.TrafficChecked(check));
-            case MarkReading reading -> Optional.of(new DecisionInput.MarkRead(reading));
+            case FallbackAliasReading reading -> Optional.of(new DecisionInput.FallbackAliasRead(reading));
             case ReplicationReading reading -> Optional.of(new DecisionInput.ReplicationRead(reading));
             case DefinitionReading reading -> Optional.of(new DecisionInput.DefinitionsRead(reading));
             case QueueReading reading -> Optional.of(new DecisionInput.QueueRead(reading));
             case Tick _ -> Optional.of(new DecisionInput.Ticked());
-            case OrderRelease release -> Optional.of(new DecisionInput.StandingOrderReleased(release.key()));
+            case OverrideRelease release -> Optional.of(new DecisionInput.OverrideReleased(release.key()));
             case Tombstone released when OverrideKeys.endsByTombstone(released.key()) ->
-                Optional.of(new DecisionInput.StandingOrderReleased(released.key()));
+                Optional.of(new DecisionInput.OverrideReleased(released.key()));
             default -> Optional.empty();
         };
     }

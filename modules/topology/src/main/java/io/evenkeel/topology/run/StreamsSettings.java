@@ -14,7 +14,7 @@ import org.apache.kafka.streams.StreamsConfig;
  * The settings of a Kafka Streams application.
  *
  * @param applicationId also the name of the consumer group and the prefix of internal topics
- * @param stateFolder a directory that only this process uses. It holds locks and checkpoints; the state itself is in
+ * @param stateDirectory a directory that only this process uses. It holds locks and checkpoints; the state itself is in
  *     memory
  * @param replicationFactor the replication factor of internal topics
  * @param common the settings for all Kafka clients, such as {@code bootstrap.servers}. They override the defaults
@@ -22,7 +22,7 @@ import org.apache.kafka.streams.StreamsConfig;
  * @param deadLetters the topic for records that cannot be processed; see {@link DeadLetterHandler}
  * @param meters the meters that count dead letters
  */
-public record StreamsSettings(String applicationId, String stateFolder, int replicationFactor,
+public record StreamsSettings(String applicationId, String stateDirectory, int replicationFactor,
         Map<String, String> common, TopicSpec<byte[]> deadLetters, TopologyMeters meters) {
 
     /**
@@ -56,7 +56,7 @@ public record StreamsSettings(String applicationId, String stateFolder, int repl
     public StreamsSettings withFewRequests() {
         var all = new HashMap<>(common);
         all.putAll(FEW_REQUESTS);
-        return new StreamsSettings(applicationId, stateFolder, replicationFactor, all, deadLetters, meters);
+        return new StreamsSettings(applicationId, stateDirectory, replicationFactor, all, deadLetters, meters);
     }
 
     public Properties properties() {
@@ -97,9 +97,10 @@ public record StreamsSettings(String applicationId, String stateFolder, int repl
 
     /** Settings that an operator cannot override, because correctness depends on them. */
     private Map<String, Object> fixed() {
-        return Map.of(StreamsConfig.APPLICATION_ID_CONFIG, applicationId, StreamsConfig.STATE_DIR_CONFIG, stateFolder,
-                StreamsConfig.REPLICATION_FACTOR_CONFIG, replicationFactor, StreamsConfig.PROCESSING_GUARANTEE_CONFIG,
-                StreamsConfig.EXACTLY_ONCE_V2, StreamsConfig.ENSURE_EXPLICIT_INTERNAL_RESOURCE_NAMING_CONFIG, "true",
+        return Map.of(StreamsConfig.APPLICATION_ID_CONFIG, applicationId, StreamsConfig.STATE_DIR_CONFIG,
+                stateDirectory, StreamsConfig.REPLICATION_FACTOR_CONFIG, replicationFactor,
+                StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2,
+                StreamsConfig.ENSURE_EXPLICIT_INTERNAL_RESOURCE_NAMING_CONFIG, "true",
                 StreamsConfig.mainConsumerPrefix(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG), "earliest");
     }
 }

@@ -20,9 +20,9 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.operation.OperationCause;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.remedy.Remedy;
 import java.io.IOException;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class StateJson {
     /** Sealed types whose JSON includes the simple name of the implementing record. */
     private static final List<Class<?>> SEALED =
             List.of(Command.class, Operation.class, OperationCause.class, ServicePhase.class, Subject.class,
-                    Remedy.Order.class, StandingOrder.class, Expiry.class, Instruction.class);
+                    Remedy.ForGate.class, OperatorOverride.class, Expiry.class, Instruction.class);
     private static final ObjectMapper JSON = mapper();
     private static final ObjectMapper STRICT = mapper().setAnnotationIntrospector(new NullsOnlyWhereDeclared());
 

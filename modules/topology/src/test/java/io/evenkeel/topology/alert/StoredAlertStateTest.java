@@ -7,7 +7,7 @@ import io.evenkeel.core.alert.KnownDecision;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.Verdict;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.topology.state.StateJson;
 import java.time.Instant;
@@ -18,12 +18,16 @@ class StoredAlertStateTest {
 
     @Test
     void aDecisionIsReadAsItWasWritten() {
-        var known = new KnownDecision("primary@1", Verdict.WAIT,
-                List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT, "ann holds search",
-                        Instant.EPOCH.plusSeconds(60))
-                        .endedBy(List.of(new Remedy.Release(StandingOrder.Kind.HOLD, new Subject.Named("search"), null),
-                                new Remedy.Arm(Subject.everything(), null)))),
-                "the last attempt failed", "by ann: it is dead", Instant.EPOCH);
+        var known =
+                new KnownDecision(
+                        "primary@1", Verdict.WAIT, List
+                                .of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT, "ann holds search",
+                                        Instant.EPOCH.plusSeconds(60))
+                                        .endedBy(List.of(
+                                                new Remedy.Release(OperatorOverride.Kind.HOLD,
+                                                        new Subject.Named("search"), null),
+                                                new Remedy.Arm(Subject.everything(), null)))),
+                        "the last attempt failed", "by ann: it is dead", Instant.EPOCH);
         assertThat(StateJson.read(KnownDecision.class, StateJson.write(known))).isEqualTo(known);
     }
 }

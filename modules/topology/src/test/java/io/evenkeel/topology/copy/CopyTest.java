@@ -66,19 +66,19 @@ final class CopyTest {
 
     @Test
     void aCopyHasTheSameBytesAndNamesItsSourceTopicAndTime() {
-        write(TOPICS.standingOrders().name(), "first".getBytes(UTF_8), T0);
-        write(TOPICS.oneTimeOrders().name(), "second".getBytes(UTF_8), T0.plusMillis(7));
+        write(TOPICS.overrides().name(), "first".getBytes(UTF_8), T0);
+        write(TOPICS.operatorCommands().name(), "second".getBytes(UTF_8), T0.plusMillis(7));
         var copies = copies();
         assertThat(copies).extracting(copy -> new String(copy.value(), UTF_8)).containsExactly("first", "second");
         assertThat(copies).extracting(copy -> Origin.topic(copy.headers(), "unknown"))
-                .containsExactly(TOPICS.standingOrders().name(), TOPICS.oneTimeOrders().name());
+                .containsExactly(TOPICS.overrides().name(), TOPICS.operatorCommands().name());
         assertThat(copies).extracting(copy -> Origin.writtenAt(copy.headers(), 0))
                 .containsExactly(T0, T0.plusMillis(7));
     }
 
     @Test
     void aTombstoneIsCopiedToo() {
-        write(TOPICS.standingOrders().name(), null, T0);
+        write(TOPICS.overrides().name(), null, T0);
         assertThat(copies()).singleElement().satisfies(copy -> assertThat(copy.value()).isNull());
     }
 

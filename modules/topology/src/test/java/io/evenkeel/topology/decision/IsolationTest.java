@@ -14,7 +14,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.operator.OperatorCommand;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.topology.DrivenProcessor;
 import io.evenkeel.topology.commit.EarlyCommits;
@@ -66,7 +66,7 @@ class IsolationTest {
         moved(ClusterState.FAILED, null);
         assertThat(decisions()).singleElement()
                 .satisfies(decision -> assertThat(decision.decidedBy()).contains(GateName.RULE_ERROR));
-        write(OneTimeOrder.resumption("order-1", Subject.parse("bad"), Author.verified("ann"), "checked", T0));
+        write(OperatorCommand.resumption("command-1", Subject.parse("bad"), Author.verified("ann"), "checked", T0));
         anotherTakesOver();
         moved(ClusterState.HEALTHY, null);
         moved(ClusterState.FAILED, null);

@@ -32,13 +32,13 @@ import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.DryRuns;
 import io.evenkeel.core.decision.state.EndedStop;
+import io.evenkeel.core.decision.state.FallbackAliasHistory;
 import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.decision.state.Isolation;
-import io.evenkeel.core.decision.state.KnownMark;
+import io.evenkeel.core.decision.state.KnownFallbackAlias;
 import io.evenkeel.core.decision.state.KnownTraffic;
 import io.evenkeel.core.decision.state.LastMove;
-import io.evenkeel.core.decision.state.MarkHistory;
 import io.evenkeel.core.decision.state.MissingFacts;
 import io.evenkeel.core.decision.state.NodeCount;
 import io.evenkeel.core.decision.state.RecentAction;
@@ -49,9 +49,9 @@ import io.evenkeel.core.facts.ClusterFacts;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.core.facts.FactGroup;
+import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.KnownFacts;
-import io.evenkeel.core.facts.MarkReading;
 import io.evenkeel.core.facts.QueueReading;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
@@ -62,10 +62,10 @@ import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.Vote;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.state.Table;
@@ -99,7 +99,7 @@ class StoredDecisionStateTest {
                     StepProgress.start(OperationStep.JOINING, T0, T0.plusSeconds(900)).overdue(), 2,
                     new TreeSet<>(List.of("d2")), "node-id"),
             new Operation.Switch("req-2",
-                    new OperationCause.ByOrder("inc-2", "ordered",
+                    new OperationCause.ByOperator("inc-2", "requested",
                             new Mandate(Author.verified("ann"), T0, List.of(GateName.HOLD))),
                     MOVE, StepProgress.start(OperationStep.AWAITING_CLIENTS, T0, T0.plusSeconds(300)), true, false),
             new Operation.Cleanup("req-3", new OperationCause.Observed("inc-2", "blocked"),
@@ -135,8 +135,8 @@ class StoredDecisionStateTest {
                                         .withReadiness(new Readiness(
                                                 List.of(new Readiness.Block(GateName.HOLD, "held")), List.of())),
                                 CLUSTER, T0, false, "inc-1")),
-                Map.entry("standing-order",
-                        new StandingOrder.Hold(new StandingOrder.Terms("1", Subject.everything(),
+                Map.entry("override",
+                        new OperatorOverride.Hold(new OperatorOverride.Terms("1", Subject.everything(),
                                 Author.verified("ann"), "bad image", T0, Expiry.never()), false)),
                 Map.entry("fault", new Fault("inc-1", Action.REPLACE_INSTANCE, CLUSTER, "d1", T0, 3,
                         new Fault.Requests(2, 1, 1, T0, new Fault.Delay(1, T0, "Throttling")),
@@ -146,10 +146,11 @@ class StoredDecisionStateTest {
                 Map.entry("operation", OPERATIONS.getFirst()),
                 Map.entry("traffic",
                         new KnownTraffic(new TrafficCheck(new ServiceId("search"), Duration.ofSeconds(1), "primary",
-                                "standby", true, List.of("a problem"), List.of("a right")), T0)),
-                Map.entry("mark",
-                        new KnownMark(new MarkReading(new ServiceId("search"), CLUSTER, true, "refused"), T0)),
-                Map.entry("mark-history", new MarkHistory(T0, T0, T0)), Map.entry("shrunk", T0),
+                                "standby", true, List.of("a problem"), List.of("a permission")), T0)),
+                Map.entry("fallback-alias",
+                        new KnownFallbackAlias(
+                                new FallbackAliasReading(new ServiceId("search"), CLUSTER, true, "refused"), T0)),
+                Map.entry("fallback-alias-history", new FallbackAliasHistory(T0, T0, T0)), Map.entry("shrunk", T0),
                 Map.entry("index-check",
                         new IndexChecks.Known(T0, 3, "orders: HTTP 500", "orders has index.blocks.write")),
                 Map.entry("facts", KnownFacts.none(CLUSTER).with(facts, T0)),
@@ -157,9 +158,9 @@ class StoredDecisionStateTest {
                 Map.entry("freeze",
                         new Freeze(Freeze.Kind.STORM, "primary", T0, new NodeCount(2, 3), null, true,
                                 new TreeSet<>(List.of("d1", "d2")))),
-                Map.entry("one-time-order",
-                        new OneTimeOrder("o-1", new Instruction.Approve("inc-1", "search", 7L), Author.verified("ann"),
-                                "yes", T0, T0.plusSeconds(60))),
+                Map.entry("operator-command",
+                        new OperatorCommand("o-1", new Instruction.Approve("inc-1", "search", 7L),
+                                Author.verified("ann"), "yes", T0, T0.plusSeconds(60))),
                 Map.entry("comparison", reading), Map.entry("complete-comparison", reading),
                 Map.entry("compared-side", reading), Map.entry("baseline", reading),
                 Map.entry("write-activity",
@@ -188,7 +189,7 @@ class StoredDecisionStateTest {
                                                 new ReplicatedData.Flaw(ReplicatedData.Cause.CLOSED, "orders")),
                                         T0),
                                 T0, "no answer", T0, T0)),
-                Map.entry("last-move", new LastMove(CLUSTER, "a doubt")), Map.entry("lost", T0),
+                Map.entry("last-move", new LastMove(CLUSTER, "a reason")), Map.entry("lost", T0),
                 Map.entry("write-block", new WriteBlock(MOVE.service(), CLUSTER, "inc-2")),
                 Map.entry("ended-stop", new EndedStop("primary", T0)),
                 Map.entry("missing-facts", new MissingFacts(CLUSTER, T0, "AccessDenied", true)),

@@ -85,7 +85,8 @@ final class CopyFaultIT {
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             producer.initTransactions();
             producer.beginTransaction();
-            var _ = producer.send(new ProducerRecord<>(TOPICS.oneTimeOrders().name(), 0, new byte[0], new byte[]{1}));
+            var _ = producer
+                    .send(new ProducerRecord<>(TOPICS.operatorCommands().name(), 0, new byte[0], new byte[]{1}));
             producer.flush();
             producer.abortTransaction();
         }

@@ -66,7 +66,7 @@ final class DeadLetterFaultIT {
             try (var streams = streams(parts,
                     new Topology()
                             .addSource("read", new ByteArrayDeserializer(), new ByteArrayDeserializer(),
-                                    TOPICS.oneTimeOrders().name())
+                                    TOPICS.operatorCommands().name())
                             .addProcessor("rules", () -> new Rules(outages), "read"))) {
                 streams.start();
                 await().atMost(LIMIT)
@@ -97,7 +97,8 @@ final class DeadLetterFaultIT {
         try (var producer = new KafkaProducer<>(parts.kafka().producer("test-writer"), new ByteArraySerializer(),
                 new ByteArraySerializer())) {
             for (byte value : values) {
-                producer.send(new ProducerRecord<>(TOPICS.oneTimeOrders().name(), 0, new byte[]{7}, new byte[]{value}))
+                producer.send(
+                        new ProducerRecord<>(TOPICS.operatorCommands().name(), 0, new byte[]{7}, new byte[]{value}))
                         .get();
             }
         }

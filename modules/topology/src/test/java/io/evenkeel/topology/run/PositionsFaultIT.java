@@ -47,8 +47,8 @@ final class PositionsFaultIT {
     private static final Topics TOPICS = new Topics();
     private static final String GROUP = TOPICS.decisionGroup();
     private static final TopicSpec<?> REWOUND = TOPICS.nodeTransitions();
-    private static final TopicSpec<?> RECREATED = TOPICS.standingOrders();
-    private static final TopicSpec<?> TRUNCATED = TOPICS.oneTimeOrders();
+    private static final TopicSpec<?> RECREATED = TOPICS.overrides();
+    private static final TopicSpec<?> TRUNCATED = TOPICS.operatorCommands();
     private static final TopicSpec<?> REGROWN = TOPICS.dataComparisons();
 
     @TempDir

@@ -47,7 +47,7 @@ final class StreamsClientsFaultIT {
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
 
     @Test
-    void aCommitThatMeetsARefusedLoginFailsSoThatItsThreadMayBeReplaced() throws Exception {
+    void aCommitThatMeetsRejectedCredentialsFailsSoThatItsThreadMayBeReplaced() throws Exception {
         try (var processes = LabProcesses.over(directory.resolve("kafka"));
                 var kafka = new SecuredKafka(processes, 1)) {
             fill(kafka);
@@ -67,9 +67,9 @@ final class StreamsClientsFaultIT {
 
     private static void fill(SecuredKafka kafka) throws Exception {
         var everything = new AccessControlEntry("User:run", "*", AclOperation.ALL, AclPermissionType.ALLOW);
-        var rights = Stream.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)
+        var grants = Stream.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID)
                 .map(type -> new AclBinding(new ResourcePattern(type, "*", PatternType.LITERAL), everything));
-        kafka.users().addUser("run", "first", rights.toList());
+        kafka.users().addUser("run", "first", grants.toList());
         var topics = List.of(new NewTopic("in", 1, (short) 1), new NewTopic("out", 1, (short) 1));
         kafka.users().admin().createTopics(topics).all().get();
         try (var producer = new KafkaProducer<>(Map.of("bootstrap.servers", kafka.bootstrapServers()),

@@ -51,7 +51,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
             if (repository == null) {
                 plans.add(copy == null
                         ? new IndexPlan.Blocked(index,
-                                "it has no topic, because no service lists it with filledBy: queue")
+                                "it has no topic, because no service lists it with syncedBy: queue")
                         : replayOnly(copy));
             } else {
                 plans.add(copy == null

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param lacksData whether the facts that the gate needs are missing or too old
  */
 public record GateAnswer(GateName gate, Answer answer, String detail, @Nullable Instant nextCheckAt,
-        List<Remedy.Order> remedies, boolean lacksData) {
+        List<Remedy.ForGate> remedies, boolean lacksData) {
 
     public enum Answer {
         YES,
@@ -49,11 +49,11 @@ public record GateAnswer(GateName gate, Answer answer, String detail, @Nullable 
         this(gate, answer, detail, nextCheckAt, List.of(), false);
     }
 
-    public GateAnswer endedBy(Remedy.Order remedy) {
+    public GateAnswer endedBy(Remedy.ForGate remedy) {
         return endedBy(List.of(remedy));
     }
 
-    public GateAnswer endedBy(List<Remedy.Order> next) {
+    public GateAnswer endedBy(List<Remedy.ForGate> next) {
         return new GateAnswer(gate, answer, detail, nextCheckAt, next, lacksData);
     }
 
@@ -134,7 +134,7 @@ public record GateAnswer(GateName gate, Answer answer, String detail, @Nullable 
         return !isYes() && switch (gate) {
             // These gates usually pass within a minute. A separate alert pages if HEALTH stays behind.
             case INPUT_LAG, ALLOCATION -> lacksData;
-            case BRAKE, HOLD, FAIL_OVER_COOL_DOWN -> true;
+            case CIRCUIT_BREAKER, HOLD, FAIL_OVER_COOL_DOWN -> true;
             default -> answer == Answer.NO || nextCheckAt == null;
         };
     }

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param since the time of the last change of {@code active} or {@code phase}. For a service with a metric, only
  *     changes of {@code active} count
- * @param marks the fallback alias decision for each cluster; empty until the rules have made them
+ * @param fallbackAliases the fallback alias decision for each cluster; empty until the rules have made them
  * @param rewind null if the service has no replicated indices
  * @param move the move to the active cluster; null if Evenkeel has not seen it
  * @param readiness null until the gates have been evaluated
  */
 public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase phase, Instant since, long version,
-        Steering steering, List<Mark> marks, @Nullable RewindPermit rewind, @Nullable TrafficMove move,
-        @Nullable Readiness readiness) {
+        Steering steering, List<FallbackAlias> fallbackAliases, @Nullable RewindPermit rewind,
+        @Nullable TrafficMove move, @Nullable Readiness readiness) {
     /**
      * The age after which the published state of a service is no longer trusted. The DECISION application republishes
      * each state every 10 s, so an older state means that DECISION or Kafka is down.
@@ -31,7 +31,7 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
 
     public ServiceStatus {
         steering = Objects.requireNonNullElse(steering, Steering.ACTIVE);
-        marks = List.copyOf(Objects.requireNonNullElse(marks, List.of()));
+        fallbackAliases = List.copyOf(Objects.requireNonNullElse(fallbackAliases, List.of()));
     }
 
     public ServiceStatus(ServiceId service, ClusterId active, ServicePhase phase, Instant since, long version) {
@@ -44,27 +44,30 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
     }
 
     public ServiceStatus with(Steering next) {
-        return new ServiceStatus(service, active, phase, since, version, next, marks, rewind, move, readiness);
+        return new ServiceStatus(service, active, phase, since, version, next, fallbackAliases, rewind, move,
+                readiness);
     }
 
-    public ServiceStatus with(List<Mark> next) {
+    public ServiceStatus with(List<FallbackAlias> next) {
         return new ServiceStatus(service, active, phase, since, version, steering, next, rewind, move, readiness);
     }
 
     public ServiceStatus with(@Nullable RewindPermit next) {
-        return new ServiceStatus(service, active, phase, since, version, steering, marks, next, move, readiness);
+        return new ServiceStatus(service, active, phase, since, version, steering, fallbackAliases, next, move,
+                readiness);
     }
 
     public ServiceStatus withMove(@Nullable TrafficMove next) {
-        return new ServiceStatus(service, active, phase, since, version, steering, marks, rewind, next, readiness);
+        return new ServiceStatus(service, active, phase, since, version, steering, fallbackAliases, rewind, next,
+                readiness);
     }
 
     public ServiceStatus withReadiness(Readiness next) {
-        return new ServiceStatus(service, active, phase, since, version, steering, marks, rewind, move, next);
+        return new ServiceStatus(service, active, phase, since, version, steering, fallbackAliases, rewind, move, next);
     }
 
-    public Optional<Mark> mark(ClusterId cluster) {
-        return marks.stream().filter(mark -> mark.cluster().equals(cluster)).findFirst();
+    public Optional<FallbackAlias> fallbackAlias(ClusterId cluster) {
+        return fallbackAliases.stream().filter(alias -> alias.cluster().equals(cluster)).findFirst();
     }
 
     public boolean isSwitching() {
@@ -86,13 +89,14 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
     }
 
     private ServiceStatus withoutNumbers() {
-        var plainMarks = marks.stream()
-                .map(mark -> new Mark(mark.cluster(), mark.wish(), withoutNumbers(mark.reason()), mark.checkedAt()))
+        var plainAliases = fallbackAliases.stream()
+                .map(alias -> new FallbackAlias(alias.cluster(), alias.wish(), withoutNumbers(alias.reason()),
+                        alias.checkedAt()))
                 .toList();
         var plainReadiness = readiness == null
                 ? null
                 : new Readiness(withoutNumbers(readiness.failover()), withoutNumbers(readiness.planned()));
-        return new ServiceStatus(service, active, phase, since, version, steering, plainMarks, rewind, move,
+        return new ServiceStatus(service, active, phase, since, version, steering, plainAliases, rewind, move,
                 plainReadiness);
     }
 

@@ -31,13 +31,13 @@ final class BlastRadiusGates {
 
     private BlastRadiusGates() {}
 
-    static GateAnswer brake(GateContext.NodeAction context) {
-        var freeze = context.state().brake().orElse(null);
+    static GateAnswer circuitBreaker(GateContext.NodeAction context) {
+        var freeze = context.state().circuitBreaker().orElse(null);
         if (freeze == null) {
-            return yes(GateName.BRAKE, "the circuit breaker has not tripped");
+            return yes(GateName.CIRCUIT_BREAKER, "the circuit breaker has not tripped");
         }
-        return notYet(GateName.BRAKE, "the circuit breaker has tripped: " + freeze.cause().finding())
-                .endedBy(new Remedy.Resume(freeze.orderSubject()));
+        return notYet(GateName.CIRCUIT_BREAKER, "the circuit breaker has tripped: " + freeze.cause().finding())
+                .endedBy(new Remedy.Resume(freeze.resumeSubject()));
     }
 
     static GateAnswer zone(GateContext.NodeAction context) {
@@ -47,7 +47,7 @@ final class BlastRadiusGates {
             return yes(GateName.ZONE, zone.equals(NodeTarget.UNKNOWN_ZONE) ? "unknown" : zone + " is not impaired");
         }
         return no(GateName.ZONE, "zone impaired: " + freeze.numbers() + " in " + zone + " since " + freeze.since())
-                .endedBy(new Remedy.Resume(freeze.orderSubject()));
+                .endedBy(new Remedy.Resume(freeze.resumeSubject()));
     }
 
     static GateAnswer storm(GateContext.NodeAction context) {
@@ -58,7 +58,7 @@ final class BlastRadiusGates {
         String numbers = storm.numbers() + " since " + storm.since()
                 + (storm.isCalm() ? ", fewer since " + storm.calmSince() : "");
         return waitUntil(storm.overAt(context.safety().storm().coolDown()), GateName.STORM, numbers)
-                .endedBy(new Remedy.Resume(storm.orderSubject()));
+                .endedBy(new Remedy.Resume(storm.resumeSubject()));
     }
 
     static GateAnswer clusterState(GateContext.NodeAction context) {

@@ -23,8 +23,7 @@ final class DataGates {
         String found = verdict.detail();
         var answer = GateAnswer.notYet(GateName.CATCH_UP, found.substring(0, Math.min(found.length(), LONGEST_FINDING))
                 + ". " + data.describeCost(strictness(move)));
-        boolean isRepairable =
-                move instanceof GateContext.OrderedSwitch ordered && ordered.describeRepair().isPresent();
+        boolean isRepairable = move instanceof GateContext.ManualSwitch manual && manual.describeRepair().isPresent();
         return isRepairable
                 ? answer
                 : answer.endedBy(new Remedy.Switch(move.service().id(), move.to(), GateName.CATCH_UP));

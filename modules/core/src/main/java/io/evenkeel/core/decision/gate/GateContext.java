@@ -22,7 +22,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
-import io.evenkeel.core.order.OverridesInForce;
+import io.evenkeel.core.operator.OverridesInForce;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.time.Gaps;
@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * Everything that the gates may read to decide on one action.
  *
  * <p>
- * An action is either {@link Automatic} or {@link Ordered} by an operator, and it either moves traffic ({@link Move})
- * or replaces a node ({@link NodeAction}). The four records are the four combinations.
+ * An action is either {@link Automatic} or {@link Manual}, and it either moves traffic ({@link Move}) or replaces a
+ * node ({@link NodeAction}). The four records are the four combinations.
  */
 public sealed interface GateContext {
 
@@ -63,8 +63,8 @@ public sealed interface GateContext {
     /** Returns the clusters whose health the gates depend on: one for a replacement, and both for a traffic move. */
     List<ClusterId> clusters();
 
-    default OverridesInForce orders() {
-        return new OverridesInForce(state().orders(), now());
+    default OverridesInForce overrides() {
+        return new OverridesInForce(state().overrides(), now());
     }
 
     /**
@@ -309,11 +309,11 @@ public sealed interface GateContext {
     }
 
     /** An action that an operator has requested with a command. */
-    sealed interface Ordered extends GateContext {}
+    sealed interface Manual extends GateContext {}
 
     /** A switch of a service that an operator has requested. */
-    record OrderedSwitch(DecisionState state, DecisionPolicy policy, Service service, ClusterId from, Instant now)
-            implements Ordered, Move {
+    record ManualSwitch(DecisionState state, DecisionPolicy policy, Service service, ClusterId from, Instant now)
+            implements Manual, Move {
 
         @Override
         public Action action() {
@@ -355,8 +355,8 @@ public sealed interface GateContext {
     }
 
     /** A replacement of a node's instance that an operator has requested. */
-    record OrderedReplacement(DecisionState state, DecisionPolicy policy, NodeSituation node, String orderId,
-            Instant now) implements Ordered, NodeAction {
+    record ManualReplacement(DecisionState state, DecisionPolicy policy, NodeSituation node, String commandId,
+            Instant now) implements Manual, NodeAction {
 
         /** Returns whether the node is proven to be dead. In all other cases it may be alive. */
         public boolean isDead() {
@@ -404,7 +404,7 @@ public sealed interface GateContext {
 
         @Override
         public boolean continues(Operation operation) {
-            return operation.id().equals(orderId);
+            return operation.id().equals(commandId);
         }
     }
 }

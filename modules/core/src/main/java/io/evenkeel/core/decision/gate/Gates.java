@@ -11,8 +11,8 @@ import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.facts.NodePreflight;
 import io.evenkeel.core.facts.SearchPreflight;
-import io.evenkeel.core.order.OverridesInForce;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverridesInForce;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Gates {
 
-    private static final List<Gate<GateContext.Replacement>> REPLACEMENT = List.of(BlastRadiusGates::brake,
+    private static final List<Gate<GateContext.Replacement>> REPLACEMENT = List.of(BlastRadiusGates::circuitBreaker,
             OverrideGates::hold, EvidenceGates::nodeIsDown, EvidenceGates::failureClass, EvidenceGates::nodeVotes,
             EvidenceGates::inputLag, NodeGates::role, NodeGates::group, NodeGates::masterQuorum, BlastRadiusGates::zone,
             BlastRadiusGates::storm, BlastRadiusGates::clusterState, BlastRadiusGates::otherDataNodes,
@@ -51,21 +51,21 @@ public final class Gates {
                     DataGates::catchUp, DataGates::follower, TimingGates::attempts, TimingGates::failOverAfter,
                     TimingGates::failOverCoolDown, ModeGates::approval, ModeGates::armed);
 
-    private static final List<Gate<GateContext.OrderedSwitch>> SWITCH =
+    private static final List<Gate<GateContext.ManualSwitch>> SWITCH =
             List.of(EvidenceGates::ruleError, OverrideGates::hold, EvidenceGates::inputLag, ServiceGates::activeCluster,
-                    ServiceGates::standby, DataGates::catchUp, DataGates::follower, ModeGates::armedForOrder);
+                    ServiceGates::standby, DataGates::catchUp, DataGates::follower, ModeGates::armedForManual);
 
-    private static final List<Gate<GateContext.OrderedReplacement>> ORDERED_REPLACEMENT = List.of(
-            EvidenceGates::ruleError, BlastRadiusGates::brake, OverrideGates::hold, EvidenceGates::inputLag,
-            NodeGates::orderedRole, NodeGates::group, NodeGates::masterQuorum, BlastRadiusGates::clusterState,
+    private static final List<Gate<GateContext.ManualReplacement>> MANUAL_REPLACEMENT = List.of(
+            EvidenceGates::ruleError, BlastRadiusGates::circuitBreaker, OverrideGates::hold, EvidenceGates::inputLag,
+            NodeGates::manualRole, NodeGates::group, NodeGates::masterQuorum, BlastRadiusGates::clusterState,
             BlastRadiusGates::otherDataNodes, NodeGates::noneInFlight, node -> FactGates.of(node).foreignOperation(),
-            NodeGates::machine, node -> FactGates.of(node).capacity(), ModeGates::armedForOrder);
+            NodeGates::machine, node -> FactGates.of(node).capacity(), ModeGates::armedForManual);
 
     /**
      * Additional gates for a dead node that an operator replaces. Its shards cannot be moved, so it must really be dead
      * and must hold no last copy. For a live node, Elasticsearch itself decides whether the other nodes have room.
      */
-    private static final List<Gate<GateContext.OrderedReplacement>> IF_DEAD = List.of(EvidenceGates::nodeVotes,
+    private static final List<Gate<GateContext.ManualReplacement>> IF_DEAD = List.of(EvidenceGates::nodeVotes,
             node -> FactGates.of(node).membership(), NodeGates::lastCopy, node -> FactGates.of(node).diskHeadroom());
 
     private Gates() {}
@@ -79,7 +79,7 @@ public final class Gates {
 
     /** Returns whether the action is armed, that is, not in dry run. */
     public static boolean isArmed(GateContext context) {
-        return ModeGates.armedForOrder(context).isYes();
+        return ModeGates.armedForManual(context).isYes();
     }
 
     /** Returns whether the {@code standby} gate passes. */
@@ -93,11 +93,11 @@ public final class Gates {
     }
 
     /** Evaluates all gates for an operator command. */
-    public static List<GateAnswer> answers(GateContext.Ordered context) {
+    public static List<GateAnswer> answers(GateContext.Manual context) {
         return switch (context) {
-            case GateContext.OrderedSwitch move -> askAll(SWITCH, move);
-            case GateContext.OrderedReplacement node -> {
-                var gates = new ArrayList<>(ORDERED_REPLACEMENT);
+            case GateContext.ManualSwitch move -> askAll(SWITCH, move);
+            case GateContext.ManualReplacement node -> {
+                var gates = new ArrayList<>(MANUAL_REPLACEMENT);
                 if (node.isDead()) {
                     gates.addAll(IF_DEAD);
                 }
@@ -155,29 +155,29 @@ public final class Gates {
     /**
      * Evaluates the gates on overrides and the deadline, immediately before any call to AWS.
      *
-     * @param standingOrders the overrides, as just read
+     * @param overrides the overrides, as just read
      * @param now the time on the Kafka broker
      */
-    public static List<GateAnswer> beforeTheCall(ActionRequest request, Collection<StandingOrder> standingOrders,
+    public static List<GateAnswer> beforeTheCall(ActionRequest request, Collection<OperatorOverride> overrides,
             Instant now) {
-        var answers = new ArrayList<>(onOrders(request.command(), request.mandate(), standingOrders, now));
+        var answers = new ArrayList<>(onOverrides(request.command(), request.mandate(), overrides, now));
         answers.add(deadline(request, now));
         return answers;
     }
 
     /** Evaluates the gates on overrides for an operation that has begun. No override applies to a cleanup. */
-    public static List<GateAnswer> onOrders(Command command, @Nullable Mandate mandate,
-            Collection<StandingOrder> standingOrders, Instant now) {
+    public static List<GateAnswer> onOverrides(Command command, @Nullable Mandate mandate,
+            Collection<OperatorOverride> overrides, Instant now) {
         if (command.cleansUp()) {
             return List.of();
         }
-        var binding = new ArrayList<>(standingOrders);
+        var binding = new ArrayList<>(overrides);
         if (mandate != null) {
-            binding.removeIf(order -> order instanceof StandingOrder.Hold hold && hold.isForcedBy(mandate));
+            binding.removeIf(override -> override instanceof OperatorOverride.Hold hold && hold.isForcedBy(mandate));
         }
-        var orders = new OverridesInForce(binding, now);
-        return List.of(OverrideGates.hold(orders, command.names()),
-                OverrideGates.disarm(orders, command.action(), command.names()));
+        var inForce = new OverridesInForce(binding, now);
+        return List.of(OverrideGates.hold(inForce, command.names()),
+                OverrideGates.disarm(inForce, command.action(), command.names()));
     }
 
     /**

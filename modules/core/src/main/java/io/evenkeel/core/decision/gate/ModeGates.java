@@ -8,7 +8,7 @@ import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.state.Fault;
-import io.evenkeel.core.order.Instruction;
+import io.evenkeel.core.operator.Instruction;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.core.text.Plural;
 import java.util.ArrayList;
@@ -28,21 +28,21 @@ final class ModeGates {
         if (!context.safety().approval().contains(fault.action())) {
             return yes(GateName.APPROVAL, "not needed");
         }
-        if (!armedForOrder(context).isYes()) {
+        if (!armedForManual(context).isYes()) {
             return yes(GateName.APPROVAL, "needed once it is armed");
         }
         if (fault.requests().delay() != null) {
             return yes(GateName.APPROVAL, "approved; AWS has not accepted the call yet");
         }
-        var order = context.state().approval(fault.incident(), fault.subject()).orElse(null);
-        if (order == null || !order.activeAt(context.now())) {
+        var command = context.state().approval(fault.incident(), fault.subject()).orElse(null);
+        if (command == null || !command.activeAt(context.now())) {
             return notYet(GateName.APPROVAL, "a person must approve it").endedBy(approve(fault));
         }
-        if (order.instruction() instanceof Instruction.Approve approval && approval.appliesTo(fault.version())) {
-            return yes(GateName.APPROVAL, "by " + order.by() + ": " + order.reason());
+        if (command.instruction() instanceof Instruction.Approve approval && approval.appliesTo(fault.version())) {
+            return yes(GateName.APPROVAL, "by " + command.by() + ": " + command.reason());
         }
         return notYet(GateName.APPROVAL,
-                "the failure has changed since " + order.by() + " approved the action. Approve it again")
+                "the failure has changed since " + command.by() + " approved the action. Approve it again")
                 .endedBy(approve(fault));
     }
 
@@ -50,7 +50,7 @@ final class ModeGates {
      * Returns the {@code approve} command for this fault. An approval allows one more action, or another hour of
      * attempts.
      */
-    static Remedy.Order approve(Fault fault) {
+    static Remedy.ForGate approve(Fault fault) {
         return Remedy.Approve.of(fault.incident(), fault.action(), fault.subject());
     }
 
@@ -71,7 +71,7 @@ final class ModeGates {
      * Like {@link #armed(GateContext.Automatic)}, but an operator command in dry run is not counted among the actions
      * that Evenkeel would have taken.
      */
-    static GateAnswer armedForOrder(GateContext context) {
+    static GateAnswer armedForManual(GateContext context) {
         return armed(context, () -> DRY_RUN);
     }
 
@@ -87,7 +87,7 @@ final class ModeGates {
                 .endedBy(remedies);
     }
 
-    private static Remedy.Order arm(GateContext context) {
+    private static Remedy.ForGate arm(GateContext context) {
         return new Remedy.Arm(new Subject.Named(context.armingNames().getFirst()), context.action());
     }
 
@@ -95,8 +95,8 @@ final class ModeGates {
         if (context.policy().armed()) {
             return Optional.of("by configuration");
         }
-        return context.orders()
+        return context.overrides()
                 .arming(context.action(), context.armingNames())
-                .map(order -> "by " + order.by() + ": " + order.reason());
+                .map(override -> "by " + override.by() + ": " + override.reason());
     }
 }

@@ -28,7 +28,7 @@ final class NodeGates {
      * Checks the role for an operator command. An operator may also replace a master-eligible node, but only if it is
      * dead.
      */
-    static GateAnswer orderedRole(GateContext.OrderedReplacement context) {
+    static GateAnswer manualRole(GateContext.ManualReplacement context) {
         var target = context.node().target();
         if (target.isVoter()) {
             return context.isDead()
@@ -46,7 +46,7 @@ final class NodeGates {
      * Defers while another node of the cluster is being replaced. It also defers while a cleanup of this node is
      * pending, because that cleanup would remove the allocation exclusion of the new replacement.
      */
-    static GateAnswer noneInFlight(GateContext.OrderedReplacement context) {
+    static GateAnswer noneInFlight(GateContext.ManualReplacement context) {
         boolean cleansUp = context.state()
                 .operations(Operation.Cleanup.class)
                 .stream()

@@ -34,7 +34,7 @@ final class ServiceGates {
         }
         // The primary has missed writes while the standby was active. An automatic failback needs data checks, so that
         // the catch-up gate can show that the primary has these writes by now.
-        if (context instanceof GateContext.Ordered || context.service().checksData()) {
+        if (context instanceof GateContext.Manual || context.service().checksData()) {
             return yes(GateName.ACTIVE_CLUSTER, "active on its standby");
         }
         return no(GateName.ACTIVE_CLUSTER,

@@ -9,11 +9,11 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.state.RuleClock;
-import io.evenkeel.core.order.OrderRelease;
-import io.evenkeel.core.order.OverrideKeys;
-import io.evenkeel.core.order.OverridesInForce;
-import io.evenkeel.core.order.StandingOrder;
-import io.evenkeel.core.order.StandingOrderRecord;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.core.operator.OverrideKeys;
+import io.evenkeel.core.operator.OverrideRecord;
+import io.evenkeel.core.operator.OverrideRelease;
+import io.evenkeel.core.operator.OverridesInForce;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class StopSignals {
 
     private final LongSupplier nanoTime;
     private final boolean armed;
-    private final Map<String, StandingOrder> standingOrders = new ConcurrentHashMap<>();
+    private final Map<String, OperatorOverride> overrides = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable ArrivedTick> newestTick = new AtomicReference<>();
     private volatile @Nullable Long overridesCompleteAt;
     /** The newest tick from before Kafka's clock last went back; null if it never has. */
@@ -72,10 +72,10 @@ public final class StopSignals {
         }
     }
 
-    public void put(StandingOrderRecord record) {
+    public void put(OverrideRecord record) {
         switch (record) {
-            case StandingOrder order -> standingOrders.put(order.key(), order);
-            case OrderRelease release -> standingOrders.remove(release.key());
+            case OperatorOverride override -> overrides.put(override.key(), override);
+            case OverrideRelease release -> overrides.remove(release.key());
         }
     }
 
@@ -85,7 +85,7 @@ public final class StopSignals {
      */
     public void release(String key) {
         if (OverrideKeys.endsByTombstone(key)) {
-            standingOrders.remove(key);
+            overrides.remove(key);
         }
     }
 
@@ -140,7 +140,7 @@ public final class StopSignals {
     }
 
     private Optional<String> refusalAt(Instant now, ActionRequest request, long newestVersion) {
-        var blocking = GateAnswer.describeFirstBlocking(Gates.beforeTheCall(request, standingOrders.values(), now));
+        var blocking = GateAnswer.describeFirstBlocking(Gates.beforeTheCall(request, overrides.values(), now));
         if (blocking.isPresent()) {
             return blocking;
         }
@@ -167,9 +167,9 @@ public final class StopSignals {
         if (now.isEmpty()) {
             return Optional.of("overrides: the newest overrides cannot be read");
         }
-        var orders = new OverridesInForce(standingOrders.values(), now.get());
-        var hold = OverrideGates.hold(orders, List.of(service.value(), cluster.value()));
-        var disarm = OverrideGates.disarm(orders, Action.FAIL_OVER,
+        var inForce = new OverridesInForce(overrides.values(), now.get());
+        var hold = OverrideGates.hold(inForce, List.of(service.value(), cluster.value()));
+        var disarm = OverrideGates.disarm(inForce, Action.FAIL_OVER,
                 List.of(service.value(), cluster.value(), active.value()));
         var blocking = GateAnswer.describeFirstBlocking(List.of(hold, disarm));
         if (blocking.isPresent()) {
@@ -195,7 +195,7 @@ public final class StopSignals {
      * action. This applies even if the policy in force is armed.
      */
     private boolean isArmed(Action action, List<String> armingNames, Instant now) {
-        return armed || new OverridesInForce(standingOrders.values(), now).arming(action, armingNames).isPresent();
+        return armed || new OverridesInForce(overrides.values(), now).arming(action, armingNames).isPresent();
     }
 
     private boolean overridesAreKnown() {

@@ -14,7 +14,7 @@ public final class UnblockGates {
 
     private UnblockGates() {}
 
-    public static List<GateAnswer> answers(GateContext.OrderedSwitch move, ServiceStatus status) {
+    public static List<GateAnswer> answers(GateContext.ManualSwitch move, ServiceStatus status) {
         return List.of(
                 new GateAnswer(GateName.ACTIVE_CLUSTER,
                         status.isSwitching() ? GateAnswer.Answer.WAIT : GateAnswer.Answer.YES, status.describe()),
@@ -22,7 +22,7 @@ public final class UnblockGates {
     }
 
     /** Blocks while applications try to write to the passive cluster, and passes if the agents cannot see that. */
-    private static GateAnswer writeAttempts(GateContext.OrderedSwitch move, Instant movedAt) {
+    private static GateAnswer writeAttempts(GateContext.ManualSwitch move, Instant movedAt) {
         var direct = move.service().direct();
         if (direct == null) {
             return GateAnswer.yes(GateName.WRITE_ATTEMPTS,
@@ -44,7 +44,7 @@ public final class UnblockGates {
         return judge(move, seen.get(), Durations.text(direct.quietPeriod()));
     }
 
-    private static GateAnswer judge(GateContext.OrderedSwitch move, WriteAttempts seen, String period) {
+    private static GateAnswer judge(GateContext.ManualSwitch move, WriteAttempts seen, String period) {
         String advice = ". Restart the applications that still use " + move.to() + ", and repeat the command after "
                 + period + " without a write attempt";
         if (!seen.writers().isEmpty()) {
@@ -74,12 +74,12 @@ public final class UnblockGates {
     }
 
     /** Returns whether the queue writer, or the clients or the replication of another service, write to the cluster. */
-    private static boolean isUsedOtherwise(GateContext.OrderedSwitch move) {
+    private static boolean isUsedOtherwise(GateContext.ManualSwitch move) {
         return !move.service().queues().isEmpty()
                 || move.policy().services().stream().filter(service -> service.uses(move.to())).count() > 1;
     }
 
-    private static GateAnswer cannotTell(GateContext.OrderedSwitch move, String why) {
+    private static GateAnswer cannotTell(GateContext.ManualSwitch move, String why) {
         return new GateAnswer(GateName.WRITE_ATTEMPTS, GateAnswer.Answer.SKIPPED,
                 "Evenkeel cannot tell whether applications still write to " + move.to() + ": " + why);
     }

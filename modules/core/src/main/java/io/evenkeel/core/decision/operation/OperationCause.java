@@ -29,7 +29,7 @@ public sealed interface OperationCause {
     record ByFault(String incident, String reason, String faultKey, long transitionVersion) implements OperationCause {}
 
     /** An operator has requested the operation. If it fails, it is not retried. */
-    record ByOrder(String incident, String reason, Mandate mandate) implements OperationCause {}
+    record ByOperator(String incident, String reason, Mandate mandate) implements OperationCause {}
 
     /**
      * The operation follows from an observation: Route 53 was changed outside Evenkeel, or the active cluster has a

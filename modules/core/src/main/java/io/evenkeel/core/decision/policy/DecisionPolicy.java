@@ -132,7 +132,7 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
             return lags.getOrDefault(index, lags.values().stream().max(Comparator.naturalOrder()).orElse(MAX_LAG));
         }
 
-        /** Returns the entries with {@code filledBy: replication}. */
+        /** Returns the entries with {@code syncedBy: replication}. */
         public List<DirectIndex> replicated() {
             return direct == null ? List.of() : direct.entries().stream().filter(DirectIndex::isReplicated).toList();
         }

@@ -13,8 +13,8 @@ import java.util.TreeSet;
  * @param replaceCoolDown the pause between two replacements in a cluster, unless an operator resumes it; may be zero
  * @param approval the actions that an operator must approve each time
  */
-public record SafetyPolicy(Limits limits, Storm storm, Brake brake, FactUse facts, Duration replaceCoolDown,
-        SortedSet<Action> approval) {
+public record SafetyPolicy(Limits limits, Storm storm, CircuitBreaker circuitBreaker, FactUse facts,
+        Duration replaceCoolDown, SortedSet<Action> approval) {
 
     /**
      * Limits on replacements. Each is at least 1, so that a limit never means "off".
@@ -59,10 +59,10 @@ public record SafetyPolicy(Limits limits, Storm storm, Brake brake, FactUse fact
      * @param incidents the maximum number of incidents with a replacement within the window. The next one trips the
      *     circuit breaker
      */
-    public record Brake(int incidents, Duration window) {
-        public Brake {
-            atLeastOne("brake.incidents", incidents);
-            notNegative("brake.window", window);
+    public record CircuitBreaker(int incidents, Duration window) {
+        public CircuitBreaker {
+            atLeastOne("circuitBreaker.incidents", incidents);
+            notNegative("circuitBreaker.window", window);
         }
     }
 
@@ -73,31 +73,32 @@ public record SafetyPolicy(Limits limits, Storm storm, Brake brake, FactUse fact
 
     public static SafetyPolicy defaults() {
         return new SafetyPolicy(new Limits(3, 3, 1), new Storm(2, 30, Duration.ofMinutes(5), Duration.ofMinutes(10)),
-                new Brake(5, Duration.ofMinutes(10)), FactUse.REQUIRED, Duration.ofMinutes(10), new TreeSet<>());
+                new CircuitBreaker(5, Duration.ofMinutes(10)), FactUse.REQUIRED, Duration.ofMinutes(10),
+                new TreeSet<>());
     }
 
     public SafetyPolicy with(Limits next) {
-        return new SafetyPolicy(next, storm, brake, facts, replaceCoolDown, approval);
+        return new SafetyPolicy(next, storm, circuitBreaker, facts, replaceCoolDown, approval);
     }
 
     public SafetyPolicy with(Storm next) {
-        return new SafetyPolicy(limits, next, brake, facts, replaceCoolDown, approval);
+        return new SafetyPolicy(limits, next, circuitBreaker, facts, replaceCoolDown, approval);
     }
 
-    public SafetyPolicy with(Brake next) {
+    public SafetyPolicy with(CircuitBreaker next) {
         return new SafetyPolicy(limits, storm, next, facts, replaceCoolDown, approval);
     }
 
     public SafetyPolicy with(FactUse next) {
-        return new SafetyPolicy(limits, storm, brake, next, replaceCoolDown, approval);
+        return new SafetyPolicy(limits, storm, circuitBreaker, next, replaceCoolDown, approval);
     }
 
     public SafetyPolicy withReplaceCoolDown(Duration next) {
-        return new SafetyPolicy(limits, storm, brake, facts, next, approval);
+        return new SafetyPolicy(limits, storm, circuitBreaker, facts, next, approval);
     }
 
     public SafetyPolicy withApproval(Set<Action> next) {
-        return new SafetyPolicy(limits, storm, brake, facts, replaceCoolDown, new TreeSet<>(next));
+        return new SafetyPolicy(limits, storm, circuitBreaker, facts, replaceCoolDown, new TreeSet<>(next));
     }
 
     private static void atLeastOne(String key, int value) {

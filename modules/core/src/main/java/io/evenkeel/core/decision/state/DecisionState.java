@@ -8,10 +8,10 @@ import io.evenkeel.core.data.Comparisons;
 import io.evenkeel.core.decision.operation.Operation;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.KnownFacts;
-import io.evenkeel.core.order.Expiry;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.Expiry;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.state.Table;
 import io.evenkeel.core.state.Tables;
 import java.time.Instant;
@@ -39,21 +39,22 @@ public final class DecisionState {
     private final Tables tables = new Tables();
     private final Table<ClusterSituation> clusters = tables.table("cluster", ClusterSituation.class);
     private final Table<ServiceSituation> services = tables.table("service", ServiceSituation.class);
-    private final Table<StandingOrder> standingOrders = tables.table("standing-order", StandingOrder.class);
+    private final Table<OperatorOverride> storedOverrides = tables.table("override", OperatorOverride.class);
     private final Table<Fault> faults = tables.table("fault", Fault.class);
     private final Table<Operation> operations = tables.table("operation", Operation.class);
     private final Table<WriteBlock> writeBlocks = tables.table("write-block", WriteBlock.class);
     private final Table<KnownFacts> facts = tables.table("facts", KnownFacts.class);
     private final Table<RecentAction> recentActions = tables.table("asked", RecentAction.class);
     private final Table<Freeze> freezes = tables.table("freeze", Freeze.class);
-    private final Table<OneTimeOrder> oneTimeOrders = tables.table("one-time-order", OneTimeOrder.class);
+    private final Table<OperatorCommand> operatorCommands = tables.table("operator-command", OperatorCommand.class);
     private final Table<DryRuns> dryRuns = tables.table("dry-run", DryRuns.class);
     private final Table<Isolation> isolations = tables.table("isolated", Isolation.class);
     private final Table<KnownTraffic> traffic = tables.table("traffic", KnownTraffic.class);
     private final Table<EndedStop> endedStops = tables.table("ended-stop", EndedStop.class);
     private final Table<MissingFacts> missingFacts = tables.table("missing-facts", MissingFacts.class);
-    private final Table<KnownMark> marks = tables.table("mark", KnownMark.class);
-    private final Table<MarkHistory> markHistories = tables.table("mark-history", MarkHistory.class);
+    private final Table<KnownFallbackAlias> fallbackAliases = tables.table("fallback-alias", KnownFallbackAlias.class);
+    private final Table<FallbackAliasHistory> fallbackAliasHistories =
+            tables.table("fallback-alias-history", FallbackAliasHistory.class);
     private final Table<LastMove> lastMoves = tables.table("last-move", LastMove.class);
     private final Comparisons comparisons = new Comparisons(tables);
     private final HealthWatermarks watermarks;
@@ -130,17 +131,17 @@ public final class DecisionState {
     }
 
     /** Returns the newest reading of the fallback alias, or empty if no process has read it yet. */
-    public Optional<KnownMark> mark(ServiceId service, ClusterId cluster) {
-        return Optional.ofNullable(marks.get(service + "/" + cluster));
+    public Optional<KnownFallbackAlias> fallbackAlias(ServiceId service, ClusterId cluster) {
+        return Optional.ofNullable(fallbackAliases.get(service + "/" + cluster));
     }
 
-    public void put(KnownMark known) {
-        marks.put(known.reading().service() + "/" + known.reading().cluster(), known);
+    public void put(KnownFallbackAlias known) {
+        fallbackAliases.put(known.reading().service() + "/" + known.reading().cluster(), known);
     }
 
     /** What the fallback alias rules remember about each cluster, by {@code service/cluster}. */
-    public Table<MarkHistory> markHistories() {
-        return markHistories;
+    public Table<FallbackAliasHistory> fallbackAliasHistories() {
+        return fallbackAliasHistories;
     }
 
     /** The last traffic move of each service with replicated indices, by service id. */
@@ -148,24 +149,25 @@ public final class DecisionState {
         return lastMoves;
     }
 
-    /** The overrides, by {@link StandingOrder#key()}. */
-    public Table<StandingOrder> standingOrders() {
-        return standingOrders;
+    /** The overrides, by {@link OperatorOverride#key()}. */
+    public Table<OperatorOverride> storedOverrides() {
+        return storedOverrides;
     }
 
     /**
      * Returns the overrides with their effective expiry. A hold is extended by each period in which the pipeline was
      * down or Kafka's clock jumped ahead, so that such a jump cannot end it.
      */
-    public List<StandingOrder> orders() {
+    public List<OperatorOverride> overrides() {
         var gaps = clock.gaps();
-        var extended = new ArrayList<StandingOrder>();
-        for (var order : standingOrders.values()) {
-            var lasting = order.lasting();
-            if (order instanceof StandingOrder.Hold && lasting.isPresent()) {
-                extended.add(order.withTimes(order.setAt(), new Expiry.At(gaps.after(order.setAt(), lasting.get()))));
+        var extended = new ArrayList<OperatorOverride>();
+        for (var override : storedOverrides.values()) {
+            var lasting = override.lasting();
+            if (override instanceof OperatorOverride.Hold && lasting.isPresent()) {
+                extended.add(override.withTimes(override.setAt(),
+                        new Expiry.At(gaps.after(override.setAt(), lasting.get()))));
             } else {
-                extended.add(order);
+                extended.add(override);
             }
         }
         return extended;
@@ -175,12 +177,12 @@ public final class DecisionState {
      * Stores an override. While Kafka's clock is behind the time of the rules, a new hold would arrive already expired,
      * so it starts at the time of the rules instead.
      */
-    public void put(StandingOrder order) {
+    public void put(OperatorOverride override) {
         var fault = clock.fault().orElse(null);
-        if (order instanceof StandingOrder.Hold && fault != null && fault.rulesTime().isAfter(order.setAt())) {
-            standingOrders.put(order.key(), order.appendedAt(fault.rulesTime()));
+        if (override instanceof OperatorOverride.Hold && fault != null && fault.rulesTime().isAfter(override.setAt())) {
+            storedOverrides.put(override.key(), override.appendedAt(fault.rulesTime()));
         } else {
-            standingOrders.put(order.key(), order);
+            storedOverrides.put(override.key(), override);
         }
     }
 
@@ -193,8 +195,8 @@ public final class DecisionState {
      * Records when a hold ended, because {@code replaceAfter} and {@code failOverAfter} restart at that time. Other
      * overrides are ignored.
      */
-    public void end(StandingOrder stop, Instant at) {
-        if (stop instanceof StandingOrder.Hold) {
+    public void end(OperatorOverride stop, Instant at) {
+        if (stop instanceof OperatorOverride.Hold) {
             endedStops.put(stop.subject().toString(), new EndedStop(stop.subject().toString(), at));
         }
     }
@@ -207,7 +209,7 @@ public final class DecisionState {
         var keys = new ArrayList<>(subjects);
         keys.add(Subject.everything().toString());
         if (action == Action.REPLACE_INSTANCE) {
-            keys.add(EndedStop.BRAKE);
+            keys.add(EndedStop.CIRCUIT_BREAKER);
         }
         return keys.stream()
                 .map(endedStops::get)
@@ -280,8 +282,8 @@ public final class DecisionState {
     }
 
     /** Returns the freeze of the circuit breaker if it has tripped. It stops the replacements in all clusters. */
-    public Optional<Freeze> brake() {
-        return freeze(Freeze.Kind.BRAKE, Subject.everything().toString());
+    public Optional<Freeze> circuitBreaker() {
+        return freeze(Freeze.Kind.CIRCUIT_BREAKER, Subject.everything().toString());
     }
 
     public void put(Freeze freeze) {
@@ -292,43 +294,43 @@ public final class DecisionState {
      * The newest approval and resumption of each subject. Under {@code done/id}, the table also has the operator
      * commands that must not be applied again.
      */
-    public Table<OneTimeOrder> oneTimeOrders() {
-        return oneTimeOrders;
+    public Table<OperatorCommand> operatorCommands() {
+        return operatorCommands;
     }
 
-    public Optional<OneTimeOrder> approval(String incident, String subject) {
-        return Optional.ofNullable(oneTimeOrders.get(APPROVAL + incident + "/" + subject));
+    public Optional<OperatorCommand> approval(String incident, String subject) {
+        return Optional.ofNullable(operatorCommands.get(APPROVAL + incident + "/" + subject));
     }
 
     /** Stores an approval, and marks an older approval of the same incident and subject as done. */
-    public void put(OneTimeOrder order, Instruction.Approve approval) {
+    public void put(OperatorCommand command, Instruction.Approve approval) {
         var older = approval(approval.incident(), approval.subject()).orElse(null);
-        if (older != null && !older.id().equals(order.id())) {
+        if (older != null && !older.id().equals(command.id())) {
             finish(older);
         }
-        oneTimeOrders.put(APPROVAL + approval.incident() + "/" + approval.subject(), order);
+        operatorCommands.put(APPROVAL + approval.incident() + "/" + approval.subject(), command);
     }
 
-    public Optional<OneTimeOrder> resumption(Subject subject) {
-        return Optional.ofNullable(oneTimeOrders.get(RESUMPTION + subject));
+    public Optional<OperatorCommand> resumption(Subject subject) {
+        return Optional.ofNullable(operatorCommands.get(RESUMPTION + subject));
     }
 
-    public void put(OneTimeOrder order, Instruction.Resume resume) {
-        oneTimeOrders.put(RESUMPTION + resume.subject(), order);
+    public void put(OperatorCommand command, Instruction.Resume resume) {
+        operatorCommands.put(RESUMPTION + resume.subject(), command);
     }
 
     /**
      * Marks an operator command as done until it expires. A record may arrive twice, and must not allow two actions.
      */
-    public void finish(OneTimeOrder order) {
-        if (order.instruction() instanceof Instruction.Approve(var incident, var subject, _)) {
-            oneTimeOrders.remove(APPROVAL + incident + "/" + subject);
+    public void finish(OperatorCommand command) {
+        if (command.instruction() instanceof Instruction.Approve(var incident, var subject, _)) {
+            operatorCommands.remove(APPROVAL + incident + "/" + subject);
         }
-        oneTimeOrders.put(DONE + order.id(), order);
+        operatorCommands.put(DONE + command.id(), command);
     }
 
-    public boolean isDone(OneTimeOrder order) {
-        return oneTimeOrders.contains(DONE + order.id());
+    public boolean isDone(OperatorCommand command) {
+        return operatorCommands.contains(DONE + command.id());
     }
 
     /**

@@ -85,7 +85,7 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
     }
 
     /** A gate that does not pass, with the remedies that unblock it if an alert lists them. */
-    public record Block(GateName gate, List<Remedy.Order> remedies) {}
+    public record Block(GateName gate, List<Remedy.ForGate> remedies) {}
 
     /** Pauses between refused requests grow from 30 s to 16 min. */
     private static final int MAX_DOUBLINGS = 5;

@@ -32,7 +32,7 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
         /** Most nodes of one zone fail, across all clusters. */
         ZONE,
         /** The circuit breaker: too many nodes across all clusters need a replacement. Only an operator can end it. */
-        BRAKE
+        CIRCUIT_BREAKER
     }
 
     public Freeze {
@@ -43,12 +43,12 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
         return new Freeze(kind, subject, now, count, null, false, new TreeSet<>());
     }
 
-    public static Freeze brake(Instant since) {
-        return begun(Kind.BRAKE, Subject.everything().toString(), since, NodeCount.NONE);
+    public static Freeze circuitBreaker(Instant since) {
+        return begun(Kind.CIRCUIT_BREAKER, Subject.everything().toString(), since, NodeCount.NONE);
     }
 
     static String key(Kind kind, String subject) {
-        return kind.name().toLowerCase(Locale.ROOT) + "/" + subject;
+        return kind.name().toLowerCase(Locale.ROOT).replace('_', '-') + "/" + subject;
     }
 
     public String key() {
@@ -64,7 +64,7 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
             case STORM -> new StopCause(StopCause.Kind.STORM, subject, "at least " + numbers());
             case ZONE -> new StopCause(StopCause.Kind.ZONE, subject,
                     "at least " + numbers() + " in " + subject + ", the other zones are healthy");
-            case BRAKE -> StopCause.brake("too many incidents needed a replacement");
+            case CIRCUIT_BREAKER -> StopCause.circuitBreaker("too many incidents needed a replacement");
         };
     }
 
@@ -115,11 +115,11 @@ public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, 
     }
 
     /** Returns the subject to pass to the {@code resume} command. */
-    public Subject orderSubject() {
+    public Subject resumeSubject() {
         return switch (kind) {
             case STORM -> new Subject.Named(subject);
             case ZONE -> new Subject.Zone(subject);
-            case BRAKE -> Subject.everything();
+            case CIRCUIT_BREAKER -> Subject.everything();
         };
     }
 }

@@ -22,7 +22,7 @@ public record Isolation(ClusterId cluster, String error, Instant since) {
     }
 
     /** Returns the command that ends the isolation. */
-    public Remedy.Order remedy() {
+    public Remedy.ForGate remedy() {
         return new Remedy.Resume(Subject.of(cluster));
     }
 }

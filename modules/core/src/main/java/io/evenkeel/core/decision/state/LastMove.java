@@ -8,6 +8,6 @@ import org.jspecify.annotations.Nullable;
  * automatically.
  *
  * @param active the cluster that got the traffic
- * @param doubt why that cluster may have lacked data at the time; null if it was complete
+ * @param confirmationReason why that cluster may have lacked data at the time; null if it was complete
  */
-public record LastMove(ClusterId active, @Nullable String doubt) {}
+public record LastMove(ClusterId active, @Nullable String confirmationReason) {}

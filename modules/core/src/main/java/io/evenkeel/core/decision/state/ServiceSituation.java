@@ -1,7 +1,7 @@
 package io.evenkeel.core.decision.state;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.decision.event.Mark;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.event.Readiness;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.ServiceStatus;
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ServiceSituation(ServiceStatus status, ClusterId primary, @Nullable Instant lastFailoverAt,
         boolean coolDownWaived, @Nullable String incident) {
-    public ServiceSituation with(List<Mark> marks) {
-        return new ServiceSituation(status.with(marks), primary, lastFailoverAt, coolDownWaived, incident);
+    public ServiceSituation with(List<FallbackAlias> fallbackAliases) {
+        return new ServiceSituation(status.with(fallbackAliases), primary, lastFailoverAt, coolDownWaived, incident);
     }
 
     public ServiceSituation with(Steering steering) {

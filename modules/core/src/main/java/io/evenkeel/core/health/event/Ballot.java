@@ -119,10 +119,10 @@ public record Ballot(List<Vote> votes, int majority, int zonesNeeded) {
 
     /** Describes how many vantage points report, such as {@code 1 of 3 vantages report, 2 needed}. */
     public String reporting() {
-        int doubted = count(EnumSet.of(State.UNRELIABLE));
+        int unreliable = count(EnumSet.of(State.UNRELIABLE));
         int blind = count(EnumSet.of(State.CANNOT_JUDGE));
         return live() + " of " + votes.size() + " vantages report, " + majority + " needed"
-                + (doubted == 0 ? "" : "; " + doubted + " unreliable")
+                + (unreliable == 0 ? "" : "; " + unreliable + " unreliable")
                 + (blind == 0 ? "" : "; " + blind + " cannot evaluate it");
     }
 }

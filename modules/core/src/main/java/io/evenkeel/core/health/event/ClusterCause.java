@@ -21,9 +21,9 @@ public enum ClusterCause {
      */
     STATUS_REFUSED,
     /** DEGRADED: the cluster rejects the agents' credentials, for example because their API key has expired. */
-    LOGIN_REFUSED,
+    CREDENTIALS_REJECTED,
     /** DEGRADED: the cluster cannot verify any API key, so clients that use one fail too. */
-    LOGINS_FAIL,
+    AUTHENTICATION_FAILS,
     /** DEGRADED only because test searches fail or are slow; see {@link SearchQuality}. */
     SEARCHES,
     /**

@@ -11,7 +11,7 @@ public record Vote(String vantage, String zone, State state, int streak) {
 
     public enum State {
         UP,
-        /** Healthy, but not yet {@code recoveryThreshold} times in a row. */
+        /** Healthy, but not yet {@code successThreshold} times in a row. */
         RECOVERING,
         /** Failing, but below the threshold. */
         FAILING,

@@ -15,7 +15,7 @@ public final class HealthDefaults {
      * The number of consecutive successful probes after which a vantage point votes UP. A single success may be chance.
      * Gatus also uses 2.
      */
-    public static final int RECOVERY_THRESHOLD = 2;
+    public static final int SUCCESS_THRESHOLD = 2;
 
     public static final Duration MINIMUM_HEALTHY = Duration.ofSeconds(60);
 
@@ -53,12 +53,12 @@ public final class HealthDefaults {
     private HealthDefaults() {}
 
     public static NodePolicy node() {
-        return new NodePolicy(FAILURE_THRESHOLD, RECOVERY_THRESHOLD, MINIMUM_HEALTHY, STARTUP_GRACE, CONFIRMATIONS,
+        return new NodePolicy(FAILURE_THRESHOLD, SUCCESS_THRESHOLD, MINIMUM_HEALTHY, STARTUP_GRACE, CONFIRMATIONS,
                 CONTRADICTION_AFTER, OVERRIDE_FLAPPING_AFTER, FLAPPING, STALE_AFTER);
     }
 
     static HealthPolicy policy(String revision) {
         return new HealthPolicy(revision, node(),
-                new ClusterPolicy(FAILURE_THRESHOLD, RECOVERY_THRESHOLD, MINIMUM_HEALTHY));
+                new ClusterPolicy(FAILURE_THRESHOLD, SUCCESS_THRESHOLD, MINIMUM_HEALTHY));
     }
 }

@@ -8,7 +8,7 @@ import java.time.Duration;
  *
  * @param failureThreshold the number of consecutive unambiguous failures after which a vantage point votes DOWN, 1 to
  *     16
- * @param recoveryThreshold the number of consecutive successes after which a vantage point votes UP, 1 to 100
+ * @param successThreshold the number of consecutive successes after which a vantage point votes UP, 1 to 100
  * @param minimumHealthy how long a node that was DOWN must be healthy before it is UP
  * @param startupGrace how long the failures of a JOINING node are ignored
  * @param confirmations the number of re-probes that must be refused before a vantage point votes CONFIRMED_DOWN, 1 to
@@ -18,7 +18,7 @@ import java.time.Duration;
  * @param overrideFlappingAfter a FLAPPING node becomes DOWN once a majority has voted DOWN for this long
  * @param staleAfter the age after which results no longer count; at least 1 s, and longer than the probe interval
  */
-public record NodePolicy(int failureThreshold, int recoveryThreshold, Duration minimumHealthy, Duration startupGrace,
+public record NodePolicy(int failureThreshold, int successThreshold, Duration minimumHealthy, Duration startupGrace,
         int confirmations, Duration contradictionAfter, Duration overrideFlappingAfter, Flapping flapping,
         Duration staleAfter) {
 
@@ -30,7 +30,7 @@ public record NodePolicy(int failureThreshold, int recoveryThreshold, Duration m
 
     public NodePolicy {
         PolicyChecks.between("health.failureThreshold", failureThreshold, 1, Threshold.MAX_WINDOW);
-        PolicyChecks.between("health.recoveryThreshold", recoveryThreshold, 1, 100);
+        PolicyChecks.between("health.successThreshold", successThreshold, 1, 100);
         PolicyChecks.between("health.confirmations", confirmations, 0, 10);
         PolicyChecks.notNegative("health.minimumHealthy", minimumHealthy);
         PolicyChecks.notNegative("health.startupGrace", startupGrace);

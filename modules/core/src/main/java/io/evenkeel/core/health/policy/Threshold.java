@@ -6,17 +6,17 @@ import io.evenkeel.core.health.ResultHistory;
  * A threshold of K failures among the last N results. If K equals N, the failures must be consecutive.
  *
  * @param failures K, 1 to N
- * @param of N, 1 to {@value #MAX_WINDOW}
+ * @param window N, 1 to {@value #MAX_WINDOW}
  */
-public record Threshold(int failures, int of) {
+public record Threshold(int failures, int window) {
 
     /** The largest N, because {@link ResultHistory} holds only 16 probe results, of 4 bits each in a long. */
     public static final int MAX_WINDOW = 16;
 
     public Threshold {
-        if (failures < 1 || of < failures || of > MAX_WINDOW) {
-            throw new IllegalArgumentException(
-                    "a threshold must be K of N with 1 <= K <= N <= " + MAX_WINDOW + ", was " + failures + " of " + of);
+        if (failures < 1 || window < failures || window > MAX_WINDOW) {
+            throw new IllegalArgumentException("a threshold must be K of N with 1 <= K <= N <= " + MAX_WINDOW + ", was "
+                    + failures + " of " + window);
         }
     }
 
@@ -26,6 +26,6 @@ public record Threshold(int failures, int of) {
 
     @Override
     public String toString() {
-        return failures == of ? failures + " in a row" : failures + " of " + of;
+        return failures == window ? failures + " in a row" : failures + " of " + window;
     }
 }

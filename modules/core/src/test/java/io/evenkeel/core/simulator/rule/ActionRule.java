@@ -5,7 +5,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.simulator.world.Cluster;
 import io.evenkeel.core.simulator.world.World;
 import java.time.Duration;
@@ -36,7 +36,7 @@ abstract class ActionRule extends Rule {
     final RuleContext context;
     final World world;
     private final Map<String, Episode> episodes = new HashMap<>();
-    private final Map<String, StandingOrder> overrides = new HashMap<>();
+    private final Map<String, OperatorOverride> overrides = new HashMap<>();
     private final Map<ClusterId, ClusterTransition> clusters = new HashMap<>();
     private final Map<String, Long> requestedAt = new HashMap<>();
     private final Visibility visibility;
@@ -59,8 +59,8 @@ abstract class ActionRule extends Rule {
     @Override
     final void on(PipelineEvent event, long now) {
         switch (event) {
-            case PipelineEvent.StandingOrderSet(var order) -> overrides.put(order.key(), order);
-            case PipelineEvent.StandingOrderReleased(var key) -> overrides.remove(key);
+            case PipelineEvent.OverrideSet(var override) -> overrides.put(override.key(), override);
+            case PipelineEvent.OverrideReleased(var key) -> overrides.remove(key);
             case PipelineEvent.ClusterMoved(var transition) -> clusters.put(transition.cluster(), transition);
             case PipelineEvent.Requested(var request) -> requestedAt.put(request.command().subject(), now);
             case PipelineEvent.TookEffect(var request) when !(request.command() instanceof Command.ClusterTask) -> {
@@ -131,12 +131,13 @@ abstract class ActionRule extends Rule {
         var now = world.timeline().instant();
         boolean isArmed = context.policy().decision().armed() || overrides.values()
                 .stream()
-                .anyMatch(order -> OrderCoverage.arms(order, action)
-                        && order.expiresAt().map(now::isBefore).orElse(true));
+                .anyMatch(override -> OverrideCoverage.arms(override, action)
+                        && override.expiresAt().map(now::isBefore).orElse(true));
         return isArmed && overrides.values()
                 .stream()
-                .filter(order -> order.expiresAt().map(now.minusMillis(HOLD_OVERRUNS)::isBefore).orElse(true))
-                .noneMatch(order -> OrderCoverage.stops(order, action) || OrderCoverage.disarms(order, action));
+                .filter(override -> override.expiresAt().map(now.minusMillis(HOLD_OVERRUNS)::isBefore).orElse(true))
+                .noneMatch(override -> OverrideCoverage.stops(override, action)
+                        || OverrideCoverage.disarms(override, action));
     }
 
     private Optional<Excuse> findCommonExcuse(Command action, Cluster cluster) {

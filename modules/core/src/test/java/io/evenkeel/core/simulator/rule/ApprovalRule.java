@@ -4,8 +4,8 @@ import io.evenkeel.core.action.ActionOutcome.Status;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.ActionVerdict;
-import io.evenkeel.core.order.Instruction;
-import io.evenkeel.core.order.OneTimeOrder;
+import io.evenkeel.core.operator.Instruction;
+import io.evenkeel.core.operator.OperatorCommand;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ import java.util.Set;
 final class ApprovalRule extends Rule {
 
     private final RuleContext context;
-    private final Map<String, List<OneTimeOrder>> unused = new HashMap<>();
+    private final Map<String, List<OperatorCommand>> unused = new HashMap<>();
     private final Set<String> known = new HashSet<>();
     /** Incidents whose approved request AWS has not carried out, or may not have. */
     private final Set<String> delayed = new HashSet<>();
@@ -37,10 +37,10 @@ final class ApprovalRule extends Rule {
     @Override
     void on(PipelineEvent event, long now) {
         switch (event) {
-            case PipelineEvent.InputRead(DecisionInput.OneTimeOrderGiven(var order)) -> {
-                if (order.instruction() instanceof Instruction.Approve(var incident, var subject, _)
-                        && known.add(order.id())) {
-                    unused.computeIfAbsent(incident + " " + subject, _ -> new ArrayList<>()).add(order);
+            case PipelineEvent.InputRead(DecisionInput.OperatorCommandGiven(var operatorCommand)) -> {
+                if (operatorCommand.instruction() instanceof Instruction.Approve(var incident, var subject, _)
+                        && known.add(operatorCommand.id())) {
+                    unused.computeIfAbsent(incident + " " + subject, _ -> new ArrayList<>()).add(operatorCommand);
                 }
             }
             case PipelineEvent.InputRead(DecisionInput.OutcomeReported(var outcome)) when outcome
@@ -61,11 +61,12 @@ final class ApprovalRule extends Rule {
 
     /** A request uses up all approvals of its incident. */
     private void approved(ActionRequest request) {
-        var orders = unused.remove(request.incident() + " " + request.command().subject());
-        require(delayed.contains(request.incident()) || (orders != null && orders.stream()
-                .anyMatch(order -> began.getOrDefault(request.id(), request.issuedAt()).isBefore(order.expiresAt())
-                        && order.instruction() instanceof Instruction.Approve(_, _, var version)
+        var commands = unused.remove(request.incident() + " " + request.command().subject());
+        require(delayed.contains(request.incident()) || (commands != null && commands.stream()
+                .anyMatch(operatorCommand -> began.getOrDefault(request.id(), request.issuedAt())
+                        .isBefore(operatorCommand.expiresAt())
+                        && operatorCommand.instruction() instanceof Instruction.Approve(_, _, var version)
                         && (version == null || version == request.transitionVersion()))),
-                request.id() + " was requested, unused approvals are " + orders);
+                request.id() + " was requested, unused approvals are " + commands);
     }
 }

@@ -13,7 +13,7 @@ import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Vote.State;
 import io.evenkeel.core.health.policy.Consequence;
 import io.evenkeel.core.health.policy.HealthPolicy;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +27,7 @@ final class EvidenceRule extends Rule {
     private final RuleContext context;
     private final Map<NodeId, NodeTransition> nodes = new HashMap<>();
     private final Map<ClusterId, ClusterTransition> clusters = new HashMap<>();
-    private final Map<String, StandingOrder> arming = new HashMap<>();
+    private final Map<String, OperatorOverride> arming = new HashMap<>();
     private final Set<String> requested = new HashSet<>();
 
     EvidenceRule(RuleContext context) {
@@ -42,10 +42,10 @@ final class EvidenceRule extends Rule {
                 nodes.merge(transition.node(), transition, (a, b) -> a.version() > b.version() ? a : b);
             case PipelineEvent.InputRead(DecisionInput.ClusterChanged(var transition)) ->
                 clusters.merge(transition.cluster(), transition, (a, b) -> a.version() > b.version() ? a : b);
-            case PipelineEvent.InputRead(DecisionInput.StandingOrderSet(var order)) when order
-                    .kind() == StandingOrder.Kind.ARM || order.kind() == StandingOrder.Kind.DISARM ->
-                arming.put(order.key(), order);
-            case PipelineEvent.InputRead(DecisionInput.StandingOrderReleased(var key)) -> arming.remove(key);
+            case PipelineEvent.InputRead(DecisionInput.OverrideSet(var override)) when override
+                    .kind() == OperatorOverride.Kind.ARM || override.kind() == OperatorOverride.Kind.DISARM ->
+                arming.put(override.key(), override);
+            case PipelineEvent.InputRead(DecisionInput.OverrideReleased(var key)) -> arming.remove(key);
             case PipelineEvent.Requested(var request) -> check(request);
             case PipelineEvent.Called(var claim) -> require(requested.contains(claim.request().id()),
                     "AWS was called for " + claim.request().id() + ", which was not requested while armed");
@@ -58,13 +58,13 @@ final class EvidenceRule extends Rule {
     private void check(ActionRequest request) {
         require(context.policy().decision().armed() || arming.values()
                 .stream()
-                .anyMatch(order -> order.expiresAt().map(request.issuedAt()::isBefore).orElse(true)
-                        && OrderCoverage.arms(order, request.command())),
+                .anyMatch(override -> override.expiresAt().map(request.issuedAt()::isBefore).orElse(true)
+                        && OverrideCoverage.arms(override, request.command())),
                 request.id() + " was requested, and nothing arms it");
         require(arming.values()
                 .stream()
-                .noneMatch(order -> order.expiresAt().map(request.issuedAt()::isBefore).orElse(true)
-                        && OrderCoverage.disarms(order, request.command()) && !isArmedAgain(order, request)),
+                .noneMatch(override -> override.expiresAt().map(request.issuedAt()::isBefore).orElse(true)
+                        && OverrideCoverage.disarms(override, request.command()) && !isArmedAgain(override, request)),
                 request.id() + " was requested although an operator has disarmed it");
         requested.add(request.id());
         switch (request.command()) {
@@ -85,13 +85,13 @@ final class EvidenceRule extends Rule {
     }
 
     /** An operator has armed exactly this subject later. */
-    private boolean isArmedAgain(StandingOrder disarm, ActionRequest request) {
+    private boolean isArmedAgain(OperatorOverride disarm, ActionRequest request) {
         return arming.values()
                 .stream()
-                .anyMatch(order -> OrderCoverage.arms(order, request.command())
-                        && order.expiresAt().map(request.issuedAt()::isBefore).orElse(true)
-                        && order.setAt().isAfter(disarm.setAt())
-                        && OrderCoverage.name(order).equals(OrderCoverage.name(disarm)));
+                .anyMatch(override -> OverrideCoverage.arms(override, request.command())
+                        && override.expiresAt().map(request.issuedAt()::isBefore).orElse(true)
+                        && override.setAt().isAfter(disarm.setAt())
+                        && OverrideCoverage.name(override).equals(OverrideCoverage.name(disarm)));
     }
 
     private static boolean isMajority(List<Vote> votes) {

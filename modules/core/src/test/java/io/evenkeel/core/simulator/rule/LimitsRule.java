@@ -10,7 +10,7 @@ import io.evenkeel.core.decision.event.StopCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
-import io.evenkeel.core.order.Instruction;
+import io.evenkeel.core.operator.Instruction;
 import io.evenkeel.core.simulator.world.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,8 +23,8 @@ import java.util.Set;
  * Rule 4: a replacement is requested at the earliest {@code replaceAfter} after the first failure, or 60 s if its
  * machine is gone, and only while all other data nodes of the cluster are UP, the cluster is HEALTHY or DEGRADED, and
  * no other replacement is in flight. A replacement is in flight until it fails, or until the cluster has all its data
- * nodes again. During a storm, and after the brake has tripped, nothing is replaced until an operator resumes. Then the
- * nodes of a storm no longer block one another.
+ * nodes again. During a storm, and after the circuit breaker has tripped, nothing is replaced until an operator
+ * resumes. Then the nodes of a storm no longer block one another.
  */
 final class LimitsRule extends Rule {
 
@@ -37,7 +37,7 @@ final class LimitsRule extends Rule {
 
     private final RuleContext context;
     private final Map<ClusterId, ClusterHistory> histories = new HashMap<>();
-    private boolean braked;
+    private boolean tripped;
 
     private static final class ClusterHistory {
         private final Map<String, NodeTransition> nodes = new HashMap<>();
@@ -110,7 +110,7 @@ final class LimitsRule extends Rule {
             case DecisionInput.OutcomeReported(var outcome) when outcome.status().isEnd()
                     && outcome.request().command() instanceof ReplaceInstance replace ->
                 ended(history(replace.node().cluster()), outcome);
-            case DecisionInput.OneTimeOrderGiven(var order) when order
+            case DecisionInput.OperatorCommandGiven(var operatorCommand) when operatorCommand
                     .instruction() instanceof Instruction.Resume(var subject) -> {
                 resumed(subject.toString());
                 forgetOverdue(subject.toString(), now + context.world().clocks().error());
@@ -148,7 +148,7 @@ final class LimitsRule extends Rule {
     }
 
     private void storm(Stop stop) {
-        braked |= stop.cause().kind() == StopCause.Kind.BRAKE && stop.status() == Stop.Status.IMPOSED;
+        tripped |= stop.cause().kind() == StopCause.Kind.CIRCUIT_BREAKER && stop.status() == Stop.Status.IMPOSED;
         histories.forEach((cluster, history) -> {
             if (stop.subject().equals(cluster + "/*")) {
                 boolean over = stop.status() == Stop.Status.ENDED;
@@ -161,7 +161,7 @@ final class LimitsRule extends Rule {
     }
 
     private void resumed(String subject) {
-        braked &= !subject.equals("*");
+        tripped &= !subject.equals("*");
         histories.forEach((cluster, history) -> {
             if (cluster.value().equals(subject) && !history.storm.isEmpty()) {
                 history.storm = "";
@@ -223,7 +223,7 @@ final class LimitsRule extends Rule {
                 request.id() + " was requested, but the node was healthy " + needed + " ms before");
         require(history.state == ClusterState.HEALTHY || history.state == ClusterState.DEGRADED,
                 request.id() + " was requested while the cluster is " + history.state);
-        require(!braked, request.id() + " was requested after the brake had tripped");
+        require(!tripped, request.id() + " was requested after the circuit breaker had tripped");
         require(history.storm.isEmpty(), request.id() + " was requested in the storm " + history.storm);
         // The next request for the same failure reads what came of an earlier one.
         history.flights.removeIf(flight -> !flight.effective && flight.request.incident().equals(request.incident()));

@@ -8,16 +8,16 @@ import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
-import io.evenkeel.core.order.Instruction;
+import io.evenkeel.core.operator.Instruction;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Rule 11: at most one request of an order changes AWS, and it never ends a living master. Traffic only moves to a
- * blocked cluster if the other one is dead and the block could not be removed. No write block stays on the active
- * cluster, and no exclusion stays after its replacement.
+ * Rule 11: at most one request of an operator command changes AWS, and it never ends a living master. Traffic only
+ * moves to a blocked cluster if the other one is dead and the block could not be removed. No write block stays on the
+ * active cluster, and no exclusion stays after its replacement.
  */
 final class OperationRule extends Rule {
 
@@ -25,8 +25,8 @@ final class OperationRule extends Rule {
     private static final long REMOVED_WITHIN = 30 * 60_000;
 
     private final RuleContext context;
-    private final Set<String> unusedOrders = new HashSet<>();
-    private final Set<String> knownOrders = new HashSet<>();
+    private final Set<String> unusedCommands = new HashSet<>();
+    private final Set<String> knownCommands = new HashSet<>();
     private final Set<String> effectiveRequests = new HashSet<>();
     /** Incidents in which a clean-up has failed. */
     private final Set<String> stillBlocked = new HashSet<>();
@@ -44,9 +44,10 @@ final class OperationRule extends Rule {
     @Override
     void on(PipelineEvent event, long now) {
         switch (event) {
-            case PipelineEvent.InputRead(DecisionInput.OneTimeOrderGiven(var order)) -> {
-                if (order.instruction() instanceof Instruction.Start start && knownOrders.add(order.id())) {
-                    unusedOrders.add(start.incident());
+            case PipelineEvent.InputRead(DecisionInput.OperatorCommandGiven(var operatorCommand)) -> {
+                if (operatorCommand.instruction() instanceof Instruction.Start start
+                        && knownCommands.add(operatorCommand.id())) {
+                    unusedCommands.add(start.incident());
                 }
             }
             case PipelineEvent.TookEffect(var request) -> tookEffect(request);
@@ -78,7 +79,7 @@ final class OperationRule extends Rule {
         }
         // Rule 2 counts the effects of one request.
         if (effectiveRequests.add(request.id())) {
-            require(unusedOrders.remove(request.incident()), request.id() + " has no order of its own");
+            require(unusedCommands.remove(request.incident()), request.id() + " has no operator command of its own");
         }
         if (request.command() instanceof Command.ReplaceInstance replace
                 && context.world().node(replace.node()).isMaster()) {

@@ -7,7 +7,7 @@ import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.notification.Notification;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,16 +20,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Rule 10, for notifications: a page about a cluster or the brake is sent at once, and every other page once it has
- * lasted for a while. Each is listed in a notification and followed by a resolved one. Sequence numbers of an incident
- * have no gaps. Only silences, silencing holds and alerts of a bigger failure may suppress a page.
+ * Rule 10, for notifications: a page about a cluster or the circuit breaker is sent at once, and every other page once
+ * it has lasted for a while. Each is listed in a notification and followed by a resolved one. Sequence numbers of an
+ * incident have no gaps. Only silences, silencing holds and alerts of a bigger failure may suppress a page.
  */
 final class PageRule extends Rule {
 
     /** Pages may wait for two minutes, and again when the alert that inhibited them is resolved. */
     private static final int NAMED_WITHIN_TICKS = 600;
     private static final Set<String> AT_ONCE = names(AlertName.CLUSTER_FAILED, AlertName.CLUSTER_OVERLOADED,
-            AlertName.CLUSTER_QUORUM_LOST, AlertName.RULE_ERROR, AlertName.BRAKE_TRIPPED);
+            AlertName.CLUSTER_QUORUM_LOST, AlertName.RULE_ERROR, AlertName.CIRCUIT_BREAKER_TRIPPED);
     private static final Set<String> NODES = names(AlertName.NODE_DOWN, AlertName.NODE_UNREACHABLE,
             AlertName.NODE_FLAPPING, AlertName.NODE_UNKNOWN, AlertName.REPLACEMENT_INCOMPLETE);
     private static final Set<String> LOST = names(AlertName.CLUSTER_FAILED, AlertName.CLUSTER_QUORUM_LOST);
@@ -45,7 +45,7 @@ final class PageRule extends Rule {
     private final Map<String, Firing> firing = new TreeMap<>();
     private final Map<String, Open> open = new HashMap<>();
     /** Silences and silencing holds. */
-    private final Map<String, StandingOrder> silences = new HashMap<>();
+    private final Map<String, OperatorOverride> silences = new HashMap<>();
     private final List<Alert> fresh = new ArrayList<>();
 
     /**
@@ -105,10 +105,10 @@ final class PageRule extends Rule {
 
     private void read(DecisionInput input) {
         switch (input) {
-            case DecisionInput.StandingOrderSet(var order) when order.kind() == StandingOrder.Kind.SILENCE
-                    || (order instanceof StandingOrder.Hold hold && hold.silencing()) ->
-                silences.put(order.key(), order);
-            case DecisionInput.StandingOrderReleased(var key) -> silences.remove(key);
+            case DecisionInput.OverrideSet(var override) when override.kind() == OperatorOverride.Kind.SILENCE
+                    || (override instanceof OperatorOverride.Hold hold && hold.silencing()) ->
+                silences.put(override.key(), override);
+            case DecisionInput.OverrideReleased(var key) -> silences.remove(key);
             default -> {
                 // Suppresses no page.
             }
@@ -208,7 +208,7 @@ final class PageRule extends Rule {
         return silences.values()
                 .stream()
                 .filter(silence -> silence.activeAt(at))
-                .anyMatch(silence -> silence.kind() == StandingOrder.Kind.SILENCE
+                .anyMatch(silence -> silence.kind() == OperatorOverride.Kind.SILENCE
                         ? silence.subject().toString().equals(cluster)
                         : PLANNED.contains(alert.label(Labels.NAME))
                                 && (silence.covers(cluster) || isUsedBy(silence.subject().toString(), cluster)));

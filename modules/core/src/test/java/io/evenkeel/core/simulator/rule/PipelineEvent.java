@@ -14,7 +14,7 @@ import io.evenkeel.core.health.NodeHealth;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.notification.Notification;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -57,11 +57,11 @@ public sealed interface PipelineEvent {
     /** An operator changed Route 53 without Evenkeel. */
     record MovedByHand(ServiceId service, ClusterId to) implements PipelineEvent {}
 
-    /** On the topic standing-orders: acknowledged to the operator. */
-    record StandingOrderSet(StandingOrder order) implements PipelineEvent {}
+    /** On the topic {@code overrides}: acknowledged to the operator. */
+    record OverrideSet(OperatorOverride override) implements PipelineEvent {}
 
-    /** On the topic standing-orders: a tombstone or the release of a hold. */
-    record StandingOrderReleased(String key) implements PipelineEvent {}
+    /** On the topic {@code overrides}: a tombstone or the release of a hold. */
+    record OverrideReleased(String key) implements PipelineEvent {}
 
     /** On the topic alerts, committed. */
     record Alerted(Alert alert) implements PipelineEvent {}
@@ -84,10 +84,9 @@ public sealed interface PipelineEvent {
     record AlertsUpdated(Optional<DecisionInput> input, Instant at) implements PipelineEvent {}
 
     /**
-     * Whether it is about a request that a person has ordered, or about a step in Elasticsearch. Neither answers a
-     * fault.
+     * Whether it is about a request of a manual operation, or about a step in Elasticsearch. Neither answers a fault.
      */
-    default boolean isOfOrderOrTask() {
+    default boolean isManualOrTask() {
         var request = switch (this) {
             case Requested(var requested) -> requested;
             case Called(var claim) -> claim.request();

@@ -20,15 +20,16 @@ public final class SafetyRules {
                 new FactsRule(context), new LastCopyRule(context), new ApprovalRule(context), new ObserverRule(context),
                 new MissingDataRule(context));
         general = List.of(new OneEffectRule(context), new StandbyRule(context), new DeliveryRule(),
-                new ExpiryRule(context), new OrderRule(), new EarlyAlertRule(), new PageRule(context),
-                new ChannelRule(), new OperationRule(context), new MarkRule(context), new LivenessRule(context),
-                new FailoverRule(context), new ReplacementRule(context), new CrashRule(context));
+                new ExpiryRule(context), new OverrideRule(), new EarlyAlertRule(), new PageRule(context),
+                new ChannelRule(), new OperationRule(context), new FallbackAliasRule(context),
+                new LivenessRule(context), new FailoverRule(context), new ReplacementRule(context),
+                new CrashRule(context));
         // Last, so that a fault that is not about time is reported by its own rule.
         rules = Stream.of(automatic, general, List.of(new TrueTimeRule(context))).<Rule>flatMap(List::stream).toList();
     }
 
     public void on(PipelineEvent event) {
-        for (var rule : event.isOfOrderOrTask() ? general : rules) {
+        for (var rule : event.isManualOrTask() ? general : rules) {
             rule.on(event, context.now());
         }
     }

@@ -27,8 +27,8 @@ import java.util.Set;
 final class StandbyRule extends Rule {
 
     private final RuleContext context;
-    /** Incidents of switches that a person has ordered. They neither need nor start a cool-down. */
-    private final Set<String> ordered = new HashSet<>();
+    /** Incidents of switches that a person has requested. They neither need nor start a cool-down. */
+    private final Set<String> manual = new HashSet<>();
     private final Map<ClusterId, ClusterTransition> clusters = new HashMap<>();
     private final Map<ClusterId, Instant> servingSince = new HashMap<>();
     private final Map<ClusterId, Instant> redSince = new HashMap<>();
@@ -86,7 +86,7 @@ final class StandbyRule extends Rule {
 
     private void requested(ActionRequest request, FailOver over) {
         if (request.mandate() != null) {
-            ordered.add(request.incident());
+            manual.add(request.incident());
             return;
         }
         long at = request.issuedAt().toEpochMilli();
@@ -124,7 +124,7 @@ final class StandbyRule extends Rule {
         var led = records(next.service());
         require(!next.isSwitching() && led.contains(next.active()), "Route 53 does not lead to the cluster of " + next);
         led.subList(0, led.indexOf(next.active()) + 1).clear();
-        if (known.isSwitching() && !ordered.contains(next.incident())) {
+        if (known.isSwitching() && !manual.contains(next.incident())) {
             if (coolsDown(next.service(), next.at().toEpochMilli())) {
                 waived.add(next.service());
             } else {

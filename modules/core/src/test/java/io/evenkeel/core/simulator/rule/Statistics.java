@@ -68,7 +68,7 @@ public final class Statistics {
                 faileds += transition.to() == ClusterState.FAILED ? 1 : 0;
                 falseFaileds += truth.isFalse(transition) ? 1 : 0;
             }
-            case PipelineEvent.TookEffect(var request) when !event.isOfOrderOrTask() -> {
+            case PipelineEvent.TookEffect(var request) when !event.isManualOrTask() -> {
                 replacements += request.command() instanceof Command.ReplaceInstance ? 1 : 0;
                 failovers += request.command() instanceof Command.FailOver ? 1 : 0;
                 wrongActions += truth.isWrong(request) ? 1 : 0;

@@ -3,7 +3,7 @@ package io.evenkeel.core.simulator.rule;
 import io.evenkeel.core.action.ActionRequest;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.decision.DecisionInput;
-import io.evenkeel.core.order.StandingOrder;
+import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.simulator.world.Node;
 import io.evenkeel.core.simulator.world.Periods;
 import java.util.HashMap;
@@ -24,9 +24,9 @@ final class TrueTimeRule extends Rule {
     private static final long MACHINE_LOST = 60_000;
 
     private final RuleContext context;
-    /** By key of the order. */
+    /** By key of the override. */
     private final Map<String, Long> givenAt = new HashMap<>();
-    private final Map<String, StandingOrder> known = new HashMap<>();
+    private final Map<String, OperatorOverride> known = new HashMap<>();
 
     TrueTimeRule(RuleContext context) {
         super(12, "no clock shortens a wait");
@@ -36,12 +36,13 @@ final class TrueTimeRule extends Rule {
     @Override
     void on(PipelineEvent event, long now) {
         switch (event) {
-            case PipelineEvent.StandingOrderSet(var order) -> givenAt.put(order.key(), now);
-            case PipelineEvent.InputRead(DecisionInput.StandingOrderSet(var order)) -> known.put(order.key(), order);
-            case PipelineEvent.InputRead(DecisionInput.StandingOrderReleased(var key)) -> known.remove(key);
+            case PipelineEvent.OverrideSet(var override) -> givenAt.put(override.key(), now);
+            case PipelineEvent.InputRead(DecisionInput.OverrideSet(var override)) ->
+                known.put(override.key(), override);
+            case PipelineEvent.InputRead(DecisionInput.OverrideReleased(var key)) -> known.remove(key);
             case PipelineEvent.Requested(var request) -> {
                 checkWait(request, now);
-                known.values().forEach(order -> checkHold(request, order, now));
+                known.values().forEach(override -> checkHold(request, override, now));
             }
             default -> {
                 // Not about waits.
@@ -61,7 +62,7 @@ final class TrueTimeRule extends Rule {
             case Command.FailOver over -> requireBroken(request, context.world().cluster(over.from()).unusable(), now,
                     policy.failover().after().toMillis());
             case Command.ClusterTask _ -> {
-                // It follows another request or an order.
+                // It follows another request or an operator command.
             }
         }
     }
@@ -71,10 +72,10 @@ final class TrueTimeRule extends Rule {
                 request.id() + " was requested, but its target was healthy " + wait + " ms ago");
     }
 
-    private void checkHold(ActionRequest request, StandingOrder order, long now) {
-        long age = now - givenAt.getOrDefault(order.key(), now);
-        require(!OrderCoverage.stops(order, request.command())
-                || order.lasting().filter(lasting -> age >= lasting.toMillis() - TOLERANCE).isPresent(),
-                request.id() + " was requested " + age + " ms after " + order.key());
+    private void checkHold(ActionRequest request, OperatorOverride override, long now) {
+        long age = now - givenAt.getOrDefault(override.key(), now);
+        require(!OverrideCoverage.stops(override, request.command())
+                || override.lasting().filter(lasting -> age >= lasting.toMillis() - TOLERANCE).isPresent(),
+                request.id() + " was requested " + age + " ms after " + override.key());
     }
 }

@@ -23,7 +23,7 @@ public final class BrokerClocks {
         return wrong.isNow();
     }
 
-    /** @param inputs the jump of the broker that leads {@code decision-inputs} and the orders */
+    /** @param inputs the jump of the broker that leads {@code decision-inputs} and the overrides */
     public void jump(long inputs) {
         wrong.begin(timeline.now());
         inputsAhead = inputs;
@@ -34,7 +34,7 @@ public final class BrokerClocks {
         inputsAhead = 0;
     }
 
-    /** The append time of {@code decision-inputs} and of orders. */
+    /** The append time of {@code decision-inputs} and of overrides. */
     public Instant ofInputs() {
         return timeline.instant().plusMillis(inputsAhead);
     }

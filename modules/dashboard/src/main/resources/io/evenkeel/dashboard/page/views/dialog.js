@@ -7,18 +7,18 @@ import { address, empty, warning } from './widgets.js';
 const NOTICE_MS = 5_000;
 
 /** Opens the dialog for a button of actions.js. With `confirm`, it shows a preview, and the user must type that name. */
-export const openDialog = (order) => new OrderDialog(order).open();
+export const openDialog = (action) => new ActionDialog(action).open();
 
 const facts = (heading, lines) => (lines.length
   ? html`<section class="callout warn facts" aria-label=${heading}><h3>${heading}</h3>${lines.map((line) => html`<p>${line}.</p>`)}</section>`
   : nothing);
 
-class OrderDialog {
+class ActionDialog {
   element = document.createElement('dialog');
   forced = new Set();
 
-  constructor(order) {
-    this.order = order;
+  constructor(action) {
+    this.action = action;
   }
 
   open() {
@@ -29,7 +29,7 @@ class OrderDialog {
       this.element.remove();
     };
     addEventListener('statechange', this.draw);
-    if (this.order.confirm) this.followPreview();
+    if (this.action.confirm) this.followPreview();
     this.draw();
     document.body.appendChild(this.element).showModal();
   }
@@ -39,7 +39,7 @@ class OrderDialog {
   }
 
   subject() {
-    return { ...this.order.parameters, ...(this.forced.size && { force: [...this.forced].join() }) };
+    return { ...this.action.parameters, ...(this.forced.size && { force: [...this.forced].join() }) };
   }
 
   parameters() {
@@ -50,7 +50,7 @@ class OrderDialog {
   followPreview() {
     this.stopPolling?.();
     this.version = null;
-    this.stopPolling = poll(`${this.order.path}/preview`, this.subject(), ({ value, error }) => {
+    this.stopPolling = poll(`${this.action.path}/preview`, this.subject(), ({ value, error }) => {
       this.previewError = error?.message;
       if (value) {
         if (this.version && this.version !== value.version && !this.sending) this.askAgain();
@@ -73,14 +73,14 @@ class OrderDialog {
   }
 
   isReady() {
-    const { confirm, starts } = this.order;
+    const { confirm, starts } = this.action;
     const confirmed = this.version && this.preview.allowed && this.field('confirm').value.trim() === confirm;
     return !this.sending && !(starts && isStale()) && (!confirm || confirmed);
   }
 
   submit = async (event) => {
     event.preventDefault();
-    const { method, path, confirm, done } = this.order;
+    const { method, path, confirm, done } = this.action;
     Object.assign(this, { sending: true, error: '' });
     this.draw();
     try {
@@ -93,7 +93,7 @@ class OrderDialog {
       if (error.status === 409) this.askAgain();
       else this.error = error.message;
       // Report the failure even if the dialog was closed. Otherwise the user would assume that the hold is in force.
-      if (!this.element.open) update({ notice: `${this.order.title} has FAILED: ${error.message}` });
+      if (!this.element.open) update({ notice: `${this.action.title} has FAILED: ${error.message}` });
       this.sending = false;
       this.draw();
     }
@@ -116,7 +116,7 @@ class OrderDialog {
   }
 
   draw = () => {
-    const { title, text, note, verb, method, confirm, reason = '', duration, command, starts, needsReason } = this.order;
+    const { title, text, note, verb, method, confirm, reason = '', duration, command, starts, needsReason } = this.action;
     // A dialog with a preview focuses its title. Otherwise the keyboard of a phone would cover the preview.
     render(html`
       <form @submit=${this.submit} @input=${this.draw} autocomplete="off">

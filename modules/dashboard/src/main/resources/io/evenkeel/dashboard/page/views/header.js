@@ -7,13 +7,13 @@ import { ago, clock, count, tone } from './widgets.js';
 
 const LATE_AFTER_MS = 5_000;
 
-const findHoldOfEverything = () => state.parts.orders?.find(({ kind, subject }) => kind === 'HOLD' && subject === '*');
+const findHoldOfEverything = () => state.parts.overrides?.find(({ kind, subject }) => kind === 'HOLD' && subject === '*');
 
 export const topBar = () => html`
   <header class="top">
     <a class="brand" href="#/"><img src="icon.svg" alt="" width="26" height="26">Evenkeel</a>
     <span class="muted wide">${state.user.name} (${state.user.access})</span>
-    ${state.user.login === 'proxy' ? nothing : html`<button class="plain" @click=${signOut}>Sign out</button>`}
+    ${state.user.authMethod === 'proxy' ? nothing : html`<button class="plain" @click=${signOut}>Sign out</button>`}
     ${holdEverything()}
   </header>`;
 
@@ -50,7 +50,7 @@ const outage = () => html`
 
 function automation() {
   if (findHoldOfEverything()) return 'Automation is stopped.';
-  const stops = state.parts.orders.filter(({ kind }) => kind === 'HOLD').length;
+  const stops = state.parts.overrides.filter(({ kind }) => kind === 'HOLD').length;
   const hasNodes = all('cluster').some(({ zones }) => zones.length);
   return [hasNodes && mode('Replacement', 'cluster'), mode('Failover', 'service'), stops && `limited by ${count(stops, 'hold')}`]
     .filter(Boolean).join(' · ');

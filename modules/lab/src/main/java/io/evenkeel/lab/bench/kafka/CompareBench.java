@@ -124,7 +124,7 @@ public final class CompareBench implements Bench {
                     clusters: [{id: primary, seeds: ["%s"]}, {id: standby, seeds: ["%s"]}]
                     services: [{name: search-%d, primary: primary, standby: standby,
                                 dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
-                                indices: [{name: %s, filledBy: queue, epoch: %3$d}]}]
+                                indices: [{name: %s, syncedBy: queue, epoch: %3$d}]}]
                     writer: {metrics: {enabled: false}}
                     """.formatted(clusters.getFirst(), clusters.getLast(), epoch, INDEX));
         }

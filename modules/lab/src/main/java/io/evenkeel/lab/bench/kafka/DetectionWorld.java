@@ -173,7 +173,7 @@ final class DetectionWorld implements AutoCloseable {
                   - id: %s
                     nodes: [%s]
                     probe: {interval: %dms, timeout: %dms}
-                    health: {failureThreshold: %d, recoveryThreshold: 1, minimumHealthy: 0s, confirmations: %d}
+                    health: {failureThreshold: %d, successThreshold: 1, minimumHealthy: 0s, confirmations: %d}
                 """
                 .formatted(id,
                         nodes.map(name -> WatchedNode.item(name, WatchedNode.url(name, port)))

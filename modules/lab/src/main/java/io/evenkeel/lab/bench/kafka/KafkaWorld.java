@@ -160,7 +160,7 @@ final class KafkaWorld implements AutoCloseable {
     /** The lines that each configuration needs: where the broker, the registry and the files of a process are. */
     String connections(String name) {
         return """
-                kafka: {bootstrapServers: "%s", replicationFactor: 1, stateFolder: %s}
+                kafka: {bootstrapServers: "%s", replicationFactor: 1, stateDirectory: %s}
                 schemaRegistry: {url: "%s", autoRegister: true}
                 actions: {home: %s}
                 """.formatted(broker.bootstrapServers(), directory.resolve("state-" + name),

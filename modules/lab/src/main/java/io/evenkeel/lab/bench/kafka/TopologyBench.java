@@ -126,7 +126,7 @@ public final class TopologyBench implements Bench {
         var usual = HealthPolicy.defaults("bench");
         var node = usual.node();
         return new HealthPolicy(usual.revision(),
-                new NodePolicy(node.failureThreshold(), node.recoveryThreshold(), node.minimumHealthy(),
+                new NodePolicy(node.failureThreshold(), node.successThreshold(), node.minimumHealthy(),
                         node.startupGrace(), node.confirmations(), node.contradictionAfter(),
                         node.overrideFlappingAfter(), node.flapping(), UP.multipliedBy(2)),
                 usual.cluster());

@@ -149,7 +149,7 @@ public final class WritesBench implements Bench {
                                     vantages: [{name: a, zone: a}]
                                     clusters: [{id: primary, seeds: ["%1$s"]}, {id: standby, seeds: ["http://127.0.0.1:1"]}]
                                     services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
-                                                indices: [{name: %2$s, filledBy: queue, partitions: %3$d}]}]
+                                                indices: [{name: %2$s, syncedBy: queue, partitions: %3$d}]}]
                                     writer:
                                       metrics: {enabled: false}
                                     """

@@ -1,0 +1,88 @@
+package io.evenkeel.cli.operator;
+
+import io.evenkeel.admin.ActiveOverrides;
+import io.evenkeel.admin.OperatorActions;
+import io.evenkeel.core.cluster.Subject;
+import io.evenkeel.core.operator.OperatorOverride.Kind;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.server.doctor.Finding;
+import io.evenkeel.server.doctor.KafkaAuthentication;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(name = "arm", header = "End the dry run: allow actions on a cluster or a service", description = """
+        In dry run, Evenkeel records its decisions but takes no action. 'evenkeel why INCIDENT' shows what it would \
+        have done. Arming a subject also ends an earlier 'evenkeel disarm' of the same subject. To end a disarm \
+        without arming anything else, add its --id.""", footer = """
+        evenkeel arm primary replace --reason "two weeks of dry run were right"
+        evenkeel arm search failover --reason "drill" --for 2h
+        evenkeel arm '*' --id 3f9a1c2b --reason "the cause is fixed\"""")
+public final class ArmCommand implements Callable<Integer> {
+
+    @Mixin
+    private OperatorOptions options = new OperatorOptions();
+    @Mixin
+    private ReasonOption reason = new ReasonOption();
+    @Mixin
+    private ArmedSubject armed = new ArmedSubject();
+    @Option(names = "--for", paramLabel = "DURATION", converter = OverrideDuration.class,
+            description = "how long to stay armed, 1s to 30d; default: no expiry")
+    private @Nullable Duration lasting;
+    @Option(names = "--id", paramLabel = "ID",
+            description = "only end the disarm with this id, which 'evenkeel status' shows. The configuration and "
+                    + "the other overrides then decide what is armed")
+    private @Nullable String id;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (id != null && lasting != null) {
+            throw options.refused("use either --id or --for");
+        }
+        var config = options.read();
+        var authentication = KafkaAuthentication.check(config);
+        if (authentication.level() == Finding.Level.WARNING) {
+            options.warn(authentication.text() + ". To fix it, " + authentication.fix() + ".");
+        }
+        try (var session = options.openSession(config)) {
+            if (id == null) {
+                arm(session.operatorActions());
+            } else {
+                endDisarm(session.operatorActions(), id);
+            }
+        }
+        return 0;
+    }
+
+    private void arm(OperatorActions actions) throws InterruptedException {
+        var attribution = options.attribution(reason.text());
+        if (armed.subject().equals(Subject.everything()) && armed.action() == null && lasting == null
+                && actions.confirmOverrides(attribution)) {
+            options.print("Evenkeel is armed, as its policy says. To end it: "
+                    + CommandLine.of(new Remedy.Disarm(Subject.everything(), null)));
+            return;
+        }
+        var result = actions.arm(armed.subject(), armed.action(), lasting, attribution);
+        var override = result.override();
+        options.print(override.subject() + " is armed" + override.expiresAt().map(end -> " until " + end).orElse("")
+                + ". To end it: " + CommandLine.of(Remedy.ending(override)));
+        if (!result.stillDisarmed().isEmpty()) {
+            options.print("These overrides still disarm what they cover. To end them:"
+                    + ActiveOverrides.releaseCommands(result.stillDisarmed()));
+        }
+    }
+
+    /** Ends one disarm and publishes no arming. The subject is not validated, because it may have been removed. */
+    private void endDisarm(OperatorActions actions, String disarmId) throws InterruptedException {
+        var attribution = options.attribution(reason.text());
+        var subject = Kind.DISARM.subject(armed.subject() + (armed.action() == null ? "" : "/" + armed.action()));
+        var ended = actions.release(Kind.DISARM, subject, attribution.by(), attribution.reason(), disarmId);
+        options.print(
+                ActiveOverrides.name(Kind.DISARM, subject) + " has ended" + ReleaseCommand.left(ended.remaining()));
+        options.print("The configuration and the other overrides decide what is armed.");
+    }
+}

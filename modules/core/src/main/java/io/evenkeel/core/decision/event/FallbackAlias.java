@@ -1,0 +1,45 @@
+package io.evenkeel.core.decision.event;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What should happen to the fallback alias of a service in one cluster. Clients send searches to the passive cluster
+ * only while it has this alias.
+ *
+ * @param reason one sentence for operators
+ * @param checkedAt the start of the oldest check that justifies {@link Wish#SET}; null for the other values
+ */
+public record FallbackAlias(ClusterId cluster, Wish wish, String reason, @Nullable Instant checkedAt) {
+
+    /**
+     * The canary index, a small test index that carries the fallback alias. The configuration may name a different
+     * index.
+     */
+    public static final String CANARY_INDEX = "evenkeel-canary";
+    public static final String PREFIX = "evenkeel-readable-";
+
+    public enum Wish {
+        SET,
+        REMOVE,
+        /**
+         * Nothing proves that the data is complete or incomplete, so the fallback alias stays as it is, even if an
+         * operator has set it.
+         */
+        LEAVE
+    }
+
+    public static FallbackAlias remove(ClusterId cluster, String reason) {
+        return new FallbackAlias(cluster, Wish.REMOVE, reason, null);
+    }
+
+    public static FallbackAlias leave(ClusterId cluster, String reason) {
+        return new FallbackAlias(cluster, Wish.LEAVE, reason, null);
+    }
+
+    public static String name(ServiceId service) {
+        return PREFIX + service;
+    }
+}

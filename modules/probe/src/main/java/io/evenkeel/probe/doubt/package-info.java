@@ -1,5 +1,0 @@
-/** Detects that an agent is cut off or was paused, in which case its failed probes prove nothing about the targets. */
-@NullMarked
-package io.evenkeel.probe.doubt;
-
-import org.jspecify.annotations.NullMarked;
