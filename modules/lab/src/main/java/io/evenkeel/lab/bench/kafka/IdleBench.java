@@ -76,8 +76,7 @@ public record IdleBench(String name, int services, Duration warmUp) implements B
         double seconds = window.toSeconds();
         double bytesPerSecond = (procValue(process, "io", "write_bytes") - written) / seconds;
         return List.of(Figure.of("CPU", "cores", cpu(process).minus(cpu).toMillis() / 1e3 / seconds, goal(0.11, 0.43)),
-                Figure.of("disk writes", "GB/day", bytesPerSecond * Duration.ofDays(1).toSeconds() / 1e9,
-                        goal(16, 18)),
+                Figure.of("disk writes", "GB/day", bytesPerSecond * Duration.ofDays(1).toSeconds() / 1e9, goal(16, 18)),
                 Figure.of("resident memory", "MiB", procValue(process, "status", "VmRSS") / 1024.0),
                 Figure.of("threads", "threads", (double) procValue(process, "status", "Threads")));
     }
