@@ -1,7 +1,10 @@
 package io.evenkeel.integration.pipeline;
 
+import static org.awaitility.Awaitility.await;
+
 import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.FleetView;
+import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.cli.pipeline.FakeAgent;
 import io.evenkeel.events.Topics;
 import io.evenkeel.server.config.ConfigFile;
@@ -12,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -49,6 +53,10 @@ final class SharedPipeline implements AutoCloseable {
             PipelineBench.awaitRunning(run);
         }
         session = AdminSessions.open(ConfigFile.read(file()));
+        // The state of DECISION can be read only after its first commit.
+        await().atMost(Duration.ofMinutes(2))
+                .ignoreException(ReadFailedException.class)
+                .untilAsserted(() -> session.fleet().decision());
     }
 
     PipelineBench bench() {
