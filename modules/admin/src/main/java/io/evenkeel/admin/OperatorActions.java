@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,9 +68,10 @@ public final class OperatorActions {
     /**
      * The result of arming a subject.
      *
-     * @param stillDisarmed the disarmings of other subjects, which take precedence where they overlap
+     * @param outranked the disarms of the same subject, which no longer apply to the armed actions
+     * @param stillDisarmed the other disarms, which take precedence where they overlap
      */
-    public record Armed(OperatorOverride override, List<OperatorOverride> stillDisarmed) {}
+    public record Armed(OperatorOverride override, List<OperatorOverride> outranked, List<OperatorOverride> stillDisarmed) {}
 
     /**
      * The result of a release.
@@ -165,8 +167,16 @@ public final class OperatorActions {
         if (lasting == null) {
             end(active.of(Kind.DISARM, override.subject()), override.by(), override.reason());
         }
-        return new Armed(override,
-                active.of(Kind.DISARM).stream().filter(other -> !other.subject().equals(override.subject())).toList());
+        var outranked = new ArrayList<OperatorOverride>();
+        var stillDisarmed = new ArrayList<OperatorOverride>();
+        for (var disarm : active.of(Kind.DISARM)) {
+            if (override.subject().sharesAnActionWith(disarm.subject())) {
+                outranked.add(disarm);
+            } else {
+                stillDisarmed.add(disarm);
+            }
+        }
+        return new Armed(override, outranked, stillDisarmed);
     }
 
     /**

@@ -14,14 +14,24 @@ final class CommandSuggestions {
     /** A command, and a word that leads to it. */
     private record Candidate(String word, String command) {}
 
-    /** Words that users guess, and that are not the name of any command. */
-    private static final List<Candidate> GUESSES = List.of(new Candidate("failover", "evenkeel switch"),
-            new Candidate("failback", "evenkeel switch"), new Candidate("switchover", "evenkeel switch"),
-            new Candidate("can-failover", "evenkeel status --failover"), new Candidate("overrides", "evenkeel status"),
-            new Candidate("pause", "evenkeel hold"), new Candidate("stop", "evenkeel hold"),
-            new Candidate("unhold", "evenkeel release"), new Candidate("unarm", "evenkeel disarm"),
-            new Candidate("writes", "evenkeel queue"), new Candidate("writes", "evenkeel rewind recover"),
-            new Candidate("help", "evenkeel --help"), new Candidate("version", "evenkeel --version"));
+    /** Words that users guess, and that are not the name of any command. Each line has a command, and its words. */
+    private static final String GUESSES = """
+            switch: failover failback switchover
+            switch --unblock: unblock
+            status --failover: failover can-failover readiness
+            status: overrides
+            why: replay
+            hold: pause stop
+            release: unhold unpause undo
+            arm: undisarm undo
+            disarm: unarm
+            alerts silence: mute
+            alerts unsilence: unmute
+            queue: writes
+            rewind recover: writes unreplicated lost lost-writes
+            --help: help
+            --version: version
+            """;
 
     private static final int SHORTEST_PREFIX = 3;
     /** A word of up to this length may have one typing error, and a longer word may have two. */
@@ -38,7 +48,7 @@ final class CommandSuggestions {
         var candidates = new ArrayList<Candidate>();
         addSubcommands(parent, candidates);
         if (parent.getParent() == null) {
-            candidates.addAll(GUESSES);
+            addGuesses(candidates);
         }
         String word = unknown.toLowerCase(Locale.ROOT);
         int closest = candidates.stream().mapToInt(each -> distance(word, each.word())).min().orElseThrow();
@@ -50,6 +60,15 @@ final class CommandSuggestions {
                 .map(Candidate::command)
                 .distinct()
                 .toList();
+    }
+
+    private static void addGuesses(List<Candidate> candidates) {
+        for (String line : GUESSES.lines().toList()) {
+            String[] commandAndWords = line.split(": ", 2);
+            for (String word : commandAndWords[1].split(" ", -1)) {
+                candidates.add(new Candidate(word, "evenkeel " + commandAndWords[0]));
+            }
+        }
     }
 
     private static void addSubcommands(CommandLine parent, List<Candidate> candidates) {

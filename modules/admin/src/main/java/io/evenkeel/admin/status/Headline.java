@@ -65,8 +65,18 @@ public record Headline(Verdict verdict, String text) {
                 + name(status, service -> service.failover().readiness() == ServiceRow.Readiness.NEEDS_APPROVAL)
                         .map(" A failover of %s would need your approval."::formatted)
                         .orElse("")
-                + missingShards(status).orElse("");
+                + missingShards(status).orElse("") + replicationProblem(status);
         return gaps.isEmpty() ? "" : "." + gaps;
+    }
+
+    /** An alert about replication fires only after a while, because most such problems end by themselves. */
+    private static String replicationProblem(FleetStatus status) {
+        for (var replication : status.replications()) {
+            if (replication.problem() != null) {
+                return " The replication of " + replication.service() + " reports a problem.";
+            }
+        }
+        return "";
     }
 
     /** Describes the missing shards of the first cluster that is not green. */

@@ -30,4 +30,10 @@ public record OverrideRow(@Nullable String id, OperatorOverride.Kind kind, boole
     public String label() {
         return kind.label() + (silencing ? " --silence" : "");
     }
+
+    /** Returns whether this is a later arming of the subject of that disarm, for at least one of its actions. */
+    public boolean outranks(OverrideRow disarm) {
+        return kind == OperatorOverride.Kind.ARM && disarm.kind == OperatorOverride.Kind.DISARM && subject.sharesAnActionWith(disarm.subject)
+                && setAt.isAfter(disarm.setAt);
+    }
 }

@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -121,8 +122,8 @@ public final class WhyCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), read.clusterIds().contains(cluster)
                     ? "cluster '" + cluster + "' has no probe result yet. To find out why: "
                             + CommandLine.of(new Remedy.Diagnose())
-                    : "there is no cluster or service '" + cluster + "'. Clusters in " + config.file() + ": "
-                            + String.join(", ", read.clusters().stream().map(known -> known.id().value()).toList()));
+                    : "there is no cluster or service '" + cluster + "'. " + config.file() + " has: "
+                            + String.join(", ", Stream.concat(read.clusters().stream().map(known -> known.id().value()), read.services().stream().map(known -> known.id().value())).toList()));
         }
         if (subject instanceof Subject.Node node) {
             node(session, node(node, replay.cluster()), replay, from, records);

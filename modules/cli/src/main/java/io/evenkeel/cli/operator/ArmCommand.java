@@ -70,6 +70,10 @@ public final class ArmCommand implements Callable<Integer> {
         var override = result.override();
         options.print(override.subject() + " is armed" + override.expiresAt().map(end -> " until " + end).orElse("")
                 + ". To end it: " + CommandLine.of(Remedy.ending(override)));
+        for (var disarm : result.outranked()) {
+            options.print("This takes precedence over the disarm of " + disarm.subject() + " by " + disarm.by()
+                    + (disarm.reason().isEmpty() ? "" : ": " + disarm.reason()));
+        }
         if (!result.stillDisarmed().isEmpty()) {
             options.print("These overrides still disarm what they cover. To end them:"
                     + ActiveOverrides.releaseCommands(result.stillDisarmed()));

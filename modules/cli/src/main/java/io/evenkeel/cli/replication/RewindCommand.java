@@ -31,7 +31,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rewind", header = "Make the passive cluster a copy of the active one again", description = """
+@Command(name = "rewind", header = "Make the passive cluster a copy again, or recover its writes", description = """
         Shows the plan, and changes nothing without --yes. The rewind first saves each write that only the passive \
         cluster has. The writer ('evenkeel writer' or 'evenkeel standalone') must be running: it then undoes these \
         writes, and copies what has changed. After most failovers, the writer does all of this automatically. After \

@@ -147,7 +147,7 @@ public final class StatusCommand implements Callable<Integer> {
         String known = status.clusters().stream().map(ClusterRow::name).collect(Collectors.joining(", "));
         return status.narrowTo(name)
                 .orElseThrow(() -> new ParameterException(spec.commandLine(),
-                        "there is no cluster '" + name + "'. There are: " + known));
+                        "there is no cluster '" + name + "'. There are: " + known + ". For a service, add --failover"));
     }
 
     private String text(FleetStatus status) {

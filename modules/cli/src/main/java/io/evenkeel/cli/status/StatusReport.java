@@ -214,6 +214,13 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
         if (!shown.isEmpty() || detail == Detail.ALL) {
             printOverrides(out, shown, status.age().now());
         }
+        for (var arm : status.overrides()) {
+            for (var disarm : status.overrides()) {
+                if (arm.outranks(disarm)) {
+                    out.println("The later arming of " + arm.subject() + " takes precedence over the disarm of " + disarm.subject() + ".");
+                }
+            }
+        }
     }
 
     /** Prints a table of these overrides, or a sentence that says that there are none. */

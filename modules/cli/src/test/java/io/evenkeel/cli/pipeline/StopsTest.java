@@ -252,6 +252,18 @@ final class StopsTest {
     }
 
     @Test
+    void anArmingSaysWhoseDisarmItEndsOrOutranks() {
+        pipeline.call(0, "disarm shop --by bob --reason r");
+
+        assertThat(pipeline.call(0, "arm shop replace --by ann --reason r"))
+                .contains("takes precedence over the disarm of shop by bob")
+                .doesNotContain("still disarm");
+        assertThat(pipeline.answer("status").text())
+                .contains("The later arming of shop/replace takes precedence over the disarm of shop.");
+        assertThat(pipeline.call(0, "arm shop --by ann --reason r")).contains("the disarm of shop by bob");
+    }
+
+    @Test
     void thePlaceholderOfAPrintedCommandIsNoReason() {
         pipeline.call(0, "hold '*' --by ann --reason r");
 

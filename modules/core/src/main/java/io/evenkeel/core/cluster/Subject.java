@@ -136,6 +136,11 @@ public sealed interface Subject {
         return this instanceof ForAction one ? one.name() : this;
     }
 
+    /** Returns whether both subjects have the same name, and at least one action in common. */
+    default boolean sharesAnActionWith(Subject other) {
+        return equals(other) || equals(other.withoutAction()) || withoutAction().equals(other);
+    }
+
     /** Returns the cluster of a node, or this subject if it is not a node. */
     default Subject withoutNode() {
         return this instanceof Node node ? of(node.cluster()) : this;
