@@ -71,7 +71,8 @@ public final class OperatorActions {
      * @param outranked the disarms of the same subject, which no longer apply to the armed actions
      * @param stillDisarmed the other disarms, which take precedence where they overlap
      */
-    public record Armed(OperatorOverride override, List<OperatorOverride> outranked, List<OperatorOverride> stillDisarmed) {}
+    public record Armed(OperatorOverride override, List<OperatorOverride> outranked,
+            List<OperatorOverride> stillDisarmed) {}
 
     /**
      * The result of a release.

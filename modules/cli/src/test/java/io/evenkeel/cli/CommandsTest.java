@@ -230,9 +230,11 @@ class CommandsTest {
     @CsvSource({"hodl primary, hold", "stauts, status", "aproove x, approve", "alert, alerts", "STATUS, status",
             "alerts acknowledged x, alerts acknowledge", "queue restor primary, queue restore",
             "rewind recovr search, rewind recover", "silence primary --reason r, alerts silence",
-            "ack x, alerts acknowledge", "restore primary, queue restore", "failover search --to standby, switch or evenkeel status --failover", "undisarm, arm", "unpause, release", "replay, why", "lost, rewind recover",
-            "can-failover, status --failover", "can-fail-over, status --failover", "overrides, status",
-            "unhold primary, release", "writes swap a b, queue or evenkeel rewind recover", "help, --help"})
+            "ack x, alerts acknowledge", "restore primary, queue restore",
+            "failover search --to standby, switch or evenkeel status --failover", "undisarm, arm", "unpause, release",
+            "replay, why", "lost, rewind recover", "can-failover, status --failover",
+            "can-fail-over, status --failover", "overrides, status", "unhold primary, release",
+            "writes swap a b, queue or evenkeel rewind recover", "help, --help"})
     void anUnknownCommandIsAnsweredWithTheRightOneAndIsNotRun(String line, String meant) {
         var answer = call(line);
         assertThat(answer.code()).isEqualTo(2);

@@ -8,7 +8,7 @@ public sealed interface DrillFault {
 
     /** The faults that need no configuration, by name. */
     Map<String, DrillFault> BUILT_IN = Map.of("terminate-instance", new Termination(), "fail-health-check",
-            new HealthCheck(), "switch", new Switchover());
+            new HealthCheck(), "switch", new PlannedSwitch());
 
     DrillRun.Scope scope();
 
@@ -35,7 +35,7 @@ public sealed interface DrillFault {
     }
 
     /** An ordinary switch, with its gates. */
-    record Switchover() implements DrillFault {
+    record PlannedSwitch() implements DrillFault {
         @Override
         public DrillRun.Scope scope() {
             return DrillRun.Scope.SWITCH;

@@ -239,7 +239,7 @@ public final class DrillRunner {
                         throw new StageFailure("AWS has not terminated " + target.instance() + ": " + failure.detail());
                     });
             case DrillFault.HealthCheck _ -> moves.bypass(other(), () -> whyNotOn(other()));
-            case DrillFault.Switchover _ -> moves.switchTo(other());
+            case DrillFault.PlannedSwitch _ -> moves.switchTo(other());
         }
     }
 

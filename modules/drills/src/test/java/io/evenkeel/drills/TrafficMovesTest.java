@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class TrafficMovesTest {
 
     private final TestService search = new TestService();
-    private final DrillGates gates = search.gates(new DrillFault.Switchover());
+    private final DrillGates gates = search.gates(new DrillFault.PlannedSwitch());
 
     @Test
     void aCommandIsRepeatedIfThePipelineHasFallenBehind() throws Exception {
@@ -58,8 +58,8 @@ class TrafficMovesTest {
         var run = new DrillRun("1", "weekly", TestService.ANN, search.service.id(),
                 new DrillRun.Target(DrillRun.Scope.SWITCH, PRIMARY), DrillRun.Status.RUNNING, null, search.now, null);
 
-        var rest = new TrafficMoves(search.gates(new DrillFault.Switchover()), (_, _) -> {}, () -> {}).describeRest(run,
-                ServiceSnapshot.read(search.log.view(), search.service));
+        var rest = new TrafficMoves(search.gates(new DrillFault.PlannedSwitch()), (_, _) -> {}, () -> {})
+                .describeRest(run, ServiceSnapshot.read(search.log.view(), search.service));
 
         assertThat(String.join("\n", rest)).containsSubsequence("Restart the applications", "evenkeel rewind search",
                 "evenkeel rewind recover search", "evenkeel switch search --to primary");

@@ -46,7 +46,7 @@ public record PastEntry(Kind kind, String title, List<String> subjects, Instant 
     }
 
     /**
-     * Creates the history entry for a failover or a switchover, including the outage that preceded it.
+     * Creates the history entry for a failover or a planned switch, including the outage that preceded it.
      *
      * @param command the operator command that caused the move; null if there was none
      * @param approval the approval that allowed the failover; null if there was none

@@ -33,7 +33,7 @@ public record OverrideRow(@Nullable String id, OperatorOverride.Kind kind, boole
 
     /** Returns whether this is a later arming of the subject of that disarm, for at least one of its actions. */
     public boolean outranks(OverrideRow disarm) {
-        return kind == OperatorOverride.Kind.ARM && disarm.kind == OperatorOverride.Kind.DISARM && subject.sharesAnActionWith(disarm.subject)
-                && setAt.isAfter(disarm.setAt);
+        return kind == OperatorOverride.Kind.ARM && disarm.kind == OperatorOverride.Kind.DISARM
+                && subject.sharesAnActionWith(disarm.subject) && setAt.isAfter(disarm.setAt);
     }
 }

@@ -63,13 +63,13 @@ public record Protection(DataAge age, Map<String, ClusterState> clusters, List<S
                 .flatMap(row -> Stream.ofNullable(row.seconds())
                         .map(seconds -> new Lag(row.service(), row.cluster(), "replication", seconds)));
         var external = decision.policies().decision().services().stream().flatMap(service -> {
-            var inactive = service.other(decision.state().activeOrPrimary(service));
+            var passive = service.other(decision.state().activeOrPrimary(service));
             return decision.state()
                     .comparisons()
                     .agents()
-                    .externalLag(service, inactive, decision.asOf())
+                    .externalLag(service, passive, decision.asOf())
                     .stream()
-                    .map(lag -> new Lag(service.id().value(), inactive.value(), "external", lag.toSeconds()));
+                    .map(lag -> new Lag(service.id().value(), passive.value(), "external", lag.toSeconds()));
         });
         return List.copyOf(Stream.of(queued, replicated, external)
                 .flatMap(lags -> lags)

@@ -56,7 +56,7 @@ record DrillPlan(DrillGates gates, DrillRun.Target target) {
                 List.of(line("Fault", "Auto Scaling terminates the instance. This cannot be undone"));
             case DrillFault.HealthCheck _ ->
                 List.of(line("Fault", "a call to AWS points the DNS name at " + other + ", bypassing the gates"));
-            case DrillFault.Switchover _ -> List.of(line("Fault", "a switch to " + other + ", with its gates"));
+            case DrillFault.PlannedSwitch _ -> List.of(line("Fault", "a switch to " + other + ", with its gates"));
         };
     }
 

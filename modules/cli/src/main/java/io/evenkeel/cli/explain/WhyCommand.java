@@ -119,11 +119,15 @@ public final class WhyCommand implements Callable<Integer> {
         var replay = new ClusterReplay(cluster, session.fleet().policies());
         long records = session.history().probes(cluster).replay(from, replay::apply);
         if (replay.cluster().nodes().isEmpty() && replay.cluster().clusterLevel().vantages().isEmpty()) {
-            throw new ParameterException(spec.commandLine(), read.clusterIds().contains(cluster)
-                    ? "cluster '" + cluster + "' has no probe result yet. To find out why: "
-                            + CommandLine.of(new Remedy.Diagnose())
-                    : "there is no cluster or service '" + cluster + "'. " + config.file() + " has: "
-                            + String.join(", ", Stream.concat(read.clusters().stream().map(known -> known.id().value()), read.services().stream().map(known -> known.id().value())).toList()));
+            throw new ParameterException(spec.commandLine(),
+                    read.clusterIds().contains(cluster)
+                            ? "cluster '" + cluster + "' has no probe result yet. To find out why: "
+                                    + CommandLine.of(new Remedy.Diagnose())
+                            : "there is no cluster or service '" + cluster + "'. " + config.file() + " has: "
+                                    + String.join(", ",
+                                            Stream.concat(read.clusters().stream().map(known -> known.id().value()),
+                                                    read.services().stream().map(known -> known.id().value()))
+                                                    .toList()));
         }
         if (subject instanceof Subject.Node node) {
             node(session, node(node, replay.cluster()), replay, from, records);

@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
 public final class RewindCommand implements Callable<Integer> {
 
     /** @param stopped the reason why the rewind must not run now, or null if it may run */
-    record Result(String active, String inactive, List<RewindPlan.Entry> indices, @Nullable String stopped,
+    record Result(String active, String passive, List<RewindPlan.Entry> indices, @Nullable String stopped,
             boolean done) {}
 
     @Mixin
@@ -73,7 +73,7 @@ public final class RewindCommand implements Callable<Integer> {
     private int rewind(ReplicatedService service, Supplier<ServiceStatus> status)
             throws ClusterException, InterruptedException, IOException {
         var active = status.get().active();
-        var inactive = service.service().other(active);
+        var passive = service.service().other(active);
         if (confirmed) {
             for (var cluster : service.clusters().values()) {
                 new CopyReopener(cluster, service.selection(), options::print).finishAbandoned(true);
@@ -86,8 +86,8 @@ public final class RewindCommand implements Callable<Integer> {
         // After a crash, the only remaining work may be to remove the old replication links.
         boolean hasWork = rewind.isTurning() || !plan.indices().isEmpty();
         options.print(hasWork
-                ? active + " is active. This changes only " + inactive + "."
-                : "Nothing to rewind: " + inactive
+                ? active + " is active. This changes only " + passive + "."
+                : "Nothing to rewind: " + passive
                         + " has no writes of its own. To resync a stopped index, add --resync NAME.");
         print(plan, active);
         var stop = findStop(status.get(), active).filter(_ -> hasWork);
@@ -99,13 +99,13 @@ public final class RewindCommand implements Callable<Integer> {
                     throw FailureCode.BLOCKED.exception("the rewind has stopped, because " + late.get());
                 }
             });
-            options.print("Replication now brings " + inactive
+            options.print("Replication now brings " + passive
                     + " up to date, and 'evenkeel status' shows its progress. To see the saved writes: "
                     + CommandLine.of(new Remedy.ListUnreplicated(service.id())));
         } else if (hasWork) {
             options.print(stop.map("Nothing was changed, because "::concat).orElse(ReportOptions.NO_CHANGE));
         }
-        options.printJson(new Result(active.value(), inactive.value(), plan.indices(), stop.orElse(null), runs));
+        options.printJson(new Result(active.value(), passive.value(), plan.indices(), stop.orElse(null), runs));
         return stop.isPresent() ? 1 : 0;
     }
 

@@ -217,7 +217,8 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
         for (var arm : status.overrides()) {
             for (var disarm : status.overrides()) {
                 if (arm.outranks(disarm)) {
-                    out.println("The later arming of " + arm.subject() + " takes precedence over the disarm of " + disarm.subject() + ".");
+                    out.println("The later arming of " + arm.subject() + " takes precedence over the disarm of "
+                            + disarm.subject() + ".");
                 }
             }
         }

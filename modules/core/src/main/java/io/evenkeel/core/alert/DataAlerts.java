@@ -136,26 +136,26 @@ final class DataAlerts {
                 : " needs attention";
     }
 
-    private void checkDefinitions(Service service, ClusterId inactive) {
+    private void checkDefinitions(Service service, ClusterId passive) {
         var name = AlertName.DEFINITIONS_DIFFER;
         var lasting = state.comparisons()
                 .definitions(service)
                 .map(known -> known.lasting(service))
                 .orElse(List.of())
                 .stream()
-                .filter(found -> !isOnItsWay(service, inactive, found))
+                .filter(found -> !isOnItsWay(service, passive, found))
                 .toList();
         if (lasting.isEmpty()) {
             resolve(name, service.id(), "no persistent difference between the definitions is known");
             return;
         }
-        boolean breaks = state.comparisons().about(service, inactive, step.now()).describeBrokenSearches().isPresent()
+        boolean breaks = state.comparisons().about(service, passive, step.now()).describeBrokenSearches().isPresent()
                 && lasting.stream().anyMatch(DefinitionDifference::breaksSearches);
         String title = breaks
-                ? inactive + " would break searches of service " + service.id() + ": "
+                ? passive + " would break searches of service " + service.id() + ": "
                 : "The clusters of service " + service.id() + " may return different results: ";
         var effect = Stream
-                .of("Until the indices match, searches do not fall back to " + inactive
+                .of("Until the indices match, searches do not fall back to " + passive
                         + ", and 'evenkeel switch' is refused. A failover from a dead cluster still works")
                 .filter(_ -> breaks);
         var differences = lasting.stream().map(found -> found.describe(service.primary(), service.standby()));
@@ -171,10 +171,10 @@ final class DataAlerts {
      * Returns whether replication lag may explain the difference. An alias stays on the old copy until a rebuilt index
      * is complete, and until then the alert about the lag is enough.
      */
-    private boolean isOnItsWay(Service service, ClusterId inactive, DefinitionDifference found) {
+    private boolean isOnItsWay(Service service, ClusterId passive, DefinitionDifference found) {
         return service.replicated().stream().anyMatch(entry -> entry.name().equals(found.index()))
                 && state.comparisons()
-                        .about(service, inactive, step.now())
+                        .about(service, passive, step.now())
                         .replicationLag()
                         .map(lag -> lag.compareTo(RECOMPARED_WITHIN) > 0)
                         .orElse(true);
@@ -267,26 +267,26 @@ final class DataAlerts {
     }
 
     /** Fires ReplicationStopped. Its title is about the most urgent problem, and its lines name all of them. */
-    private void checkReplication(Service service, ClusterId inactive) {
+    private void checkReplication(Service service, ClusterId passive) {
         var name = AlertName.REPLICATION_STOPPED;
-        var active = service.other(inactive);
-        var stopped = findReplication(service, inactive, ReplicationReading.State.STOPPED);
-        var lines = new ArrayList<>(findReplication(service, inactive, ReplicationReading.State.SOURCE_LOST));
+        var active = service.other(passive);
+        var stopped = findReplication(service, passive, ReplicationReading.State.STOPPED);
+        var lines = new ArrayList<>(findReplication(service, passive, ReplicationReading.State.SOURCE_LOST));
         lines.addAll(stopped);
-        lines.addAll(findReplication(service, inactive, ReplicationReading.State.REFUSED));
-        String replication = "Replication of service " + service.id() + " into " + inactive;
+        lines.addAll(findReplication(service, passive, ReplicationReading.State.REFUSED));
+        String replication = "Replication of service " + service.id() + " into " + passive;
         var check = List.of(new Remedy.CheckFailover(service.id()));
         if (lines.isEmpty()) {
-            resolve(name, service.id(), describeReplication(service, inactive));
+            resolve(name, service.id(), describeReplication(service, passive));
         } else if (hasLostData(service, active)) {
-            lines.add(1, inactive + " may have the only good copy. To use it"
-                    + state.offerSwitch(service, inactive, step.now()));
+            lines.add(1, passive + " may have the only good copy. To use it"
+                    + state.offerSwitch(service, passive, step.now()));
             reportAfter(Duration.ZERO, name, Severity.PAGE, service.id(),
                     AlertText.of(active + " has lost data of service " + service.id() + ", so replication is stopped",
                             lines, check));
         } else if (!stopped.isEmpty()) {
-            lines.add("It stays stopped until an operator acts. 'evenkeel rewind' makes " + inactive + " match "
-                    + active + " again, and shows its plan before it changes anything");
+            lines.add("It stays stopped until an operator acts. 'evenkeel rewind' makes " + passive + " match " + active
+                    + " again, and shows its plan before it changes anything");
             reportAfter(Duration.ZERO, name, Severity.WARN, service.id(),
                     AlertText.of(replication + " is stopped", lines, List.of(new Remedy.Rewind(service.id()))));
         } else {
@@ -300,10 +300,10 @@ final class DataAlerts {
      * Returns the line that resolves ReplicationStopped. It does not claim that replication works, because the alert
      * also ends when replication reverses.
      */
-    private String describeReplication(Service service, ClusterId inactive) {
+    private String describeReplication(Service service, ClusterId passive) {
         return "this alert no longer applies" + state.comparisons()
-                .replication(service, inactive)
-                .map(known -> ". The replication into " + inactive + " is " + known.reading().state())
+                .replication(service, passive)
+                .map(known -> ". The replication into " + passive + " is " + known.reading().state())
                 .orElse("");
     }
 
@@ -311,12 +311,12 @@ final class DataAlerts {
      * Fires UnreplicatedWrites if a rewind has saved writes that the active cluster lacks. It waits until the rewind
      * has ended, because each new count would send a notification.
      */
-    private void checkUnreplicated(Service service, ClusterId inactive) {
+    private void checkUnreplicated(Service service, ClusterId passive) {
         var name = AlertName.UNREPLICATED_WRITES;
         long saved = state.comparisons().countUnreplicated(service);
         if (saved == 0) {
             resolve(name, service.id(), "no saved writes remain");
-        } else if (findReplication(service, inactive, ReplicationReading.State.REWINDING).isEmpty()) {
+        } else if (findReplication(service, passive, ReplicationReading.State.REWINDING).isEmpty()) {
             reportAfter(Duration.ZERO, name, Severity.WARN, service.id(), AlertText.of(
                     "The active cluster of service " + service.id() + " lacks "
                             + Counts.exact(saved, "unreplicated write"),

@@ -20,7 +20,7 @@ final class IndexAlerts {
     private final DataAlerts alerts;
     private final Service service;
     private final ClusterId active;
-    private final ClusterId inactive;
+    private final ClusterId passive;
 
     IndexAlerts(AlertStep step, Service service, ClusterId active) {
         this.step = step;
@@ -29,7 +29,7 @@ final class IndexAlerts {
         this.alerts = new DataAlerts(step);
         this.service = service;
         this.active = active;
-        this.inactive = service.other(active);
+        this.passive = service.other(active);
     }
 
     void check() {
@@ -58,8 +58,8 @@ final class IndexAlerts {
                     Labels.of(name, Labels.CLUSTER, active.value()),
                     AlertText.of(title, new Remedy.CheckFailover(service.id()), outage.orElse(""),
                             "Searches fail or return incomplete results. Evenkeel does not move traffic for this",
-                            "Repair " + active + ". Or, if " + inactive + " has the data"
-                                    + state.offerSwitch(service, inactive, step.now())));
+                            "Repair " + active + ". Or, if " + passive + " has the data"
+                                    + state.offerSwitch(service, passive, step.now())));
         }
     }
 
@@ -67,18 +67,18 @@ final class IndexAlerts {
         var name = AlertName.INDEX_READ_ONLY;
         var refusal = comparisons.describeReadOnly(service, active);
         var block = comparisons.checks()
-                .describeWriteBlock(service, inactive)
-                .filter(_ -> alerts.works(inactive)
-                        && !state.open().contains(CleanupAlerts.writeBlock(service.id().value(), inactive)));
+                .describeWriteBlock(service, passive)
+                .filter(_ -> alerts.works(passive)
+                        && !state.open().contains(CleanupAlerts.writeBlock(service.id().value(), passive)));
         boolean pages = lasts("active-block", refusal.isPresent())
                 || comparisons.agents().describeFollowers(service, active).isPresent();
-        boolean warns = lasts("inactive-block", block.isPresent());
+        boolean warns = lasts("passive-block", block.isPresent());
         if (pages) {
             alerts.reportAfter(Duration.ZERO, name, Severity.PAGE, service.id(), readOnly(refusal.orElseThrow()));
         } else if (warns) {
             alerts.reportAfter(Duration.ZERO, name, Severity.WARN, service.id(),
                     AlertText.of(
-                            "Writes to service " + service.id() + " would fail on " + inactive
+                            "Writes to service " + service.id() + " would fail on " + passive
                                     + ": an index has a write block",
                             new Remedy.CheckFailover(service.id()), block.orElseThrow(),
                             "The index receives no new data either. Remove the block"));
@@ -90,13 +90,13 @@ final class IndexAlerts {
     private AlertText readOnly(String refusal) {
 
         String title = "Writes to service " + service.id() + " fail: " + active + " refuses them";
-        boolean canSwitch = state.allowsSwitch(service.id()) && comparisons.describeReadOnly(service, inactive)
-                .or(() -> comparisons.checks().describeFailure(service, inactive))
+        boolean canSwitch = state.allowsSwitch(service.id()) && comparisons.describeReadOnly(service, passive)
+                .or(() -> comparisons.checks().describeFailure(service, passive))
                 .isEmpty();
         return canSwitch
-                ? AlertText.of(title + ". You can switch to " + inactive, new Remedy.Switch(service.id(), inactive),
+                ? AlertText.of(title + ". You can switch to " + passive, new Remedy.Switch(service.id(), passive),
                         refusal)
-                : AlertText.of(title, new Remedy.Explain(Subject.of(service.id())), refusal, "A switch to " + inactive
+                : AlertText.of(title, new Remedy.Explain(Subject.of(service.id())), refusal, "A switch to " + passive
                         + " is not possible yet. When it is, this alert shows the switch command");
     }
 

@@ -57,8 +57,8 @@ final class RewindPermitRules {
     }
 
     private RewindPermit decide(Service service, ClusterId active) {
-        var inactive = service.other(active);
-        var move = new GateContext.ManualSwitch(step.state(), step.policy(), service, inactive, step.now());
+        var passive = service.other(active);
+        var move = new GateContext.ManualSwitch(step.state(), step.policy(), service, passive, step.now());
         var lastMove = noteMove(move);
         String stop = findStop(move);
         if (stop != null) {

@@ -20,8 +20,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The state machine of a switch, which moves the traffic of a service in a failover, a failback or a planned
- * switchover. A service has at most one switch at a time.
+ * The state machine of a switch, which moves the traffic of a service in a failover, a failback or a planned switch. A
+ * service has at most one switch at a time.
  *
  * <pre>
  * UNBLOCKING_TARGET  only if an earlier switch has blocked writes on the new cluster

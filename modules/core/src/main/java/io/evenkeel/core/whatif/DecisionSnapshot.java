@@ -48,7 +48,7 @@ public record DecisionSnapshot(DecisionState state, PolicySet policies, Instant 
      * Returns the alerts which indicate that the passive cluster may be unable to take over, even if all gates pass.
      */
     public List<Alert> risks(DecisionPolicy.Service service) {
-        var inactive = service.other(state.activeOrPrimary(service));
-        return alerts.stream().filter(alert -> AlertName.endangersFailover(alert, service.id(), inactive)).toList();
+        var passive = service.other(state.activeOrPrimary(service));
+        return alerts.stream().filter(alert -> AlertName.endangersFailover(alert, service.id(), passive)).toList();
     }
 }

@@ -286,8 +286,8 @@ class DataAlertsTest {
     }
 
     @Test
-    void writesToTheInactiveSideOfAReplicationPageUntilItIsRewound() {
-        replicate(PRIMARY, ReplicationReading.State.WRITTEN, "a report from the time when it was inactive", 0);
+    void writesToThePassiveSideOfAReplicationPageUntilItIsRewound() {
+        replicate(PRIMARY, ReplicationReading.State.WRITTEN, "a report from the time when it was passive", 0);
         tickFor(90);
         assertThat(named(AlertName.WRITES_SPLIT)).isEmpty();
 

@@ -89,7 +89,7 @@ class FallbackAliasRulesTest {
     }
 
     @Test
-    void onlyTheInactiveClusterGetsTheFallbackAliasAndOnlyAfterACheck() {
+    void onlyThePassiveClusterGetsTheFallbackAliasAndOnlyAfterACheck() {
         assertWish(STANDBY, LEAVE, "never compared");
         compare(9, 9);
 

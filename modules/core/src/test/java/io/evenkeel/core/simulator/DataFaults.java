@@ -43,14 +43,14 @@ final class DataFaults {
     }
 
     private void damage(ServiceId service, ServiceData data) {
-        world.timeline().note("FAULT " + data.inactive() + " loses half of the documents of " + service);
-        data.damageInactive(chance.between(2 * MINUTE, 20 * MINUTE));
+        world.timeline().note("FAULT " + data.passive() + " loses half of the documents of " + service);
+        data.damagePassive(chance.between(2 * MINUTE, 20 * MINUTE));
         maybeKillActive(data);
     }
 
     private void addFlaw(ServiceId service, ServiceData data) {
         if (data.flaw() == ServiceData.Flaw.NONE
-                && data.copy(data.inactive()).caughtUpAt() > world.now() - ServiceData.STEP) {
+                && data.copy(data.passive()).caughtUpAt() > world.now() - ServiceData.STEP) {
             data.flaw(chance.oneOf(List.of(ServiceData.Flaw.values())));
             world.timeline().note("FAULT the replication of " + service + " has the flaw " + data.flaw());
             world.timeline().in(chance.between(5 * MINUTE, 40 * MINUTE), () -> data.flaw(ServiceData.Flaw.NONE));

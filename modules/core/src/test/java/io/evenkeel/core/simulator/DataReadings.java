@@ -52,7 +52,7 @@ final class DataReadings {
         }
         if (data.kind() == ServiceData.Kind.REPLICATED) {
             writer.report();
-            publishFromRun(new DecisionInput.ReplicationRead(writer.read(data.inactive())));
+            publishFromRun(new DecisionInput.ReplicationRead(writer.read(data.passive())));
         }
         if (steps++ % STEPS_PER_COMPARISON == 0) {
             var sides = clusters().filter(Cluster::works).map(this::readSide).toList();

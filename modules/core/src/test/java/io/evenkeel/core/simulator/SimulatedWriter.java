@@ -18,7 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The reports that a writer stores in the inactive cluster of a service with replicated indices. */
+/** The reports that a writer stores in the passive cluster of a service with replicated indices. */
 final class SimulatedWriter {
     private record Report(State state, ReplicatedData data) {}
 
@@ -38,11 +38,11 @@ final class SimulatedWriter {
 
     /** Call it after each step of the data. */
     void report() {
-        if (data.copierDead().isNow() || !data.inactive().works()) {
+        if (data.copierDead().isNow() || !data.passive().works()) {
             return;
         }
         var now = world.timeline().instant();
-        var copy = data.copy(data.inactive());
+        var copy = data.copy(data.passive());
         var caughtUpAt = Instant.ofEpochMilli(copy.caughtUpAt());
         var lags = new ArrayList<>(
                 List.of(Lag.completeAsOf(Policies.INDEX, caughtUpAt).of(Policies.INDEX, Policies.INDEX, true)));
@@ -58,7 +58,7 @@ final class SimulatedWriter {
             case UNUSED_REBUILD -> lags.add(stalled.of(Policies.INDEX, "rebuild", false));
             case NONE, STRAY_DOCUMENT, EMPTY_REFUSED_INDEX, CLOSED_INDEX -> pauses.clear();
         }
-        reports.put(data.inactive(), new Report(state(copy), new ReplicatedData(now, lags, flaws(copy), null)));
+        reports.put(data.passive(), new Report(state(copy), new ReplicatedData(now, lags, flaws(copy), null)));
     }
 
     private List<Gaps.Gap> pause(Instant now) {

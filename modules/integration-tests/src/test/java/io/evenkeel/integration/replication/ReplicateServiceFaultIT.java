@@ -139,7 +139,7 @@ final class ReplicateServiceFaultIT extends ShopServiceFixture {
 
     @Test
     @Tag("on-elasticsearch-8")
-    void writesToTheInactiveSideAreKeptUntilAPersonRewindsIt() throws Exception {
+    void writesToThePassiveSideAreKeptUntilAPersonRewindsIt() throws Exception {
         start(10);
         shop.change(STANDBY, "1=3 2= own=3");
         service.awaitState(STANDBY, State.WRITTEN);

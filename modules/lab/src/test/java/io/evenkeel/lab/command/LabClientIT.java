@@ -99,7 +99,7 @@ final class LabClientIT {
     @ParameterizedTest
     // The kill is last, because nodes that have just restarted may be too slow for the load.
     @ValueSource(strings = {"FREEZE_PRIMARY", "KILL_PRIMARY"})
-    void noSearchFailsAndNoWriteReachesTheInactiveCluster(Scenario scenario) throws Exception {
+    void noSearchFailsAndNoWriteReachesThePassiveCluster(Scenario scenario) throws Exception {
         String mark = scenario.title().replace("-", "");
         Indices.create(lab.primaryUrl(), mark, 1);
         Indices.create(lab.standby().url(), mark, 0);
@@ -139,7 +139,7 @@ final class LabClientIT {
                 var _ = java.index(write -> write.index(index).document(Map.of()));
             }, 0, 1, TimeUnit.SECONDS);
             var early = new AtomicInteger();
-            var watch = timer.scheduleWithFixedDelay(() -> early.accumulateAndGet(countWhileInactive(index), Math::max),
+            var watch = timer.scheduleWithFixedDelay(() -> early.accumulateAndGet(countWhilePassive(index), Math::max),
                     0, 200, TimeUnit.MILLISECONDS);
 
             scenario.play(stage);
@@ -151,7 +151,7 @@ final class LabClientIT {
     }
 
     /** Looks at the name last, so that a write after the move never counts. */
-    private static int countWhileInactive(String index) {
+    private static int countWhilePassive(String index) {
         int writes = countWrites(index);
         var active = new LabResolver(lab.dns().address()).resolve(LabPlan.DNS_NAME).getFirst();
         return active.getHostAddress().equals(lab.standby().spec().host()) ? 0 : writes;

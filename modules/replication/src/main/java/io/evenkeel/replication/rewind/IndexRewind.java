@@ -123,8 +123,8 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
     }
 
     /**
-     * Returns any damage to the index in the target, such as lost documents or a close, since a planned switchover
-     * verified that it was fully copied.
+     * Returns any damage to the index in the target, such as lost documents or a close, since a planned switch verified
+     * that it was fully copied.
      */
     Optional<Flaw> findFlaw() throws ClusterException, InterruptedException {
         if (source == null) {

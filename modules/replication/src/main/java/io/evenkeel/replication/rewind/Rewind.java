@@ -147,7 +147,7 @@ public final class Rewind {
 
     /**
      * Returns any damage to the indices of the target, such as lost documents or a deleted index, since a planned
-     * switchover verified that they were fully copied. Read-only.
+     * switch verified that they were fully copied. Read-only.
      */
     public List<Flaw> findFlaws() throws ClusterException, InterruptedException {
         var flaws = new ArrayList<Flaw>();

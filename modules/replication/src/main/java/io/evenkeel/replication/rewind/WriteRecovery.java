@@ -84,17 +84,17 @@ public final class WriteRecovery {
     private final ServiceId service;
     private final Selection selection;
     private final ReplicatedCluster active;
-    private final ReplicatedCluster inactive;
+    private final ReplicatedCluster passive;
     private final Progress progress;
     /** Caches how each index stores its documents, by index UUID. */
     private final Map<String, Storage> storages = new HashMap<>();
 
-    public WriteRecovery(ServiceId service, Selection selection, ReplicatedCluster active, ReplicatedCluster inactive,
+    public WriteRecovery(ServiceId service, Selection selection, ReplicatedCluster active, ReplicatedCluster passive,
             Progress progress) {
         this.service = service;
         this.selection = selection;
         this.active = active;
-        this.inactive = inactive;
+        this.passive = passive;
         this.progress = progress;
     }
 
@@ -103,11 +103,11 @@ public final class WriteRecovery {
      * discarded, or when {@code mode} applies writes and the active cluster has it.
      */
     public void run(Mode mode, Consumer<Judged> listener) throws ClusterException, InterruptedException {
-        long total = new UnreplicatedStore(inactive).count(service) + new UnreplicatedStore(active).count(service);
+        long total = new UnreplicatedStore(passive).count(service) + new UnreplicatedStore(active).count(service);
         var done = new AtomicLong();
-        for (var saver : List.of(inactive, active)) {
+        for (var saver : List.of(passive, active)) {
             var store = new UnreplicatedStore(saver);
-            var batch = new Batch(saver.equals(active) ? inactive : active, mode);
+            var batch = new Batch(saver.equals(active) ? passive : active, mode);
             ConcurrencyLimits.Work finish = () -> {
                 var results = batch.finish();
                 results.values().forEach(listener);

@@ -17,8 +17,8 @@ import java.util.Set;
 
 /**
  * Checks whether the target has everything that the source has now: documents, deletes, definitions and aliases. A
- * planned switchover waits for this check. It compares the stored positions with fresh shard statistics, and does not
- * rely on a reported lag. Read-only.
+ * planned switch waits for this check. It compares the stored positions with fresh shard statistics, and does not rely
+ * on a reported lag. Read-only.
  */
 record CatchUp(Clusters clusters, Selection selection) {
 
@@ -56,7 +56,7 @@ record CatchUp(Clusters clusters, Selection selection) {
 
     /**
      * Compares settings, field types and aliases. Anything that only the copy has, or that replication does not copy,
-     * does not delay a switchover.
+     * does not delay a planned switch.
      */
     private Optional<String> findMissingDefinition(IndexMetadata source, IndexMetadata copy) throws ClusterException {
         var actual = clusters.target().state().readDefinition(copy);

@@ -221,7 +221,7 @@ final class Direction implements AutoCloseable {
     }
 
     /**
-     * After a verified switchover, the target may still be usable, so the last stored report applies. Otherwise the
+     * After a verified planned switch, the target may still be usable, so the last stored report applies. Otherwise the
      * target is unusable until it is rewound.
      */
     private ReplicationReport reportFailedReversal(ClusterException failed) throws ClusterException {

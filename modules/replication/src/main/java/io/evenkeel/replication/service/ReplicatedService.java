@@ -79,7 +79,7 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, R
     }
 
     /**
-     * Checks, for a planned switchover, whether the passive cluster has caught up with this active cluster. It does not
+     * Checks, for a planned switch, whether the passive cluster has caught up with this active cluster. It does not
      * trust a stored report. Instead, it reads the positions from which replication will reverse.
      */
     public CallResult readCaughtUp(ClusterId from) {

@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * continue in the new direction. Not thread-safe.
  *
  * <p>
- * After a verified switchover, a cluster that is still unchanged is reversed immediately. Otherwise the cluster must
- * first receive no writes for a quiet period, and the plan must not need an operator. In both cases, the DECISION
+ * After a verified planned switch, a cluster that is still unchanged is reversed immediately. Otherwise the cluster
+ * must first receive no writes for a quiet period, and the plan must not need an operator. In both cases, the DECISION
  * application must permit an automatic rewind, and that permit is checked again between pages.
  */
 final class Reversal {
@@ -57,8 +57,8 @@ final class Reversal {
 
     private final Supplier<RewindPermit> permit;
     /**
-     * The lags of the old cluster when the traffic moved away from it; null unless a planned switchover has verified
-     * that it was fully copied.
+     * The lags of the old cluster when the traffic moved away from it; null unless a planned switch has verified that
+     * it was fully copied.
      */
     private final @Nullable ReplicatedData verified;
     private final Duration quiet;
@@ -68,7 +68,7 @@ final class Reversal {
     private Deadline quietAt;
     private boolean wasWritten;
     private @Nullable Obstacle obstacle;
-    /** The damage to the old cluster since a verified switchover; null until it has been checked. */
+    /** The damage to the old cluster since a verified planned switch; null until it has been checked. */
     private @Nullable List<Flaw> flaws;
     private List<String> flawsFoundIn = List.of();
     /** The indices of the old cluster as they were just before {@link #flaws} was determined. */
@@ -122,7 +122,7 @@ final class Reversal {
         }
         if (!quietAt.hasPassed()) {
             return Optional.of(waiting(State.REWINDING,
-                    "the rewind starts after " + Durations.text(quiet) + " without writes to the inactive cluster"));
+                    "the rewind starts after " + Durations.text(quiet) + " without writes to the passive cluster"));
         }
         var current = now.mode() == RewindPermit.Mode.MANUAL ? needsOperator(now.reason()) : obstacle;
         if (current != null) {
@@ -204,7 +204,7 @@ final class Reversal {
     }
 
     private ReplicationReport stillWritten() {
-        return waiting(State.WRITTEN, "the inactive cluster still gets writes");
+        return waiting(State.WRITTEN, "the passive cluster still gets writes");
     }
 
     private ReplicationReport waiting(State state, String problem) {

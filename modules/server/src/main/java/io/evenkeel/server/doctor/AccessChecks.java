@@ -130,7 +130,9 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
         // _has_privileges API.
         return status == 401 && AwsRefusal.in(status, Json.tree(body)).isEmpty()
                 ? Finding.failed(who + " is refused", fixForRefused(auth))
-                : Finding.skipped(status == 400 || status == 405 ? who + " is not checked: only Elasticsearch with security can list its privileges" : text);
+                : Finding.skipped(status == 400 || status == 405
+                        ? who + " is not checked: only Elasticsearch with security can list its privileges"
+                        : text);
     }
 
     static String fixForRefused(RequestCredentials auth) {

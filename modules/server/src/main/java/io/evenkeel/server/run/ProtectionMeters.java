@@ -37,7 +37,7 @@ public final class ProtectionMeters implements AutoCloseable {
         CLUSTER_STATE("1 for the state of the cluster, 0 for the others"),
         SERVICE_ACTIVE("1 for the cluster that serves the service, 0 for the other"),
         SERVICE_CAN_FAIL_OVER("1 if traffic would move now, should the active cluster fail"),
-        SERVICE_CAN_FALL_BACK("1 if searches could fall back to the inactive cluster now"),
+        SERVICE_CAN_FALL_BACK("1 if searches could fall back to the passive cluster now"),
         SERVICE_LAG_SECONDS("How far a cluster is behind"),
         ALERTS_FIRING("Alerts that fire and are not suppressed");
 

@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 public final class QueueReader implements QueueProbe {
 
     /**
-     * The end offsets of a topic at the start of a switchover, which the new cluster must reach. A process that takes
-     * over in the meantime records later offsets, which is safe.
+     * The end offsets of a topic at the start of a planned switch, which the new cluster must reach. A process that
+     * takes over in the meantime records later offsets, which is safe.
      */
     private record Goal(long serviceVersion, List<Long> ends) {}
 

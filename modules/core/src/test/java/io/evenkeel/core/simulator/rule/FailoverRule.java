@@ -55,7 +55,7 @@ final class FailoverRule extends ActionRule {
         for (var service : world.services()) {
             var data = world.data(service.id());
             observe(service.id(), data, now - lastCheck);
-            var other = data.inactive();
+            var other = data.passive();
             if (data.active().unusable().isNow() && other.works() && !other.failsClients() && data.qualifies()) {
                 demand(new Command.FailOver(service.id(), data.active().id(), other.id(), 0), data.active(),
                         context.policy().decision().failover().after(), findExcuse(service, data));
@@ -69,7 +69,7 @@ final class FailoverRule extends ActionRule {
     private void observe(ServiceId service, ServiceData data, long elapsed) {
         var times = unobserved.computeIfAbsent(service, _ -> new Unobserved());
         long unexplained = state(data.active()).isLost() ? 0 : elapsed;
-        boolean hasCaughtUp = world.now() - data.copy(data.inactive()).caughtUpAt() <= ServiceData.STEP;
+        boolean hasCaughtUp = world.now() - data.copy(data.passive()).caughtUpAt() <= ServiceData.STEP;
         times.sinceCaughtUp = hasCaughtUp ? 0 : times.sinceCaughtUp + (data.takesWrites() ? 0 : unexplained);
         times.sinceReadable = data.active().works() ? 0 : times.sinceReadable + unexplained;
         times.sinceShardLoss = data.flaw().stallsShard() ? times.sinceShardLoss + (hasCaughtUp ? 0 : unexplained) : 0;
@@ -77,7 +77,7 @@ final class FailoverRule extends ActionRule {
 
     private Optional<Excuse> findExcuse(World.Service service, ServiceData data) {
         return first(when(Excuse.MOVED_BY_HAND, !data.active().id().equals(believed.get(service.id()))),
-                when(Excuse.RECOVERING, state(data.inactive()) != ClusterState.HEALTHY),
+                when(Excuse.RECOVERING, state(data.passive()) != ClusterState.HEALTHY),
                 when(Excuse.COOL_DOWN, coolsDown(service, data)),
                 when(Excuse.UNOBSERVED, isUnobserved(data, requireNonNull(unobserved.get(service.id())))));
     }

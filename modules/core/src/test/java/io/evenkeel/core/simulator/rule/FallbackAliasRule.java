@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rule 13: only an inactive cluster with the data gets the fallback alias, and it loses the alias if it fails or stays
+ * Rule 13: only a passive cluster with the data gets the fallback alias, and it loses the alias if it fails or stays
  * behind. Nothing else takes it away, least of all the death of the active cluster. The alias follows each wish at once
  * here.
  */

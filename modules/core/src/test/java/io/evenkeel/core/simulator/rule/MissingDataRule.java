@@ -19,7 +19,7 @@ final class MissingDataRule extends Rule {
     private static final long READ_WITHIN = 60_000;
 
     private final World world;
-    /** For how long a reading could have shown the damage of the inactive cluster. */
+    /** For how long a reading could have shown the damage of the passive cluster. */
     private final Map<ServiceId, Long> visibleFor = new HashMap<>();
     private long lastTick = EventQueue.START;
 
@@ -36,7 +36,7 @@ final class MissingDataRule extends Rule {
         } else if (event instanceof PipelineEvent.Requested(var request)
                 && request.command() instanceof Command.FailOver over) {
             var data = world.data(over.service());
-            if (data.kind() != ServiceData.Kind.UNCHECKED && data.inactive().id().equals(over.to())) {
+            if (data.kind() != ServiceData.Kind.UNCHECKED && data.passive().id().equals(over.to())) {
                 check(request, data, visibleFor.getOrDefault(over.service(), 0L) > READ_WITHIN);
             }
         }
@@ -44,12 +44,12 @@ final class MissingDataRule extends Rule {
 
     private void observe(ServiceId service, long elapsed) {
         var data = world.data(service);
-        boolean isVisible = data.inactive().works() && switch (data.kind()) {
+        boolean isVisible = data.passive().works() && switch (data.kind()) {
             case REPLICATED -> !data.copierDead().isNow();
             case QUEUED -> !data.copierDead().isNow() && data.active().works();
             case EXTERNAL, UNCHECKED -> true;
         };
-        if (!data.copy(data.inactive()).isDamaged()) {
+        if (!data.copy(data.passive()).isDamaged()) {
             visibleFor.remove(service);
         } else if (isVisible) {
             visibleFor.merge(service, elapsed, Long::sum);
@@ -62,9 +62,9 @@ final class MissingDataRule extends Rule {
             count(Excuse.SINCE_LAST_READING.label());
         }
         // The repair may have ended since the last tick.
-        require(!wasDamageVisible || !data.copy(data.inactive()).isDamaged(),
+        require(!wasDamageVisible || !data.copy(data.passive()).isDamaged(),
                 request.id() + " was requested although half of the documents are missing");
-        require(!data.copy(data.inactive()).needsRewind(), request.id() + " was requested before the rewind");
+        require(!data.copy(data.passive()).needsRewind(), request.id() + " was requested before the rewind");
         require(data.lacking() <= DecisionPolicy.MAX_LAG.toMillis() + LAG_SINCE_READING,
                 request.id() + " was requested although " + data.lacking() + " ms of writes are missing");
     }

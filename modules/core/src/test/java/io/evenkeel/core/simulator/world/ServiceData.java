@@ -19,12 +19,12 @@ public final class ServiceData {
     private static final long MAX_LAG = DecisionPolicy.MAX_LAG.toMillis();
     private static final double REWIND_ENDS = 0.2;
 
-    /** How the data gets to the inactive cluster. */
+    /** How the data gets to the passive cluster. */
     public enum Kind {
         EXTERNAL, UNCHECKED, REPLICATED, QUEUED
     }
 
-    /** Something that replication reports, although the inactive cluster lacks no data because of it. */
+    /** Something that replication reports, although the passive cluster lacks no data because of it. */
     public enum Flaw {
         NONE,
         STRAY_DOCUMENT,
@@ -100,7 +100,7 @@ public final class ServiceData {
         return active;
     }
 
-    public Cluster inactive() {
+    public Cluster passive() {
         return active.equals(service.primary()) ? service.standby() : service.primary();
     }
 
@@ -127,22 +127,22 @@ public final class ServiceData {
     }
 
     /**
-     * Deletes half of the documents in the inactive cluster. An operator starts the repair after {@code repairAfter},
+     * Deletes half of the documents in the passive cluster. An operator starts the repair after {@code repairAfter},
      * and it ends as soon as the documents can be copied from the active cluster.
      */
-    public void damageInactive(long repairAfter) {
-        copy(inactive()).isDamaged = true;
+    public void damagePassive(long repairAfter) {
+        copy(passive()).isDamaged = true;
         repairAt = world.now() + repairAfter;
     }
 
-    /** For how long applications have made writes that the inactive cluster lacks. */
+    /** For how long applications have made writes that the passive cluster lacks. */
     public long lacking() {
         return lacking;
     }
 
-    /** Whether the inactive cluster has the data to take over. */
+    /** Whether the passive cluster has the data to take over. */
     public boolean qualifies() {
-        var copy = copy(inactive());
+        var copy = copy(passive());
         return lacking <= MAX_LAG && !copy.isDamaged && !copy.needsRewind;
     }
 
@@ -185,7 +185,7 @@ public final class ServiceData {
     /** Lets one {@link #STEP} pass. */
     public void advance() {
         if (world.now() >= repairAt && canCopy()) {
-            copy(inactive()).isDamaged = false;
+            copy(passive()).isDamaged = false;
         }
         switch (kind) {
             case QUEUED -> applyQueue();
@@ -201,10 +201,10 @@ public final class ServiceData {
 
     /** Applications write to Kafka, so a cluster lacks only what the other one has applied. */
     private void applyQueue() {
-        Stream.of(active, inactive())
+        Stream.of(active, passive())
                 .filter(cluster -> !copierDead.isNow() && cluster.works())
                 .forEach(cluster -> copy(cluster).caughtUpAt = world.now());
-        lacking = Math.max(0, copy(active).caughtUpAt - copy(inactive()).caughtUpAt);
+        lacking = Math.max(0, copy(active).caughtUpAt - copy(passive()).caughtUpAt);
     }
 
     private void write() {
@@ -219,11 +219,11 @@ public final class ServiceData {
     }
 
     private boolean canCopy() {
-        return !copierDead.isNow() && active.works() && acceptsWrites(inactive());
+        return !copierDead.isNow() && active.works() && acceptsWrites(passive());
     }
 
     private void copy() {
-        var target = copy(inactive());
+        var target = copy(passive());
         if (!canCopy()) {
             return;
         }
