@@ -62,6 +62,6 @@ final class ExplainTest {
     @Test
     void whyOfAnUnknownNameListsTheKnownOnes() throws Exception {
         assertThat(pipeline.call(2, "why shop/n2")).contains("no node 'n2'", "There are: n1");
-        assertThat(pipeline.call(2, "why shoe")).contains("Clusters in", "shop");
+        assertThat(pipeline.call(2, "why shoe")).contains("has: shop");
     }
 }

@@ -254,6 +254,7 @@ final class StopsTest {
     @Test
     void anArmingSaysWhoseDisarmItEndsOrOutranks() {
         pipeline.call(0, "disarm shop --by bob --reason r");
+        pipeline.pass(Duration.ofSeconds(1));
 
         assertThat(pipeline.call(0, "arm shop replace --by ann --reason r"))
                 .contains("takes precedence over the disarm of shop by bob")
