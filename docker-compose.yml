@@ -55,13 +55,13 @@ services:
     <<: *evenkeel
     command: agent --vantage zone-c
 
-  # Applies the topic evenkeel.writes.search.products to both clusters.
+  # Applies the topic evenkeel.writes.shop.products to both clusters.
   writer:
     <<: *evenkeel
     command: writer
     depends_on: {canary: {condition: service_completed_successfully}}
 
-  # Simulated Route 53 with the record search.evenkeel.test. Its log shows which cluster the DNS name points to.
+  # Simulated Route 53 with the record shop.evenkeel.test. Its log shows which cluster the DNS name points to.
   aws:
     image: evenkeel-aws
     build: {context: ., dockerfile: deploy/Dockerfile, target: aws}
@@ -74,7 +74,7 @@ services:
     build: {context: ., dockerfile: deploy/examples/search-service/Dockerfile}
     network_mode: service:aws
     environment:
-      SEARCH_URL: http://search.evenkeel.test:9200
+      SEARCH_URL: http://shop.evenkeel.test:9200
       SEARCH_PRIMARY_URL: http://elasticsearch-primary:9200
       SEARCH_STANDBY_URL: http://elasticsearch-standby:9200
       EVENKEEL_DNS: 127.0.0.1:5353

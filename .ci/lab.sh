@@ -49,13 +49,13 @@ check 'kcat lists the topics' evenkeel.node-transitions.v1 kcat -L -b "$EVENKEEL
 check 'kcat reads transitions' primary/master-1 \
   kcat -C -q -e -b "$EVENKEEL_BOOTSTRAP_SERVERS" -t evenkeel.node-transitions.v1 -f '%k\n'
 echo '42|{"name": "anchor"}' |
-  kcat -P -K '|' -b "$EVENKEEL_BOOTSTRAP_SERVERS" -t evenkeel.writes.search.products -X partitioner=murmur2_random
+  kcat -P -K '|' -b "$EVENKEEL_BOOTSTRAP_SERVERS" -t evenkeel.writes.shop.products -X partitioner=murmur2_random
 for url in "${EVENKEEL_PRIMARY_URLS%%,*}" "$EVENKEEL_STANDBY_URLS"; do
   check "a write of kcat reaches $url" anchor curl -fs --retry 60 --retry-delay 1 --retry-all-errors "$url/products/_doc/42"
 done
 check 'AWS CLI: groups' lab-data aws autoscaling describe-auto-scaling-groups
 zone=$(aws route53 list-hosted-zones --query 'HostedZones[0].Id')
-check 'AWS CLI: records' search.evenkeel.test aws route53 list-resource-record-sets --hosted-zone-id "$zone"
+check 'AWS CLI: records' shop.evenkeel.test aws route53 list-resource-record-sets --hosted-zone-id "$zone"
 # Evenkeel runs in the standby's Region.
 check 'AWS CLI: topics' evenkeel-events aws --region us-west-2 sns list-topics
 check 'AWS CLI: event buses' evenkeel aws --region us-west-2 events list-event-buses

@@ -113,12 +113,12 @@ finds() { curl -fsS "http://127.0.0.1:8000/products?q=$1" | grep "$1"; }
 # Otherwise a failover depends on how long Java has cached the name.
 keeps_name() { podman exec evenkeel_agent-a_1 getent hosts elasticsearch-primary; }
 falls_back() {
-  within 90 curl -fsS http://127.0.0.1:9201/evenkeel-readable-search/_count && within 30 finds anchor &&
+  within 90 curl -fsS http://127.0.0.1:9201/evenkeel-readable-shop/_count && within 30 finds anchor &&
     podman kill evenkeel_elasticsearch-primary_1 && finds anchor | grep standby
 }
 writes_in_outage() { put buoy && within 60 finds buoy; }
 has_moved() { podman logs evenkeel_aws_1 2>&1 | grep 'is now elasticsearch-standby'; }
-dashboard() { curl -fsS -H 'Authorization: Bearer only-for-trying-evenkeel' http://127.0.0.1:9467/api/v1/status | grep -q search; }
+dashboard() { curl -fsS -H 'Authorization: Bearer only-for-trying-evenkeel' http://127.0.0.1:9467/api/v1/status | grep -q shop; }
 scraped() { [ "$(curl -fsS 'http://127.0.0.1:9090/api/v1/query?query=sum(up)' | grep -o '"5"')" = '"5"' ]; }
 rules() { (cd deploy/prometheus && promtool check config prometheus.yml && promtool test rules ./*.test.yml); }
 compose() {
@@ -126,7 +126,7 @@ compose() {
   trap down EXIT
   point 'the image of the example is built' build_example
   point 'docker-compose.yml starts' up
-  point 'both clusters are healthy, and search could fail over' within 600 ready
+  point 'both clusters are healthy, and shop could fail over' within 600 ready
   point 'the dashboard knows the service' within 60 dashboard
   point 'the health check of the container passes' podman exec evenkeel_run_1 healthy
   point 'Prometheus reads run, the writer and three agents' within 30 scraped
@@ -134,7 +134,7 @@ compose() {
   point 'the primary is killed, and the next search of the example works' falls_back
   point 'the name of the dead primary still has an address' keeps_name
   point 'a write during the outage is found' writes_in_outage
-  point 'search leads to the standby' within 90 has_moved
+  point 'shop leads to the standby' within 90 has_moved
   down
 }
 

@@ -18,7 +18,7 @@ clusters:
     probe: {interval: 2s, timeout: 1s}
     health: {minimumHealthy: 5s}
 services:
-  - name: search
+  - name: shop
     primary: primary
     standby: standby
     dns: {strategy: health-check, healthCheckId: 72ad814a-ceb0-3a85-9908-9fcdcc5e9dd4, checkRecords: false}

@@ -60,10 +60,10 @@ tests:
   - name: a short gap in a gauge does not start the wait again
     interval: 1m
     input_series:
-      - {series: 'evenkeel_service_can_fail_over{service="search", instance="a"}', values: '0x20 stale 0x20'}
-      - {series: 'evenkeel_service_can_fall_back{service="search", instance="a"}', values: '0x20 stale 0x20'}
+      - {series: 'evenkeel_service_can_fail_over{service="shop", instance="a"}', values: '0x20 stale 0x20'}
+      - {series: 'evenkeel_service_can_fall_back{service="shop", instance="a"}', values: '0x20 stale 0x20'}
     promql_expr_test:
-      - expr: count(ALERTS{alertstate="firing", service="search"})
+      - expr: count(ALERTS{alertstate="firing", service="shop"})
         eval_time: 40m
         exp_samples:
           - {labels: '{}', value: 2}

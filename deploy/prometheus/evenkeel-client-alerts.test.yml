@@ -22,8 +22,8 @@ tests:
       - {series: 'evenkeel_client_retries_total{job="healthy", host="search.test"}', values: '0x17 20 40 40'}
       - {series: 'evenkeel_client_switches_total{job="broken", host="search.test"}', values: '0+1x20'}
       - {series: 'evenkeel_client_switches_total{job="healthy", host="search.test"}', values: '0x18 1 1'}
-      - {series: 'evenkeel_client_queued_writes_seconds_count{job="broken", service="search", outcome="error"}', values: '0+1x20'}
-      - {series: 'evenkeel_client_queued_writes_seconds_count{job="healthy", service="search", outcome="error"}', values: '0x20'}
+      - {series: 'evenkeel_client_queued_writes_seconds_count{job="broken", service="shop", outcome="error"}', values: '0+1x20'}
+      - {series: 'evenkeel_client_queued_writes_seconds_count{job="healthy", service="shop", outcome="error"}', values: '0x20'}
       - {series: 'haproxy_backend_http_responses_total{job="broken", proxy="standby-fallback", code="2xx"}', values: '0+10x20'}
       - {series: 'haproxy_backend_http_responses_total{job="healthy", proxy="standby-fallback", code="2xx"}', values: '0x17 50 100 100'}
     promql_expr_test:

@@ -97,7 +97,7 @@ test_service() {
   eventually are_ready "${processes[@]}"
   local password
   password=$(secret "$(terraform output -json application | jq -r .password_secret)")
-  kcat -P -b 127.0.0.1 -t evenkeel.writes.search.products -X partitioner=murmur2_random -k 42 <<<'{"name": "anchor"}'
+  kcat -P -b 127.0.0.1 -t evenkeel.writes.shop.products -X partitioner=murmur2_random -k 42 <<<'{"name": "anchor"}'
   for side in primary standby; do eventually ask "search-$side-data" application "$password" products/_doc/42; done
   passed "a queued write has reached both clusters"
 
@@ -105,7 +105,7 @@ test_service() {
   quietly on evenkeel-serve-us-west-2a sh -c 'echo "oauth2-bearer = $(cat /etc/evenkeel/dashboard-token)" | curl -fsS -K - http://127.0.0.1:9467/api/v1/status'
   quietly stack evenkeel arm '*' --reason test
   eventually stack evenkeel status --failover
-  quietly stack evenkeel switch search --to standby --reason test
+  quietly stack evenkeel switch shop --to standby --reason test
   passed "the dashboard answers, and the service has switched to its standby"
 }
 

@@ -19,12 +19,12 @@ test_modules() {
 }
 
 # Evenkeel itself reads Route 53. It exits with 1 here, because neither Kafka nor a cluster runs.
-# The side of search is a metric, which moto does not evaluate. failover.sh tests it in the lab.
+# The side of shop is a metric, which moto does not evaluate. failover.sh tests it in the lab.
 expect_traffic_on() {
   "$evenkeel" doctor --config evenkeel.yaml --before --timeout 1m --output json >doctor.json 2>"$log" || true
   cat doctor.json >>"$log"
-  jq -e --arg text "shop is on $1" 'any(."route 53"[]; .text == $text)' doctor.json >/dev/null ||
-    fail "shop must be on the $1"
+  jq -e --arg text "blog is on $1" 'any(."route 53"[]; .text == $text)' doctor.json >/dev/null ||
+    fail "blog must be on the $1"
 }
 
 test_first_apply() {
@@ -60,7 +60,7 @@ test_apply_during_failover() {
   # These changes make Terraform write the health checks and their records.
   printf 'resource "aws_route53_health_check" "%s" { tags = { Team = "search" } }\n' switch metric record \
     >"$work/modules/dns-failover/tags_override.tf"
-  echo 'module "shop" { ttl = 30 }' >ttl_override.tf
+  echo 'module "blog" { ttl = 30 }' >ttl_override.tf
   quietly terraform plan -out=saved.plan
 
   python3 "$here/tests/account.py" fail-over
@@ -72,7 +72,7 @@ test_apply_during_failover() {
 
   quietly terraform apply -auto-approve
   expect_output 'A health check of search.example.com is disabled'
-  expect_output 'shop.search.example.com is on its standby'
+  expect_output 'blog.search.example.com is on its standby'
   quietly diff checks.before <(python3 "$here/tests/account.py" checks)
   expect_traffic_on standby
   passed "an apply during a failover warns, and does not move traffic"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Applies dns-failover to the lab's AWS, kills the primary, and follows three names through what Terraform has created:
 #
-#   search  the lab's service. Evenkeel moves it
+#   shop    the lab's service. Evenkeel moves it
 #   silent  has no Evenkeel. Route 53's own checks move it
 #   manual  the same without route53_checks. It stays
 #
@@ -22,7 +22,7 @@ start_lab() {
   eval "$("$evenkeel" lab env)"
   export AWS_ENDPOINT_URL=$EVENKEEL_AWS_ENDPOINT_URL
 
-  primary=$(resolve search)
+  primary=$(resolve shop)
   standby=$(sed 's|.*//||; s|:.*||' <<<"$EVENKEEL_STANDBY_URLS")
   for host in "$primary" "$standby"; do
     "$evenkeel" node-health --health-listen "$host:18080" --local-node "http://$host:${EVENKEEL_SERVICE_NAME#*:}" 2>/dev/null &
@@ -47,14 +47,14 @@ test_apply() {
 
   terraform show -json >state.json
   eventually check_says Success "$(check_id fresh)"
-  for name in search silent manual; do
+  for name in shop silent manual; do
     eventually leads_to "$name" "$primary"
   done
   passed "Evenkeel's metric reaches the checks, and all names lead to the primary"
 }
 
 check_id() {
-  jq -r --arg address "module.name[\"search\"].aws_route53_health_check.metric[\"$1\"]" \
+  jq -r --arg address "module.name[\"shop\"].aws_route53_health_check.metric[\"$1\"]" \
     '.values.root_module.child_modules[].resources[] | select(.address == $address).values.id' state.json
 }
 
@@ -64,13 +64,13 @@ test_failover() {
   eventually leads_to silent "$standby"
   passed "without Evenkeel, Route 53 has moved its name"
   eventually check_says Failure "$(check_id last)"
-  eventually leads_to search "$standby"
+  eventually leads_to shop "$standby"
   passed "Evenkeel's 0 has moved the service"
 
   quietly terraform apply -auto-approve -var team=search -var ttl=30
   expect_output 'health_check.metric.*Modifications complete'
   expect_output 'record.failover.*Modifications complete'
-  quietly leads_to search "$standby"
+  quietly leads_to shop "$standby"
   eventually leads_to silent "$standby"
   quietly leads_to manual "$primary"
   passed "an apply that writes all checks and records moves no name. The one without route53_checks has not moved at all"

@@ -20,7 +20,7 @@ app.config["MAX_CONTENT_LENGTH"] = 100_000
 
 elasticsearch = connect(
     os.environ["SEARCH_URL"],
-    service="search",
+    service="shop",
     clusters={
         "primary": Cluster(os.environ["SEARCH_PRIMARY_URL"], api_key=os.environ.get("SEARCH_PRIMARY_API_KEY")),
         "standby": Cluster(os.environ["SEARCH_STANDBY_URL"], api_key=os.environ.get("SEARCH_STANDBY_API_KEY")),
@@ -30,7 +30,7 @@ elasticsearch = connect(
 )
 # An index is queued or direct, never both. So this is a setting, not a fallback.
 kafka = os.environ.get("KAFKA_SERVERS")
-writes = QueuedWrites("search", {"bootstrap.servers": kafka}, deadline=10) if kafka else None
+writes = QueuedWrites("shop", {"bootstrap.servers": kafka}, deadline=10) if kafka else None
 
 
 @app.get("/products")

@@ -58,7 +58,7 @@ class Trial(Deployment):
         return bool(aws("cloudwatch", region).describe_alarms(AlarmNames=[name], StateValue="ALARM")["MetricAlarms"])
 
     def publish(self, value):
-        datum = {"MetricName": "UsePrimary", "Dimensions": [{"Name": "Service", "Value": "search"}], "Value": value}
+        datum = {"MetricName": "UsePrimary", "Dimensions": [{"Name": "Service", "Value": "shop"}], "Value": value}
         aws("cloudwatch", self.regions["standby"]).put_metric_data(Namespace="Evenkeel", MetricData=[datum])
 
     def until(self, what, condition, publishing=None):
@@ -139,13 +139,13 @@ def apply(trial):
     """An apply leaves traffic on the standby"""
     plan(trial)
     trial.arm()
-    trial.evenkeel(f"switch search --to standby {REASON}")
+    trial.evenkeel(f"switch shop --to standby {REASON}")
     try:
         terraform("apply", "-auto-approve", "-input=false")
         time.sleep(120)
         trial.require("the name still leads to the standby", trial.leads_to("standby"))
     finally:
-        trial.evenkeel(f"switch search --to primary {REASON}")
+        trial.evenkeel(f"switch shop --to primary {REASON}")
 
 
 @check

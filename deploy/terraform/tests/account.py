@@ -14,7 +14,7 @@ def client(service, region="us-west-2"):
 
 
 def fail_over():
-    """Moves shop as Evenkeel does, and disables the PRIMARY check of search as an operator may."""
+    """Moves blog as Evenkeel does, and disables the PRIMARY check of shop as an operator may."""
     route53 = client("route53")
     checks = route53.list_health_checks()["HealthChecks"]
     by_threshold = {check["HealthCheckConfig"].get("HealthThreshold"): check for check in checks}

@@ -93,4 +93,4 @@ def connect(request, service, loop):
 def connect_both(service, connect):
     """A client that knows both clusters. The standby has the fallback alias."""
     service.standby.alias = "200"
-    return partial(connect, service="search", clusters=service.clusters)
+    return partial(connect, service="shop", clusters=service.clusters)

@@ -5,7 +5,7 @@ from contextlib import closing
 from confluent_kafka import Consumer, Producer, TopicPartition
 from fake_service import LIMIT
 
-TOPIC = "evenkeel.writes.search.products"
+TOPIC = "evenkeel.writes.shop.products"
 
 
 class FakeKafka:

@@ -63,7 +63,7 @@ class FaultServer(ThreadingHTTPServer):
         self.requests = []
 
     def next_step(self, path, headers, client, body):
-        is_alias, is_probe = path == "/evenkeel-readable-search/_count", path == "/evenkeel-canary/_count"
+        is_alias, is_probe = path == "/evenkeel-readable-shop/_count", path == "/evenkeel-canary/_count"
         self.alias_checks += is_alias
         self.probes += is_probe
         if not (is_alias or is_probe):

@@ -145,7 +145,7 @@ def test_uses_the_name_server_in_the_environment(service, connect, monkeypatch):
 def test_a_client_that_is_closed_or_garbage_leaves_no_connection(service):
     def used_client():
         url = f"http://{service.host}:{service.port}"
-        client = evenkeel_client.connect(url, service="search", clusters=service.clusters, resolver=service.resolve)
+        client = evenkeel_client.connect(url, service="shop", clusters=service.clusters, resolver=service.resolve)
         client.search()
         return client
 

@@ -70,7 +70,7 @@ def test_follows_the_table_of_fallbacks(service, connect, active, other, alias, 
     service.primary.play(active)
     service.standby.play(other)
     service.standby.alias = alias
-    client = connect(service="search", clusters=service.clusters)
+    client = connect(service="shop", clusters=service.clusters)
 
     call = client.send(sent, request_timeout=1 if result == "timeout" else LIMIT)
 
@@ -117,7 +117,7 @@ def test_refuses_options_that_defeat_it(option):
 
 def test_the_alert_rules_use_metrics_that_exist():
     evenkeel_client.connect("http://search.test:9200").close()
-    QueuedWrites("search", {"bootstrap.servers": "127.0.0.1:1"}).close()
+    QueuedWrites("shop", {"bootstrap.servers": "127.0.0.1:1"}).close()
     name = re.compile(r"evenkeel_\w+")
 
     used = set(name.findall((ROOT / "deploy/prometheus/evenkeel-client-alerts.yml").read_text()))

@@ -51,7 +51,7 @@ def test_refuses_options_that_defeat_it(option):
 
 @every_client
 def test_each_cluster_gets_a_signature_for_its_own_region(service, connect, domains):
-    client = connect(service="search", clusters=domains)
+    client = connect(service="shop", clusters=domains)
     client.search()
     service.resolve_to(STANDBY)
     client.search()
@@ -65,13 +65,13 @@ def test_missing_aws_credentials_fail_at_startup(domains, monkeypatch):
     monkeypatch.delenv("AWS_ACCESS_KEY_ID")
 
     with pytest.raises(NoCredentialsError):
-        opensearch.connect("http://search.test:9200", service="search", clusters=domains)
+        opensearch.connect("http://search.test:9200", service="shop", clusters=domains)
 
 
 def test_a_write_is_not_sent_if_the_aws_credentials_have_expired(service, connect, domains, monkeypatch):
     monkeypatch.setenv("AWS_CREDENTIAL_EXPIRATION", "2020-01-01T00:00:00Z")
 
-    error = connect(service="search", clusters=domains).send("PUT /_bulk").exception(LIMIT)
+    error = connect(service="shop", clusters=domains).send("PUT /_bulk").exception(LIMIT)
 
     assert isinstance(error, NotSentError)
     assert "AWS credentials" in str(error)
@@ -85,7 +85,7 @@ def test_a_write_is_not_sent_if_a_credential_process_prints_no_json(service, con
     config.write_text(f"[default]\ncredential_process = cat {output}")
     monkeypatch.setenv("AWS_CONFIG_FILE", str(config))
     monkeypatch.delenv("AWS_ACCESS_KEY_ID")
-    client = connect(service="search", clusters=domains)
+    client = connect(service="shop", clusters=domains)
     output.write_text("Please sign in")
 
     assert isinstance(client.send("PUT /_bulk").exception(LIMIT), NotSentError)
@@ -94,7 +94,7 @@ def test_a_write_is_not_sent_if_a_credential_process_prints_no_json(service, con
 def test_a_session_token_with_a_line_break_is_in_no_error(service, connect, domains, monkeypatch, caplog):
     monkeypatch.setenv("AWS_SESSION_TOKEN", "secret-token\n")
 
-    error = connect(service="search", clusters=domains).send("PUT /_bulk").exception(LIMIT)
+    error = connect(service="shop", clusters=domains).send("PUT /_bulk").exception(LIMIT)
 
     assert "secret-token" not in f"{error} {caplog.text}"
     assert isinstance(error, NotSentError)

@@ -34,7 +34,7 @@ def slow_resolver(service):
 def client(service):
     service.standby.alias = "200"
     cache = StaleAnswers(max_bytes=1 << 20, max_age=LIMIT)
-    options = {"service": "search", "clusters": service.clusters, "resolver": slow_resolver(service)}
+    options = {"service": "shop", "clusters": service.clusters, "resolver": slow_resolver(service)}
     with evenkeel_client.connect(f"http://{service.host}:1", deadline=LIMIT, stale_answers=cache, **options) as client:
         client.search()
         yield client
@@ -125,7 +125,7 @@ def test_a_forked_worker_finds_no_lock_of_a_handshake_held(service, ca_certs, mo
     tls = ssl.create_default_context(cafile=ca_certs)
     tls.sslsocket_class = SlowHandshake
     clusters = {ip: Cluster(f"https://{ip}:{service.port}", ssl_context=tls) for ip in (PRIMARY, STANDBY)}
-    with evenkeel_client.connect(f"http://{PRIMARY}:1", service="search", clusters=clusters, deadline=LIMIT) as client:
+    with evenkeel_client.connect(f"http://{PRIMARY}:1", service="shop", clusters=clusters, deadline=LIMIT) as client:
         client.transport.node_pool.get().services.get()
         assert is_in_handshake.wait(LIMIT)
         run_forked(work)
@@ -157,7 +157,7 @@ if order == "patch-first":
     monkey.patch_all()
 from evenkeel_client import Cluster, connect
 
-client = connect(f"http://{PRIMARY}:1", service="search", deadline=60, clusters={
+client = connect(f"http://{PRIMARY}:1", service="shop", deadline=60, clusters={
     "primary": Cluster(f"https://{PRIMARY}:{port}", ca_certs=ca_certs),
     "standby": Cluster(f"https://{STANDBY}:{port}", ssl_context=ssl.create_default_context(cafile=ca_certs))})
 client.indices.refresh()

@@ -30,7 +30,7 @@ def run(servers, code, *, first="", deadline=LIMIT):
         {first}
         import multiprocessing, os, sys
         from evenkeel_client.queued import QueuedWrites
-        writes = QueuedWrites("search", {{"bootstrap.servers": "{servers}", "linger.ms": 100}}, deadline={deadline})
+        writes = QueuedWrites("shop", {{"bootstrap.servers": "{servers}", "linger.ms": 100}}, deadline={deadline})
         def write():
             return [writes.index("products", str(n), {{}}) for n in range(100)]
     """
@@ -41,7 +41,7 @@ def run(servers, code, *, first="", deadline=LIMIT):
 
 
 def test_an_instance_that_is_garbage_stores_its_writes_and_leaves_no_producer(kafka):
-    writes = QueuedWrites("search", {"bootstrap.servers": kafka.servers})
+    writes = QueuedWrites("shop", {"bootstrap.servers": kafka.servers})
     write = writes.delete("products", "1")
     publisher = weakref.ref(writes._publisher())
 
@@ -71,7 +71,7 @@ def test_a_failed_write_is_logged_and_counted_and_raised_once_unless_its_future_
 
 
 def test_close_raises_for_an_ignored_failure_and_refuses_later_writes():
-    with pytest.raises(LostWritesError, match="too large"), QueuedWrites("search", NO_KAFKA) as writes:
+    with pytest.raises(LostWritesError, match="too large"), QueuedWrites("shop", NO_KAFKA) as writes:
         writes.index("products", "1", {"name": "x" * 2_000_000})
 
     with pytest.raises(RuntimeError, match="closed"):
@@ -79,7 +79,7 @@ def test_close_raises_for_an_ignored_failure_and_refuses_later_writes():
 
 
 def test_waits_for_room(kafka):
-    with QueuedWrites("search", {"bootstrap.servers": kafka.servers, "queue.buffering.max.kbytes": 200}) as writes:
+    with QueuedWrites("shop", {"bootstrap.servers": kafka.servers, "queue.buffering.max.kbytes": 200}) as writes:
         for n in range(200):
             writes.index("products", str(n), {"name": "x" * 20_000})
 
@@ -117,7 +117,7 @@ def test_a_write_that_fails_during_the_exit_is_logged():
 
 def test_refuses_a_wrong_setting_at_once():
     with pytest.raises(KafkaException, match="no.such"):
-        QueuedWrites("search", NO_KAFKA | {"no.such": 1})
+        QueuedWrites("shop", NO_KAFKA | {"no.such": 1})
 
 
 @pytest.mark.parametrize(
@@ -125,5 +125,5 @@ def test_refuses_a_wrong_setting_at_once():
     [("logs-*", "1", {}), ("a", "", {}), ("a", "ü" * 257, {}), ("a", "1", None), ("a", "1", {"price": float("nan")})],
 )
 def test_refuses_what_the_writer_could_not_apply(index, id, document):
-    with QueuedWrites("search", NO_KAFKA) as writes, pytest.raises(ValueError):
+    with QueuedWrites("shop", NO_KAFKA) as writes, pytest.raises(ValueError):
         writes.index(index, id, document)

@@ -33,7 +33,7 @@ locals {
     }
   }[var.size]
 
-  services    = [{ name = "search", primary = "primary", standby = "standby", dns = module.service.dns, indices = local.listed }]
+  services    = [{ name = "shop", primary = "primary", standby = "standby", dns = module.service.dns, indices = local.listed }]
   listed      = [for name in keys(local.queued) : { name = name, syncedBy = "queue" }]
   endpoints   = { for side, record in aws_route53_record.cluster : side => "https://${record.name}:9200" }
   credentials = { for user, secret in module.passwords.names : user => { user = user, password = { secretsManager = secret } } }
@@ -45,7 +45,7 @@ module "service" {
   zone_id     = aws_route53_zone.this.id
   name        = var.dns_name
   type        = "A"
-  metric      = { service = "search", region = var.regions.standby }
+  metric      = { service = "shop", region = var.regions.standby }
   alarm_topic = module.evenkeel.topics["us-east-1"]
   targets     = { for side, nodes in local.clusters : side => { alias = nodes.load_balancer, private_health = nodes.private_health } }
 

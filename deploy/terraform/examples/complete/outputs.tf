@@ -1,7 +1,7 @@
 output "application" {
   description = "What an application needs. Run it in one of these subnets."
   value = {
-    service         = "search"
+    service         = "shop"
     url             = "https://${var.dns_name}:9200"
     clusters        = local.endpoints
     user            = "application"

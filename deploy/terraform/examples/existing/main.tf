@@ -21,7 +21,7 @@ module "service" {
   targets = { for side, host in local.hosts : side => { values = [host] } }
   # The faster strategy needs Route 53's API in us-east-1, which may be the primary's Region.
   strategy = length(local.remote) > 0 ? "cloudwatch-alarm" : "health-check"
-  metric   = { service = "search", region = var.region }
+  metric   = { service = "shop", region = var.region }
   # Route 53's own checks would need node-health on your nodes.
   route53_checks = false
 }
@@ -68,7 +68,7 @@ module "evenkeel" {
     )]
 
     services = [{
-      name    = "search"
+      name    = "shop"
       primary = "primary"
       standby = "standby"
       dns     = module.service.dns

@@ -1,7 +1,7 @@
 output "application" {
   description = "What an application needs."
   value = {
-    service  = "search"
+    service  = "shop"
     url      = replace(var.clusters.primary, local.hosts.primary, var.dns_name)
     clusters = var.clusters
   }

@@ -58,7 +58,7 @@ eventually call 10.1.255.10 shop-items/_doc/42
 passed "three machines run all processes, and the standby has the document"
 
 eventually stack evenkeel doctor --timeout 1m
-quietly stack evenkeel arm search failover --reason test
+quietly stack evenkeel arm shop failover --reason test
 if ! stack confirm --yes; then
   { cat aws-report.md && stack evenkeel why primary || true; tail -n 20 "$work"/{primary,standby}.log; } >"$log" 2>&1
   fail "stack confirm"

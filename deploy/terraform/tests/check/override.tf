@@ -1,7 +1,7 @@
 locals {
   services = [
-    { name = "search", primary = "primary", standby = "standby", dns = module.service.dns, indices = local.listed },
-    { name = "shop", primary = "primary", standby = "standby", dns = module.shop.dns, checkData = false },
+    { name = "shop", primary = "primary", standby = "standby", dns = module.service.dns, indices = local.listed },
+    { name = "blog", primary = "primary", standby = "standby", dns = module.blog.dns, checkData = false },
   ]
 }
 

@@ -15,7 +15,7 @@ provider "aws" {
 
 module "name" {
   source   = "../../modules/dns-failover"
-  for_each = toset(["search", "silent", "manual"])
+  for_each = toset(["shop", "silent", "manual"])
 
   zone_id          = var.zone_id
   name             = "${each.key}.evenkeel.test"

@@ -161,7 +161,7 @@ def _attach(
         raise ValueError(f"clusters must name both clusters of the service, named {list(clusters)}")
     if clusters and not service:
         raise ValueError(
-            'clusters needs the name of the service in Evenkeel\'s configuration, such as service="search"'
+            'clusters needs the name of the service in Evenkeel\'s configuration, such as service="shop"'
         )
     for setting, value in (("service", service), ("probe_index", probe_index)):
         # A wildcard pattern would return 200 from any cluster, even from one without the fallback alias.

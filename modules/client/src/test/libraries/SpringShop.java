@@ -35,7 +35,7 @@ public class SpringShop {
     @ConditionalOnProperty(name = "name", havingValue = "spring")
     ElasticsearchTransport elasticsearchTransport(JsonpMapper mapper) {
         return FailoverClient.builder(System.getenv("SEARCH_URL"))
-                .clusters("search", Cluster.of("primary", System.getenv("SEARCH_PRIMARY_URL")),
+                .clusters("shop", Cluster.of("primary", System.getenv("SEARCH_PRIMARY_URL")),
                         Cluster.of("standby", System.getenv("SEARCH_STANDBY_URL")))
                 .basicAuth("app", System.getenv("SEARCH_PASSWORD")).getsFallBack(true).mapper(mapper).build()._transport();
     }

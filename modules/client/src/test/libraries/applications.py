@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 URL, PROXY = os.environ["SEARCH_URL"], os.environ["PROXY_URL"]
 OURS = {
-    "service": "search",
+    "service": "shop",
     "clusters": {"primary": os.environ["SEARCH_PRIMARY_URL"], "standby": os.environ["SEARCH_STANDBY_URL"]},
     "gets_fall_back": True,
     "ca_certs": os.environ.get("SEARCH_CA_FILE"),

@@ -13,7 +13,7 @@ from evenkeel_client import connect, connect_async, source_of
 
 url = os.environ["SEARCH_URL"]
 options = {
-    "service": "search",
+    "service": "shop",
     "clusters": {"primary": os.environ["SEARCH_PRIMARY_URL"], "standby": os.environ["SEARCH_STANDBY_URL"]},
     "deadline": float(os.environ["SEARCH_TIMEOUT"].removesuffix("s")),
 } | ({"ca_certs": os.environ["SEARCH_CA_FILE"]} if url.startswith("https") else {})

@@ -11,7 +11,7 @@ from elasticsearch import AsyncElasticsearch, Elasticsearch
 from evenkeel_client import connect, connect_async
 
 url, primary = os.environ["SEARCH_URL"], os.environ["SEARCH_PRIMARY_URL"]
-options = {"service": "search", "clusters": {"primary": primary, "standby": os.environ["SEARCH_STANDBY_URL"]}}
+options = {"service": "shop", "clusters": {"primary": primary, "standby": os.environ["SEARCH_STANDBY_URL"]}}
 rounds = int(os.environ["ROUNDS"])
 
 

@@ -121,30 +121,30 @@ def a_reader_sees_everything_and_has_no_buttons(page):
 
 
 def a_switch_stops_if_the_situation_changes(page):
-    seen = api("GET", "switches/preview", service="search", to="standby").json()["version"]
+    seen = api("GET", "switches/preview", service="shop", to="standby").json()["version"]
     page.get_by_role("button", name="Switch…").click()
     dialog = page.get_by_role("dialog")
     expect(dialog).to_contain_text("Writes may be lost")
     expect(dialog.get_by_role("button", name="Switch")).to_be_disabled()
-    dialog.get_by_label("to confirm").fill("search")
+    dialog.get_by_label("to confirm").fill("shop")
 
-    api("POST", "holds", subject="search", reason="index rebuild", **{"for": "1h"})
+    api("POST", "holds", subject="shop", reason="index rebuild", **{"for": "1h"})
 
-    expect(dialog).to_contain_text("ann holds search")
+    expect(dialog).to_contain_text("ann holds shop")
     expect(dialog).to_contain_text("The situation has changed")
     expect(dialog.get_by_label("to confirm")).to_be_empty()
-    assert api("POST", "switches", service="search", to="standby", version=seen, reason="r").status_code == 409
+    assert api("POST", "switches", service="shop", to="standby", version=seen, reason="r").status_code == 409
     inspect(page, "switch", ("desktop", "dark"))
     expect(dialog).to_contain_text("may disrupt the work that the hold protects")
     dialog.get_by_label("Override hold once").click()
-    submit(dialog, "Switch", "planned maintenance", "search")
+    submit(dialog, "Switch", "planned maintenance", "shop")
     expect(region(page, "Timeline")).to_contain_text("forced by ann")
     go_home(page)
-    expect(region(page, "Services")).to_contain_text("search is served by search-west")
+    expect(region(page, "Services")).to_contain_text("shop is served by search-west")
     act(region(page, "Overrides"), "Release")
-    act(region(page, "Services"), "Switch back", "maintenance is over", "search")
+    act(region(page, "Services"), "Switch back", "maintenance is over", "shop")
     go_home(page)
-    expect(region(page, "Services")).to_contain_text("search is served by search-east")
+    expect(region(page, "Services")).to_contain_text("shop is served by search-east")
 
 
 def follow(link):
@@ -155,8 +155,8 @@ def follow(link):
 
 
 def the_past_has_the_switch_with_its_author_and_its_report(page):
-    expect(page.get_by_role("img", name="Availability of search")).to_be_visible()
-    row = region(page, "History").get_by_role("row").filter(has_text="search moved to search-west: planned maintenance")
+    expect(page.get_by_role("img", name="Availability of shop")).to_be_visible()
+    row = region(page, "History").get_by_role("row").filter(has_text="shop moved to search-west: planned maintenance")
     expect(row.get_by_role("cell").nth(2)).to_have_text("ann")
     with follow(row.get_by_role("link", name="Report")) as report:
         expect(report.get_by_role("main")).to_contain_text("requested by ann")
@@ -209,11 +209,11 @@ def check_reading_calls():
         "history": {},
         "lag": {},
         "searches": {"cluster": "search-east"},
-        "unblocks/preview": {"service": "search"},
+        "unblocks/preview": {"service": "shop"},
         "cluster": {"name": "search-east"},
         "incident": {"id": blocked["incident"]},
         "approvals/preview": {"incident": blocked["incident"], "subject": blocked["subject"]},
-        "can-failover": {"service": "search"},
+        "can-failover": {"service": "shop"},
         "what-if": {"subject": "zone:us-east-1b"},
     }
     for path, query in calls.items():
@@ -251,7 +251,7 @@ def the_last_picture_stays_while_kafka_is_away(page, active):
     cause("Kafka dies")
     expect(headline).to_contain_text("UNKNOWN")
     expect(page.get_by_role("main")).to_contain_text("create the file HOLD")
-    expect(region(page, "Services")).to_contain_text(f"search is served by {active}")
+    expect(region(page, "Services")).to_contain_text(f"shop is served by {active}")
     expect(region(page, "Services")).not_to_contain_text("READY")
     expect(region(page, "Services")).not_to_contain_text("could fail over now")
     expect(region(page, "Services")).not_to_contain_text("gates passed")
@@ -315,17 +315,17 @@ def lab_story(page):
     cause("the node returns")
     expect(region(page, "Last hour").get_by_text("primary/master-3 became").first).to_contain_text("became UP")
     for verb, active in ("Switch", "standby"), ("Switch back", "primary"):
-        act(services, verb, "planned maintenance", "search")
+        act(services, verb, "planned maintenance", "shop")
         expect(region(page, "Timeline")).to_contain_text(f"new connections reach {active}")
         go_home(page)
-        expect(services).to_contain_text(f"search is served by {active}")
+        expect(services).to_contain_text(f"shop is served by {active}")
         expect(services).not_to_contain_text("READY")
         inspect(page, "lab-blocked", ("desktop", "light"))
-        act(services, "Unblock", "clients have moved", "search")
+        act(services, "Unblock", "clients have moved", "shop")
         go_home(page)
         expect(services).to_contain_text("READY")
     region(page, "Fleet").get_by_role("link", name="primary").click()
-    with follow(page.get_by_role("row").filter(has_text="terminate-instance on search").get_by_role("link")) as report:
+    with follow(page.get_by_role("row").filter(has_text="terminate-instance on shop").get_by_role("link")) as report:
         expect(report.locator("header")).to_contain_text("PASSED")
     inspect(page, "lab-cluster", ("desktop", "light"))
     go_home(page)
@@ -346,7 +346,7 @@ def the_overview_shows_what_protects_the_service(page):
         expect(page.get_by_role("main")).not_to_contain_text(absent)
     look(page, "standalone-calm")
     page.get_by_role("link", name="Gates").click()
-    indices = page.get_by_role("group", name="Replicated indices of search")
+    indices = page.get_by_role("group", name="Replicated indices of shop")
     expect(indices.get_by_role("row")).to_have_count(21)
     expect(indices.get_by_role("row").filter(has_text="shop-products")).to_contain_text("1,200")
     look(page, "standalone-service")
@@ -391,19 +391,19 @@ def the_dialog_begins_with_the_loss_and_the_check(page):
         page.set_viewport_size(SIZES[device])
         page.screenshot(path=SHOTS / f"standalone-approve-{device}.png", caret="initial")
     check_accessibility(page)
-    submit(dialog, "Approve", "no application reaches it", "search")
+    submit(dialog, "Approve", "no application reaches it", "shop")
 
 
 def the_result_and_the_history_name_who_approved(page):
     result = region(page, "Result")
-    expect(result).to_contain_text("search is served by standby")
+    expect(result).to_contain_text("shop is served by standby")
     expect(result).to_contain_text("DONE")
     expect(result).to_contain_text("approved by operator")
     expect(result).to_be_in_viewport()
     look(page, "standalone-result")
     go_home(page)
     rows = region(page, "History").get_by_role("row")
-    for text in "approved the failover of search: no application reaches it", "search moved to standby":
+    for text in "approved the failover of shop: no application reaches it", "shop moved to standby":
         expect(rows.filter(has_text=text).filter(has_not_text="INCIDENT").get_by_role("cell").nth(2)).to_have_text("operator")
     look(page, "standalone-moved")
 

@@ -91,9 +91,9 @@ def applications():
     loop = asyncio.new_event_loop()
     threading.Thread(target=loop.run_forever, daemon=True).start()
     return {
-        "blocking": Application(connect(url, service="search", clusters=clusters)),
+        "blocking": Application(connect(url, service="shop", clusters=clusters)),
         "async": Application(
-            connect_async(url, service="search", clusters=clusters),
+            connect_async(url, service="shop", clusters=clusters),
             lambda call: asyncio.run_coroutine_threadsafe(call, loop).result(),
         ),
         "haproxy": BehindProxy(Elasticsearch(os.environ["PROXY_URL"], max_retries=0, request_timeout=15, connections_per_node=300)),
@@ -110,7 +110,7 @@ def main():
     for _ in range(WARM_UP_ROUNDS):
         for app in apps.values():
             app.search()
-    with QueuedWrites("search", {"bootstrap.servers": os.environ["KAFKA_SERVERS"]}) as queue:
+    with QueuedWrites("shop", {"bootstrap.servers": os.environ["KAFKA_SERVERS"]}) as queue:
         loads = {name: {"searches": Load(PER_SECOND, app.search), "writes": Load(1, app.write)} for name, app in apps.items()}
         queued = Load(PER_SECOND, lambda: queue_write(queue))
         print("the load runs", flush=True)

@@ -8,7 +8,7 @@ INSTALLED_APPS = ["evenkeel_client.django", "django_elasticsearch_dsl", "cars"]
 ELASTICSEARCH_DSL = {
     "default": {
         "hosts": os.environ["SEARCH_URL"],
-        "service": "search",
+        "service": "shop",
         "clusters": {"primary": os.environ["SEARCH_PRIMARY_URL"], "standby": os.environ["SEARCH_STANDBY_URL"]},
     }
 }

@@ -42,7 +42,7 @@ interface Application extends AutoCloseable {
 
         InJava(Map<String, String> variables, InetSocketAddress nameServer, SSLContext trust, Duration deadline) {
             client = FailoverClient.builder(variables.get("SEARCH_URL"))
-                    .clusters("search", Cluster.of("primary", variables.get("SEARCH_PRIMARY_URL")),
+                    .clusters("shop", Cluster.of("primary", variables.get("SEARCH_PRIMARY_URL")),
                             Cluster.of("standby", variables.get("SEARCH_STANDBY_URL")))
                     .resolver(NameResolver.server(nameServer))
                     .sslContext(trust)

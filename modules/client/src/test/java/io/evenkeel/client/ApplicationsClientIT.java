@@ -65,12 +65,12 @@ final class ApplicationsClientIT {
         clusters.run(Map.of(), python(9), "-c", """
                 import os
                 from evenkeel_client.queued import QueuedWrites
-                with QueuedWrites("search", {"bootstrap.servers": os.environ["KAFKA_SERVERS"]}) as writes:
+                with QueuedWrites("shop", {"bootstrap.servers": os.environ["KAFKA_SERVERS"]}) as writes:
                     for n in range(50):
                         writes.index("products", f"same-{n}", {"n": n})
                         writes.delete("products", f"same-{n}")
                 """);
-        try (var writes = new QueuedWrites(new KafkaService("search", clusters.kafka))) {
+        try (var writes = new QueuedWrites(new KafkaService("shop", clusters.kafka))) {
             for (int n = 0; n < 50; n++) {
                 CompletableFuture
                         .allOf(writes.index("products", "same-" + n, Map.of("n", n)),
@@ -207,7 +207,7 @@ final class ApplicationsClientIT {
 
     private void runSpringBootThroughAFailover(int version) throws Exception {
         put(clusters.primary.url() + "/evenkeel-canary", "{}");
-        put(clusters.standby.url() + "/evenkeel-canary", "{\"aliases\":{\"evenkeel-readable-search\":{}}}");
+        put(clusters.standby.url() + "/evenkeel-canary", "{\"aliases\":{\"evenkeel-readable-shop\":{}}}");
         try (var shop = new SpringBootShop(clusters, version)) {
             String health = shop.url + "/actuator/health";
             String metrics = shop.url + "/actuator/metrics/evenkeel.client.";
@@ -243,7 +243,7 @@ final class ApplicationsClientIT {
     void theRecipeForOpensearchPySearchesThroughAFailover() throws Exception {
         String canary = clusters.standby.url() + "/evenkeel-canary";
         put(canary, "{}");
-        put(canary + "/_alias/evenkeel-readable-search", "{}");
+        put(canary + "/_alias/evenkeel-readable-shop", "{}");
         String proxy = clusters.startHaproxy(TwoClusters.BOTH_HOSTS);
         var variables = Map.of("SEARCH_LISTEN", URI.create(proxy).getAuthority());
         String recipe = TwoClusters.quickStart("## Any other language", "python");
@@ -297,7 +297,7 @@ final class ApplicationsClientIT {
         assertThat(put(example + "/products/rope", "{\"name\":\"rope\"}")).startsWith("202");
         assertThat(clusters.queuedWrites("rope")).hasSize(1);
 
-        put(clusters.standby.url() + "/evenkeel-canary", "{\"aliases\":{\"evenkeel-readable-search\":{}}}");
+        put(clusters.standby.url() + "/evenkeel-canary", "{\"aliases\":{\"evenkeel-readable-shop\":{}}}");
 
         awaitAnswer(example + "/products?q=never-seen", "200 ", "\"cluster\":\"standby\"", "\"fallback\":true");
 

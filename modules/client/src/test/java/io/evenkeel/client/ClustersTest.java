@@ -39,7 +39,7 @@ final class ClustersTest {
     void credentialsOnTheCallWinOverTheClustersWhichWinOverTheSharedOnes() throws Exception {
         try (var client = service.client()
                 .apiKey("shared")
-                .clusters("search", service.cluster("primary"), service.cluster("standby").apiKey("own"))
+                .clusters("shop", service.cluster("primary"), service.cluster("standby").apiKey("own"))
                 .build()) {
             search(client);
             service.resolveTo(service.standby.address());

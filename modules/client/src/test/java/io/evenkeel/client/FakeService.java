@@ -63,7 +63,7 @@ final class FakeService implements AutoCloseable {
 
     /** Returns a client that knows both clusters. */
     FailoverClient clusters() {
-        return client().clusters("search", cluster("primary"), cluster("standby"));
+        return client().clusters("shop", cluster("primary"), cluster("standby"));
     }
 
     Cluster cluster(String name) {

@@ -208,7 +208,7 @@ final class FallbackClientIT implements PublishedZones {
         var trust =
                 SSLContexts.custom().loadTrustMaterial(certificate.keys(), ServerCertificate.PASSWORD.toCharArray());
         var variables = new LinkedHashMap<>(Map.of("EVENKEEL_DNS", "127.0.0.1:" + dns.address().getPort(),
-                "SEARCH_SERVICE", "search", "SEARCH_PORT", String.valueOf(port), "SEARCH_TLS", hasTls ? "on" : "off",
+                "SEARCH_SERVICE", "shop", "SEARCH_PORT", String.valueOf(port), "SEARCH_TLS", hasTls ? "on" : "off",
                 "SEARCH_CA_FILE", certificate.pem().toString(), "SEARCH_TIMEOUT", DEADLINE.toSeconds() + "s"));
         Map.of("SEARCH", "search", "SEARCH_PRIMARY", "primary", "SEARCH_STANDBY", "standby").forEach((prefix, name) -> {
             variables.put(prefix + "_HOST", name + ".load.test");

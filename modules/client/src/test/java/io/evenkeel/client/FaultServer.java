@@ -98,7 +98,7 @@ final class FaultServer implements AutoCloseable {
         }
         if (request.startsWith("GET /evenkeel-")) {
             checks.add(request);
-            return request.startsWith("GET /evenkeel-readable-search/_count ") ? alias : probe;
+            return request.startsWith("GET /evenkeel-readable-shop/_count ") ? alias : probe;
         }
         connections.add(socket);
         requests.add(request);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class JavaClientFaultIT {
     private static final String CANARY = "evenkeel-canary";
-    private static final String FALLBACK_ALIAS = "evenkeel-readable-search";
+    private static final String FALLBACK_ALIAS = "evenkeel-readable-shop";
 
     @AutoClose
     private final TwoClusters clusters;
@@ -65,7 +65,7 @@ final class JavaClientFaultIT {
 
     @Test
     void queuedWritesAreInKafkaWhenTheyComplete() {
-        try (var writes = new QueuedWrites(new KafkaService("search", clusters.kafka))) {
+        try (var writes = new QueuedWrites(new KafkaService("shop", clusters.kafka))) {
             CompletableFuture
                     .allOf(writes.index("products", "größe", Map.of("name", "a\nb")),
                             writes.delete("products", "größe"))
@@ -83,7 +83,7 @@ final class JavaClientFaultIT {
 
                 void main() {
                     // Only a flush or a full buffer sends the last batch in time.
-                    var writes = new QueuedWrites(new KafkaService("search", Map.of("bootstrap.servers",
+                    var writes = new QueuedWrites(new KafkaService("shop", Map.of("bootstrap.servers",
                             System.getenv("KAFKA_SERVERS"), "buffer.memory", 200_000, "linger.ms", 15_000)));
                     writes.index("products", "too-large", Map.of("name", "x".repeat(2_000_000)));
                     for (int n = 0; n < 200; n++) {
@@ -193,7 +193,7 @@ final class JavaClientFaultIT {
     }
 
     private FailoverClient clientWithClusters() {
-        return client().clusters("search", Cluster.of("primary", clusters.primary.url().toString()),
+        return client().clusters("shop", Cluster.of("primary", clusters.primary.url().toString()),
                 Cluster.of("standby", clusters.standby.url().toString()));
     }
 

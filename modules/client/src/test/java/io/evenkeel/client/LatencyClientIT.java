@@ -60,7 +60,7 @@ final class LatencyClientIT {
         String primary = clusters.primary.url().toString();
         try (var official = ElasticsearchClient.of(client -> client.host(primary));
                 var ours = FailoverClient.builder(clusters.url)
-                        .clusters("search", Cluster.of("primary", primary),
+                        .clusters("shop", Cluster.of("primary", primary),
                                 Cluster.of("standby", clusters.standby.url().toString()))
                         .resolver(NameResolver.server(clusters.dns.address()))
                         .build()) {

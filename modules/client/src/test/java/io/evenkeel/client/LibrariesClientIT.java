@@ -89,7 +89,7 @@ final class LibrariesClientIT implements PublishedZones {
         var proxy = startHaproxy();
         fill(proxy, "standby");
         fill(proxy, "primary");
-        Indices.call(standby.url(), "PUT", "/evenkeel-canary/_alias/evenkeel-readable-search", "");
+        Indices.call(standby.url(), "PUT", "/evenkeel-canary/_alias/evenkeel-readable-shop", "");
         for (var library : running.entrySet()) {
             healthy.put(library.getKey(), library.getValue().call("read"));
             System.out.println(library.getKey() + ": " + healthy.get(library.getKey()));
@@ -230,7 +230,7 @@ final class LibrariesClientIT implements PublishedZones {
 
     private ChildProcess startHaproxy() throws IOException {
         String listen = "127.0.0.1:" + FreePorts.find();
-        variables.putAll(Map.of("EVENKEEL_DNS", "127.0.0.1:" + dns.address().getPort(), "SEARCH_SERVICE", "search",
+        variables.putAll(Map.of("EVENKEEL_DNS", "127.0.0.1:" + dns.address().getPort(), "SEARCH_SERVICE", "shop",
                 "SEARCH_PORT", String.valueOf(port), "SEARCH_LISTEN", listen, "PROXY_URL", "http://" + listen,
                 "SEARCH_GETS_FALL_BACK", "on", "SEARCH_PASSWORD", PASSWORD, "SEARCH_AUTHORIZATION",
                 "Basic " + Base64.getEncoder().encodeToString(("app:" + PASSWORD).getBytes(UTF_8))));

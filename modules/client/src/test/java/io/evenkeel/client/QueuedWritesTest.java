@@ -25,14 +25,14 @@ final class QueuedWritesTest {
     private final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     @AutoClose
     private final QueuedWrites writes =
-            new QueuedWrites(new KafkaService("search", Map.of("bootstrap.servers", "127.0.0.1:1")),
+            new QueuedWrites(new KafkaService("shop", Map.of("bootstrap.servers", "127.0.0.1:1")),
                     Duration.ofSeconds(1), new JacksonJsonpMapper(), meters);
 
     @Test
     @Tag("slow")
     void aWriteFailsAndIsCountedWhileKafkaIsDown() {
         assertThatThrownBy(() -> writes.delete("products", "1").join())
-                .hasMessageContaining("evenkeel.writes.search.products")
+                .hasMessageContaining("evenkeel.writes.shop.products")
                 .hasMessageContaining("after 1000 ms");
         assertThat(meters.get("evenkeel.client.queued.writes").tag("outcome", "error").timer().count()).isOne();
     }

@@ -80,7 +80,7 @@ final class SecuredCluster implements AutoCloseable {
             send(exchange, accepted ? 200 : 401, "{}");
         } else if (path.equals("/" + CHANGING_INDEX + "/_count")) {
             send(exchange, probeStatus, "{}");
-        } else if (path.equals("/evenkeel-readable-search/_count")) {
+        } else if (path.equals("/evenkeel-readable-shop/_count")) {
             LockSupport.parkNanos(aliasDelay.toNanos());
             send(exchange, accepted ? aliasStatus : 401, "{\"count\":1,\"_shards\":{\"failed\":0}}");
         } else if (!path.equals("/" + STUCK_INDEX + "/_count")) {

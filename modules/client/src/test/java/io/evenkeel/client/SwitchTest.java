@@ -107,7 +107,7 @@ final class SwitchTest {
             var untrusted = Cluster.of("primary", "https://primary.test:" + secured.primary.port());
             var trusted = Cluster.of("standby", "https://standby.test:" + secured.standby.port()).sslContext(tls);
             secured.standby.alias = "200";
-            try (var client = secured.client("https://search.test").clusters("search", untrusted, trusted).build()) {
+            try (var client = secured.client("https://search.test").clusters("shop", untrusted, trusted).build()) {
                 await().atMost(FakeService.LIMIT).until(secured::isFallbackAvailable);
 
                 assertThat(FakeService.search(client).took()).isEqualTo(FakeService.STANDBY);

@@ -50,10 +50,10 @@ final class TwoClusters implements PublishedZones, AutoCloseable {
     static final String STANDBY = "127.0.57.2";
     static final String PROXY = "127.0.57.3";
     /** The quick starts use the default prefix. */
-    static final String WRITES = "evenkeel.writes.search.products";
+    static final String WRITES = "evenkeel.writes.shop.products";
     /** Gives HAProxy its fallback. */
     static final Map<String, String> BOTH_HOSTS =
-            Map.of("SEARCH_SERVICE", "search", "SEARCH_PRIMARY_HOST", PRIMARY, "SEARCH_STANDBY_HOST", STANDBY);
+            Map.of("SEARCH_SERVICE", "shop", "SEARCH_PRIMARY_HOST", PRIMARY, "SEARCH_STANDBY_HOST", STANDBY);
 
     final int port = FreePorts.find(List.of(PRIMARY, STANDBY, PROXY));
     final String url = "http://" + NAME + ":" + port;

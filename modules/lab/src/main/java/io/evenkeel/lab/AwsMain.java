@@ -31,7 +31,7 @@ public final class AwsMain {
         var made = new AwsProvision(aws.uri(), RRType.CNAME, List.of(arguments[0]), arguments[1])
                 .make(LabDnsStrategy.HEALTH_CHECK, URI.create("http://127.0.0.1:" + PORT));
         DnsServer.start(aws.publishedZones(), DNS_PORT);
-        System.out.println("the health check of search is " + made.healthCheckId());
+        System.out.println("the health check of shop is " + made.healthCheckId());
         Thread.currentThread().join();
     }
 }

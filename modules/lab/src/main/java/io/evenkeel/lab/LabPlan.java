@@ -13,10 +13,10 @@ public final class LabPlan {
 
     public static final ClusterId PRIMARY = new ClusterId("primary");
     public static final ClusterId STANDBY = new ClusterId("standby");
-    public static final ServiceId SERVICE = new ServiceId("search");
+    public static final ServiceId SERVICE = new ServiceId("shop");
 
     public static final String DNS_ZONE = "evenkeel.test";
-    public static final String DNS_NAME = "search.evenkeel.test";
+    public static final String DNS_NAME = "shop.evenkeel.test";
     /** With real times: a second name for the same clusters, which only Route 53's own health checks move. */
     public static final String PLAIN_NAME = "plain.evenkeel.test";
     public static final String DATA_GROUP = "lab-data";

@@ -66,7 +66,7 @@ class AlarmSwitchTest {
         checks = AlarmSwitch.create(cloudWatch, route53, PERIOD, base.resolve("/primary"), base.resolve("/standby"));
         route53.listHealthChecks()
                 .healthChecks()
-                .forEach(check -> ids.put(check.callerReference().replace("evenkeel-search-", ""), check.id()));
+                .forEach(check -> ids.put(check.callerReference().replace("evenkeel-shop-", ""), check.id()));
     }
 
     @AfterEach
@@ -157,8 +157,8 @@ class AlarmSwitchTest {
     void aMissingAlarmAndNestedChecksAreRefused() {
         assertThatThrownBy(() -> route53.createHealthCheck(r -> r.callerReference("a")
                 .healthCheckConfig(check -> check.type(HealthCheckType.CLOUDWATCH_METRIC)
-                        .alarmIdentifier(alarm -> alarm.region("us-east-1").name("evenkeel-search")))))
-                .hasMessageContaining("no alarm evenkeel-search in us-east-1");
+                        .alarmIdentifier(alarm -> alarm.region("us-east-1").name("evenkeel-shop")))))
+                .hasMessageContaining("no alarm evenkeel-shop in us-east-1");
         assertThatThrownBy(() -> route53.createHealthCheck(r -> r.callerReference("b")
                 .healthCheckConfig(
                         check -> check.type(HealthCheckType.CALCULATED).childHealthChecks(checks.primaryCheck()))))

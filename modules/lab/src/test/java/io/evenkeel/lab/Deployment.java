@@ -132,7 +132,7 @@ final class Deployment implements AutoCloseable {
                 services:
                   - {name: direct, primary: direct-primary, standby: direct-standby, checkData: false,
                      dns: {strategy: health-check, healthCheckId: %s, hostedZoneId: %s, recordName: %s, resolver: "%s"}}
-                  - {name: search, primary: primary, standby: standby, checkData: false,
+                  - {name: shop, primary: primary, standby: standby, checkData: false,
                      dns: {strategy: cloudwatch-alarm, region: %s, period: 30s, recordName: %s, primaryValues: [%s], standbyValues: [%s],
                            healthCheckIds: {primary: %s}, resolver: "%s"}}
                 decision: {armed: true, failOverAfter: %ds, failOverCoolDown: 0s, standbyHealthyFor: 5s, facts: {use: off}}

@@ -31,7 +31,7 @@ final class PhoneClientIT {
             createIndices(site);
             site.start();
             site.awaitAlert(AlertName.RECORDS_LOST, _ -> true);
-            site.succeed("arm search failover --reason test");
+            site.succeed("arm shop failover --reason test");
             site.awaitProtected("primary");
             Files.copy(site.directory.resolve("dashboard.token"), directory.resolve("ann.token"));
 

@@ -158,7 +158,7 @@ final class ProtectGuideClientIT {
         if (writing != null) {
             assertThat(search()).contains("1 hits from primary");
             await().atMost(LIMIT)
-                    .until(() -> Indices.send(clusters.standby().url(), "GET", "/evenkeel-readable-search/_count", "")
+                    .until(() -> Indices.send(clusters.standby().url(), "GET", "/evenkeel-readable-shop/_count", "")
                             .statusCode() == 200);
             clusters.primary().kill9();
             assertThat(search()).contains("1 hits from standby");
@@ -180,7 +180,7 @@ final class ProtectGuideClientIT {
 
         run(adapted(find(blocks, "sed -i")));
         assertThat(run(adapted("evenkeel doctor --config /etc/evenkeel/next.yaml --timeout 1m || true"))).contains(
-                "search can neither fail over nor fall back until standby has synced blog-posts", "evenkeel prepare");
+                "shop can neither fail over nor fall back until standby has synced blog-posts", "evenkeel prepare");
         assertThat(run(adapted(find(blocks, "--index 'blog-*'")))).contains("standby already has copies of blog-*");
         var restartedAt = Instant.now();
         runAndStartServices(adapted(find(blocks, "systemctl restart")));
@@ -230,7 +230,7 @@ final class ProtectGuideClientIT {
                 break;
             }
         }
-        run("evenkeel arm search failover --reason test");
+        run("evenkeel arm shop failover --reason test");
         awaitReady();
     }
 

@@ -52,7 +52,7 @@ final class ResetConnectionsClientIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Path CACHE = Path.of(System.getProperty("user.home"), ".cache/evenkeel");
     private static final Path CLIENTS = Path.of("src/test/resources/clients").toAbsolutePath();
-    private static final String NAME = "search.evenkeel.test";
+    private static final String NAME = "shop.evenkeel.test";
     private static final String PRIMARY = "127.79.0.1";
     private static final String BALANCER = "127.79.0.2";
     private static final String STANDBY = "127.79.0.3";

@@ -69,7 +69,7 @@ final class StandaloneFaultIT {
         site = new StandaloneSite();
         site.start();
         site.awaitAlert(AlertName.RECORDS_LOST, _ -> true);
-        site.succeed("arm search failover --reason test");
+        site.succeed("arm shop failover --reason test");
         site.awaitProtected("primary");
         site.awaitStatus(status -> status.headline().verdict() == Headline.Verdict.OK);
     }
@@ -77,7 +77,7 @@ final class StandaloneFaultIT {
     /** Later tests delete the data directory, so this is the only record of why a test has waited in vain. */
     @AfterEach
     void printState() {
-        System.out.println(site.run("status --all").output() + site.run("why search").output());
+        System.out.println(site.run("status --all").output() + site.run("why shop").output());
     }
 
     @Test
@@ -108,7 +108,7 @@ final class StandaloneFaultIT {
         await().during(Duration.ofSeconds(15))
                 .atMost(StandaloneSite.LIMIT)
                 .until(() -> site.routed().equals(site.primary));
-        Indices.call(site.standby.url(), "GET", "/evenkeel-readable-search/_count", "");
+        Indices.call(site.standby.url(), "GET", "/evenkeel-readable-shop/_count", "");
         cut.kill9Group();
 
         site.awaitStatus(status -> status.services().getFirst().state() == ClusterState.HEALTHY);
@@ -228,7 +228,7 @@ final class StandaloneFaultIT {
 
             site.primary.kill9();
             killTwice();
-            site.succeed("approve " + awaitRequestForApproval().incident() + " search --reason dead");
+            site.succeed("approve " + awaitRequestForApproval().incident() + " shop --reason dead");
             killTwice();
             patiently().until(() -> site.routed().equals(site.standby));
 
@@ -236,18 +236,18 @@ final class StandaloneFaultIT {
             StandaloneInstallation.awaitStarted(site.primary);
             killTwice();
             site.awaitStatus(status -> status.services().getFirst().active().equals("standby"));
-            site.succeed("rewind search --yes");
-            site.succeed("switch search --to primary --reason repaired --dry-run");
+            site.succeed("rewind shop --yes");
+            site.succeed("switch shop --to primary --reason repaired --dry-run");
 
             // The operation continues without its command, which loses its connection.
-            Thread.ofVirtual().start(() -> site.run("switch search --to primary --reason repaired"));
+            Thread.ofVirtual().start(() -> site.run("switch shop --to primary --reason repaired"));
             site.awaitStatus(status -> !status.inProgress().isEmpty() || status.services().getFirst().onPrimary());
             killTwice();
             site.awaitStatus(status -> status.services().getFirst().onPrimary());
-            site.succeed("switch search --unblock --reason moved");
+            site.succeed("switch shop --unblock --reason moved");
             assertThat(site.routed()).isEqualTo(site.primary);
         }
-        site.succeed("rewind recover search --apply --create");
+        site.succeed("rewind recover shop --apply --create");
 
         site.awaitProtected("primary");
         assertThat(ledger).hasSizeGreaterThan(100);

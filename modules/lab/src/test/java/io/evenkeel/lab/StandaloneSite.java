@@ -36,7 +36,7 @@ import software.amazon.awssdk.services.route53.Route53Client;
 
 /**
  * Two clusters, a simulated AWS, a pager and one {@code evenkeel standalone} that a test can kill. The service
- * {@code search} replicates the index {@code shop}. Commands run in this JVM.
+ * {@code shop} replicates the index {@code shop}. Commands run in this JVM.
  */
 final class StandaloneSite implements AutoCloseable {
 
@@ -63,7 +63,7 @@ final class StandaloneSite implements AutoCloseable {
     /** @param indices the pattern of the replicated indices, which must select {@code shop} */
     StandaloneSite(String indices) throws IOException {
         processes.keepLogs();
-        installation.addService("search", "shop", indices);
+        installation.addService("shop", "shop", indices);
         installation.configure(FAST, "failOverAfter: 6s, standbyHealthyFor: 5s, failOverCoolDown: 0s");
         succeed("prepare --yes");
     }

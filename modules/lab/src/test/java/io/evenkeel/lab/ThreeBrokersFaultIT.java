@@ -337,7 +337,7 @@ final class ThreeBrokersFaultIT {
     private static void theMetricMovesTraffic(String name) throws Exception {
         var began = Instant.now();
         awaitTime(began, () -> published(1));
-        lab.awaitReady("search");
+        lab.awaitReady("shop");
         try (var _ = lose(0, Loss.FROZEN)) {
             var diedAt = Instant.now();
             lab.searchPrimary.close();

@@ -38,8 +38,8 @@ import picocli.CommandLine.Spec;
         exitCodeList = {" 0:no difference was found", " 1:the clusters differ, or too much was left out",
                 " 2:wrong command line or configuration", " 4:a cluster or an index could not be compared"},
         footer = """
-                evenkeel compare search
-                evenkeel compare search --index products --full
+                evenkeel compare shop
+                evenkeel compare shop --index products --full
                 evenkeel compare http://a:9200 http://b:9200 --index 'shop-*' --full""")
 public final class CompareCommand implements Callable<Integer> {
 

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         Allows one action on one subject, once, provided that all other gates pass. The alert contains the complete \
         command.""", footer = """
         evenkeel approve primary/data-1@1795341720000000 --reason "it is dead"
-        evenkeel approve primary@1795341720000000 search --reason "it is dead\"""")
+        evenkeel approve primary@1795341720000000 shop --reason "it is dead\"""")
 public final class ApproveCommand implements Callable<Integer> {
 
     @Mixin

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         have done. Arming a subject also ends an earlier 'evenkeel disarm' of the same subject. To end a disarm \
         without arming anything else, add its --id.""", footer = """
         evenkeel arm primary replace --reason "two weeks of dry run were right"
-        evenkeel arm search failover --reason "drill" --for 2h
+        evenkeel arm shop failover --reason "drill" --for 2h
         evenkeel arm '*' --id 3f9a1c2b --reason "the cause is fixed\"""")
 public final class ArmCommand implements Callable<Integer> {
 

@@ -19,10 +19,10 @@ import picocli.CommandLine.Parameters;
         Checks the gates, and then shows each step until a search through the service's DNS name succeeds on the new \
         cluster. If applications write directly to the indices, it first blocks writes on the old cluster, and waits \
         until the new cluster has caught up. The exit code is 1 if the switch was refused or abandoned.""", footer = """
-        evenkeel switch search --to standby --reason "maintenance"
-        evenkeel switch search --unblock --reason "clients have moved"
-        evenkeel switch search --to primary --reason "repaired" --dry-run
-        evenkeel switch search --to standby --reason "Kafka is down" --direct""")
+        evenkeel switch shop --to standby --reason "maintenance"
+        evenkeel switch shop --unblock --reason "clients have moved"
+        evenkeel switch shop --to primary --reason "repaired" --dry-run
+        evenkeel switch shop --to standby --reason "Kafka is down" --direct""")
 public final class SwitchCommand implements Callable<Integer> {
     private static final Duration CATCH_UP_WITHIN = Duration.ofMinutes(2);
     private static final Duration NAME_MOVES_WITHIN = Duration.ofMinutes(15);

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
         subcommands = {DeadLettersCommand.class, RepairCommand.class, RestoreCommand.class, SwapCommand.class},
         footer = """
                 evenkeel queue dead-letters products
-                evenkeel queue repair search --index products
+                evenkeel queue repair shop --index products
                 evenkeel queue restore primary --repository backups
                 evenkeel queue swap products products-2""")
 public final class QueueCommand {}

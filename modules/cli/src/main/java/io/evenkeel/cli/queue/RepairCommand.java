@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
         exitCodeList = {" 0:no difference remains", " 1:the clusters differ, or too much was left out",
                 " 2:wrong command line or configuration", " 4:a cluster or an index could not be compared"},
         footer = """
-                evenkeel queue repair search --index products
-                evenkeel queue repair search --from primary --delete --yes""")
+                evenkeel queue repair shop --index products
+                evenkeel queue repair shop --from primary --delete --yes""")
 final class RepairCommand implements Callable<Integer> {
 
     @Spec

@@ -47,9 +47,9 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {" 0:no saved writes remain", " 1:some remain, or a cluster cannot be read",
                 " 2:wrong command line or configuration"},
         footer = """
-                evenkeel rewind recover search
-                evenkeel rewind recover search --apply --create
-                evenkeel rewind recover search --export saved.ndjson --discard""")
+                evenkeel rewind recover shop
+                evenkeel rewind recover shop --apply --create
+                evenkeel rewind recover shop --export saved.ndjson --discard""")
 final class RecoverCommand implements Callable<Integer> {
 
     private static final int SHOWN = 100;

@@ -41,9 +41,9 @@ import picocli.CommandLine.Parameters;
                 " 1:a hold or a write block stops it, or a request failed", " 2:wrong command line or configuration"},
         customSynopsis = {"evenkeel rewind [OPTIONS] SERVICE", "       evenkeel rewind recover [OPTIONS] SERVICE"},
         footer = """
-                evenkeel rewind search
-                evenkeel rewind search --yes
-                evenkeel rewind recover search --apply""")
+                evenkeel rewind shop
+                evenkeel rewind shop --yes
+                evenkeel rewind recover shop --apply""")
 public final class RewindCommand implements Callable<Integer> {
 
     /** @param stopped the reason why the rewind must not run now, or null if it may run */

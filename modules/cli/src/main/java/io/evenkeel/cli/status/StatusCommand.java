@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
                 evenkeel status
                 evenkeel status primary
                 evenkeel status --all --watch
-                evenkeel status --failover search && echo possible
+                evenkeel status --failover shop && echo possible
                 evenkeel status --output json""")
 public final class StatusCommand implements Callable<Integer> {
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);

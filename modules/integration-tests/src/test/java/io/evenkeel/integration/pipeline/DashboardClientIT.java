@@ -91,14 +91,14 @@ final class DashboardClientIT {
         try (var route53 = bench.route53()) {
             return bench.run("run", "{name: vantage-a, zone: us-east-1a}", clusters,
                     """
-                            services: [{name: search, primary: search-east, standby: search-west, checkData: false, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
+                            services: [{name: shop, primary: search-east, standby: search-west, checkData: false, dns: {strategy: health-check, healthCheckId: %s, checkRecords: false}}]
                             decision: {armed: true, approval: [replace], replaceAfter: 0s, standbyHealthyFor: 0s, failOverAfter: 0s,
                                        facts: {use: off}}
                             api:
                               port: %d
                               tokens: [{name: ann, token: {file: %s}, access: act}, {name: wall, token: {file: %s}, access: read}]
                             """
-                            .formatted(PipelineBench.healthCheck(route53, "search"), port, token("ann"),
+                            .formatted(PipelineBench.healthCheck(route53, "shop"), port, token("ann"),
                                     token("wall")));
         }
     }

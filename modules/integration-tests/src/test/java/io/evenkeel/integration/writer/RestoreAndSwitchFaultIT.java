@@ -227,7 +227,7 @@ final class RestoreAndSwitchFaultIT {
         assertThat(restored.required("succeeded").asBoolean()).isFalse();
         assertThat(requireNonNull(index.read(STANDBY).comparison()).wrong()).isEqualTo(10);
         assertThat(awaitingStep().read()).isInstanceOf(CallResult.Blocked.class);
-        command(0, "queue repair search --from primary --yes");
+        command(0, "queue repair shop --from primary --yes");
         index.assertApplied(PRIMARY, STANDBY);
         assertThat(awaitingStep().read()).isInstanceOf(CallResult.Done.class);
     }

@@ -25,7 +25,7 @@ final class WriterConfig {
                 schemaRegistry: {url: "%s", autoRegister: true}
                 vantages: [{name: a, zone: a}]
                 clusters: [{id: primary, seeds: ["%s"], %s}, {id: standby, seeds: ["%s"], %s}]
-                services: [{name: search, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
+                services: [{name: shop, primary: primary, standby: standby, dns: {strategy: health-check, healthCheckId: none, checkRecords: false},
                             indices: [{name: %s, syncedBy: queue, partitions: %d, epoch: %d, mode: %s}]}]
                 writer:
                   clusters: {primary: {%s}, standby: {%s}}

@@ -221,7 +221,7 @@ final class WriterProcessFaultIT {
         startWriter();
 
         index.awaitNoLag(PRIMARY, STANDBY);
-        String json = WriterConfig.command(index, clusters, 0, "compare search --full --output json");
+        String json = WriterConfig.command(index, clusters, 0, "compare shop --full --output json");
         assertThat(CompareOutput.parse(json).coverage()).isEqualTo(Coverage.all(1_500));
     }
 

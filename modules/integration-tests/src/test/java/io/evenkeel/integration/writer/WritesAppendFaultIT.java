@@ -107,7 +107,7 @@ final class WritesAppendFaultIT {
                     .as("%s has each line once", cluster)
                     .isTrue();
         }
-        assertThat(report(0, "compare search --full").coverage()).isEqualTo(Coverage.all(100_001));
+        assertThat(report(0, "compare shop --full").coverage()).isEqualTo(Coverage.all(100_001));
     }
 
     private ChildProcess startRsyslog(Path file) throws IOException {
@@ -140,7 +140,7 @@ final class WritesAppendFaultIT {
         index.startWriter();
         log(10, Instant.now());
 
-        assertThat(report(1, "queue repair search --yes").repaired()).isZero();
+        assertThat(report(1, "queue repair shop --yes").repaired()).isZero();
 
         BOTH.forEach(cluster -> assertThat(index.documents(cluster)).hasSize(110));
         assertThat(index.read(STANDBY).comparison().lacking()).isZero();
@@ -154,18 +154,18 @@ final class WritesAppendFaultIT {
         index.call(PRIMARY, "POST", "/_rollover", "");
         index.growTopic(3);
         index.call(PRIMARY, "POST", "-000001/_close", "");
-        assertThat(report(1, "compare search --full").coverage()).isEqualTo(Coverage.all(40).without(40));
+        assertThat(report(1, "compare shop --full").coverage()).isEqualTo(Coverage.all(40).without(40));
         log(160, Instant.now());
 
         index.call(PRIMARY, "DELETE", "-000001", "");
-        var report = report(0, "compare search --full");
+        var report = report(0, "compare shop --full");
         assertThat(report.coverage()).isEqualTo(Coverage.all(200).without(40));
         assertThat(report.row().notes()).anyMatch(note -> note.contains("NOT compared"));
 
         index.call(STANDBY, "DELETE", "/_doc/1-2-5", "");
         index.awaitWrong(STANDBY, 1);
         index.awaitWrong(PRIMARY, 0);
-        command(0, "queue repair search --yes");
+        command(0, "queue repair shop --yes");
         assertThat(index.documents(STANDBY)).hasSize(200);
     }
 
@@ -209,6 +209,6 @@ final class WritesAppendFaultIT {
         log(20, Instant.now());
 
         assertThat(command(1, "queue dead-letters")).contains("2 PENDING", "1-0-1");
-        assertThat(report(0, "compare search --full").coverage()).isEqualTo(Coverage.all(21));
+        assertThat(report(0, "compare shop --full").coverage()).isEqualTo(Coverage.all(21));
     }
 }

@@ -124,8 +124,8 @@ final class WritesCompareFaultIT {
         eventually(() -> assertThat(index.differences().status()).isEqualTo(Alert.Status.FIRING));
         assertThat(index.differences().severity()).isEqualTo(Alert.Severity.WARN);
         assertThat(scrolls("")).isZero();
-        command(1, "compare search");
-        var repair = report(0, "queue repair search --from primary --yes");
+        command(1, "compare shop");
+        var repair = report(0, "queue repair shop --from primary --yes");
         assertThat(repair.repaired()).isOne();
         assertThat(repair.coverage()).isEqualTo(Coverage.all(30_000));
         // One pass with two listings of two shards.
@@ -156,7 +156,7 @@ final class WritesCompareFaultIT {
         index.startWriter();
         eventually(() -> comparison(STANDBY));
 
-        assertThat(report(1, "compare search --full").result().examples())
+        assertThat(report(1, "compare shop --full").result().examples())
                 .anyMatch(example -> example.contains("old-7"));
 
         awaitRounds();
@@ -245,7 +245,7 @@ final class WritesCompareFaultIT {
 
         eventually(() -> assertThat(index.differences().title()).endsWith("lacks recent writes in both clusters"));
         assertThat(index.differences().severity()).isEqualTo(Alert.Severity.PAGE);
-        var found = report(1, "compare search").result();
+        var found = report(1, "compare shop").result();
         assertThat(found.lostInBoth()).isEqualTo(900);
         assertThat(found.examples()).anySatisfy(advice -> assertThat(advice).contains("1,000", "--replay-only"));
     }
@@ -259,12 +259,12 @@ final class WritesCompareFaultIT {
 
         index.deleteAllRecords();
 
-        var found = report(1, "compare search").result();
+        var found = report(1, "compare shop").result();
         assertThat(found.lostInBoth()).isEqualTo(5);
         assertThat(found.differing()).isZero();
         ids("lost-", 5).forEach(index::delete);
         index.awaitNoLag(PRIMARY, STANDBY);
-        command(0, "compare search");
+        command(0, "compare shop");
     }
 
     @Test
@@ -282,7 +282,7 @@ final class WritesCompareFaultIT {
                     .statusCode()).isEqualTo(201));
         }
 
-        command(0, "compare search");
+        command(0, "compare shop");
     }
 
     @Test
@@ -292,7 +292,7 @@ final class WritesCompareFaultIT {
         ids("new-", 200).forEach(id -> index.write(id, "{}"));
         index.awaitNoLag(PRIMARY);
 
-        var found = report(4, "compare search").result();
+        var found = report(4, "compare shop").result();
         assertThat(found.coverage()).isEqualTo(Coverage.all(200));
         assertThat(found.inFlight()).isEqualTo(200);
         assertThat(index.differences().status()).isEqualTo(Alert.Status.RESOLVED);
@@ -325,7 +325,7 @@ final class WritesCompareFaultIT {
         index.call(STANDBY, "DELETE", "-000001", "");
 
         var coverage = Coverage.all(2_010).without(2_000);
-        assertThat(report(1, "compare search").result())
+        assertThat(report(1, "compare shop").result())
                 .extracting(IndexResult::coverage, IndexResult::differing, IndexResult::inFlight,
                         IndexResult::lostInBoth)
                 .containsExactly(coverage, 0L, 0L, 0L);
@@ -350,7 +350,7 @@ final class WritesCompareFaultIT {
         index.awaitNoLag(PRIMARY, STANDBY);
         index.awaitWrong(STANDBY, 1_000);
         assertThat(comparison(STANDBY).lacking()).isZero();
-        assertThat(report(1, "compare search").definitions()).contains(new DefinitionDifference(index.name,
+        assertThat(report(1, "compare shop").definitions()).contains(new DefinitionDifference(index.name,
                 index.name + ": mappings.properties.app.type", "keyword", "object", true));
         // Refused lines are tested together. One request for each would make more than 1,000.
         assertThat(index.call(PRIMARY, "GET", "/_stats", "").at("/_all/total/bulk/total_operations").asInt())
@@ -422,9 +422,9 @@ final class WritesCompareFaultIT {
 
         assertThat(command(1, "queue swap %1$s %1$s-2 --yes".formatted(index.name)))
                 .contains("3 later writes came from the topic", "20 documents differ");
-        assertThat(command(1, "queue repair search --yes"))
+        assertThat(command(1, "queue repair shop --yes"))
                 .contains("leave 20 documents that a direct write or a reindex has changed in primary");
-        command(0, "queue repair search --from primary --yes");
+        command(0, "queue repair shop --from primary --yes");
 
         BOTH.forEach(
                 cluster -> assertThat(index.documents(cluster).values()).filteredOn(document -> document.has("added"))
@@ -437,7 +437,7 @@ final class WritesCompareFaultIT {
         writeAndApply("erased-", 50, "{}");
         index.deleteDirectly(PRIMARY, ids("erased-", 50));
 
-        assertThat(report(1, "queue repair search --from primary --delete --yes").unrepaired())
+        assertThat(report(1, "queue repair shop --from primary --delete --yes").unrepaired())
                 .containsExactlyInAnyOrderElementsOf(ids("erased-", 50).toList());
 
         assertThat(index.documents(PRIMARY)).isEmpty();
@@ -455,11 +455,11 @@ final class WritesCompareFaultIT {
         index.deleteAllRecords();
         index.call(PRIMARY, "PUT", "/_mapping", "{\"dynamic\": false}");
 
-        assertThat(report(1, "queue repair search --from primary --delete --yes").unrepaired())
+        assertThat(report(1, "queue repair shop --from primary --delete --yes").unrepaired())
                 .containsExactlyInAnyOrderElementsOf(ids("old-", 6).toList());
 
         index.assertApplied(STANDBY);
-        command(0, "queue repair search --from standby --yes");
+        command(0, "queue repair shop --from standby --yes");
         index.assertApplied(PRIMARY, STANDBY);
     }
 
@@ -471,7 +471,7 @@ final class WritesCompareFaultIT {
 
         index.awaitWrong(STANDBY, 1);
         assertThat(comparison(STANDBY).isComplete()).isTrue();
-        assertThat(command(1, "queue repair search --from primary --delete --yes"))
+        assertThat(command(1, "queue repair shop --from primary --delete --yes"))
                 .contains("leave 1 document with custom routing");
     }
 }

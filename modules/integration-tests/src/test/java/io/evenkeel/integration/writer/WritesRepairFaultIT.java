@@ -73,7 +73,7 @@ final class WritesRepairFaultIT {
             var _ = load.scheduleAtFixedRate(() -> index.change(20), 0, 20, TimeUnit.MILLISECONDS);
             for (int pass = 0; pass < 6; pass++) {
                 index.set(STANDBY, "blocks.write", pass % 3 == 1);
-                command(0, "compare search --full");
+                command(0, "compare shop --full");
             }
         }
     }
@@ -93,10 +93,10 @@ final class WritesRepairFaultIT {
 
         index.awaitWrong(STANDBY, 120);
         index.awaitCheckpoint(STANDBY);
-        assertThat(command(1, "queue repair search --from primary"))
+        assertThat(command(1, "queue repair shop --from primary"))
                 .contains("write 120 documents from primary to standby", "add --yes");
         assertThat(index.documents(STANDBY)).doesNotContainKey("lost-0");
-        command(0, "queue repair search --from primary --yes");
+        command(0, "queue repair shop --from primary --yes");
         index.assertApplied(PRIMARY, STANDBY);
     }
 
@@ -111,7 +111,7 @@ final class WritesRepairFaultIT {
 
         index.awaitWrong(PRIMARY, 30);
         index.awaitWrong(STANDBY, 0);
-        assertThat(command(0, "queue repair search --yes")).contains("write 30 documents from the topic to primary");
+        assertThat(command(0, "queue repair shop --yes")).contains("write 30 documents from the topic to primary");
         index.write("newest-29", "{\"price\": 1}");
         index.assertApplied(PRIMARY, STANDBY);
         command(0, "queue restore primary --replay-only --yes");
@@ -125,7 +125,7 @@ final class WritesRepairFaultIT {
         index.set(PRIMARY, "blocks.write", true);
         index.change(5);
         index.flush();
-        String repair = "queue repair search --from primary --delete --yes";
+        String repair = "queue repair shop --from primary --delete --yes";
 
         assertThat(command(4, repair)).contains("is 5 writes behind");
         index.call(PRIMARY, "DELETE", "", "");
@@ -142,7 +142,7 @@ final class WritesRepairFaultIT {
             index.call(PRIMARY, "POST", "/_bulk?filter_path=errors", "{\"index\": {}}\n{}\n".repeat(250));
         }
 
-        var repair = report(0, "queue repair search --from primary --yes");
+        var repair = report(0, "queue repair shop --from primary --yes");
 
         assertThat(repair.repaired()).isEqualTo(12_500);
         assertThat(repair.row().plan()).singleElement().matches(line -> line.text().contains("12,500"));
@@ -166,7 +166,7 @@ final class WritesRepairFaultIT {
         index.raiseEpoch();
         index.change(100);
         index.assertApplied(PRIMARY, STANDBY);
-        command(0, "compare search --full");
+        command(0, "compare shop --full");
     }
 
     @Test
@@ -184,7 +184,7 @@ final class WritesRepairFaultIT {
         command(0, "queue dead-letters --apply");
 
         index.assertApplied(PRIMARY, STANDBY);
-        command(0, "compare search --full");
+        command(0, "compare shop --full");
     }
 
     @Test
@@ -254,7 +254,7 @@ final class WritesRepairFaultIT {
         index.call(PRIMARY, "PUT", "/_doc/same", "{\"a\": 1, \"b\": null}");
         index.call(STANDBY, "PUT", "/_doc/same", "{\"b\":null,\n\"a\":1}");
 
-        assertThat(report(0, "queue repair search --from primary --yes").repaired()).isOne();
+        assertThat(report(0, "queue repair shop --from primary --yes").repaired()).isOne();
 
         assertThat(Indices.call(clusters.url(STANDBY), "GET", "/" + index.name + "/_source/odd", "")).contains(odd);
     }
@@ -319,9 +319,9 @@ final class WritesRepairFaultIT {
 
         index.awaitNoLag(PRIMARY, STANDBY);
         BOTH.forEach(cluster -> assertThat(index.deadLetters(cluster)).hasSize(2));
-        assertThat(report(0, "compare search --full").coverage()).isEqualTo(Coverage.all(300));
+        assertThat(report(0, "compare shop --full").coverage()).isEqualTo(Coverage.all(300));
         index.call(STANDBY, "DELETE", "/_doc/good-7", "");
-        assertThat(report(0, "queue repair search --yes").repaired()).isOne();
+        assertThat(report(0, "queue repair shop --yes").repaired()).isOne();
     }
 
     @Test

@@ -93,7 +93,7 @@ final class DrillScenarios {
                 alert -> alert.fires() && !alert.hasDrill() && alert.subject().equals(LabPlan.PRIMARY.value()),
                 Alert::title, STEP_WITHIN);
         expect(startDrill("stop-node", "0s"), 1, "evenkeel drill undo");
-        expect(start("drill", "undo"), 0, "To fail back: evenkeel switch search --to primary");
+        expect(start("drill", "undo"), 0, "To fail back: evenkeel switch shop --to primary");
         stage.await("the primary is back", ClusterTransition.class,
                 t -> t.cluster().equals(LabPlan.PRIMARY) && t.to() == ClusterState.HEALTHY, ClusterTransition::reason,
                 STEP_WITHIN);
@@ -109,7 +109,7 @@ final class DrillScenarios {
     }
 
     private void pass(String name) throws InterruptedException {
-        expect(startDrill(name, "3m"), 0, "Drill " + name + " on search: PASSED");
+        expect(startDrill(name, "3m"), 0, "Drill " + name + " on shop: PASSED");
     }
 
     private ChildProcess startDrill(String name, String patience) {

@@ -29,7 +29,7 @@ final class NotificationChecks {
     static void requireTruePage(Stage stage) {
         var pages = stage.pages();
         var printed = PageText.choose(pages).orElseThrow();
-        stage.require("the page says that search is down, and that traffic moves",
+        stage.require("the page says that shop is down, and that traffic moves",
                 () -> printed.summary().contains(LabPlan.SERVICE + " is down")
                         && printed.summary().contains(" moves "));
         stage.require("no later page says that traffic stays",

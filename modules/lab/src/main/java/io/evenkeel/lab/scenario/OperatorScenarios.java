@@ -104,7 +104,7 @@ final class OperatorScenarios {
             stage.await("the primary has every product", () -> products.isApplied(lab.primaryUrl()), STEP_WITHIN);
         }
         awaitSuccess("the new cluster is accepted", List.of("target", "accept", LabPlan.PRIMARY.value()));
-        awaitSuccess("the restored copies are resynced", List.of("rewind", "search", "--yes"));
+        awaitSuccess("the restored copies are resynced", List.of("rewind", "shop", "--yes"));
         move(LabPlan.PRIMARY);
         unblock();
         awaitSuccess("the service is protected again", List.of("status", "--failover"));
@@ -243,12 +243,12 @@ final class OperatorScenarios {
     }
 
     void unblock() throws InterruptedException {
-        run(List.of("switch", "search", "--unblock", "--reason", "lab"));
+        run(List.of("switch", "shop", "--unblock", "--reason", "lab"));
         stage.require("no cluster is blocked", () -> !isBlocked(lab.primaryUrl()) && !isBlocked(lab.standby().url()));
     }
 
     private static List<String> switchTo(ClusterId to, String... options) {
-        return with(List.of("switch", "search", "--to", to.value(), "--reason", "lab"), options);
+        return with(List.of("switch", "shop", "--to", to.value(), "--reason", "lab"), options);
     }
 
     private static List<String> replace(String node) {

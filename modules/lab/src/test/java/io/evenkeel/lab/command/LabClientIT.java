@@ -131,7 +131,7 @@ final class LabClientIT {
     private static void playWithDirectWrites(Scenario scenario, Stage stage, String index) throws Exception {
         var variables = lab.addresses().environment();
         try (var java = FailoverClient.builder(variables.get("SEARCH_URL"))
-                .clusters("search", Cluster.of("primary", variables.get("SEARCH_PRIMARY_URL")),
+                .clusters("shop", Cluster.of("primary", variables.get("SEARCH_PRIMARY_URL")),
                         Cluster.of("standby", variables.get("SEARCH_STANDBY_URL")))
                 .resolver(NameResolver.server(lab.dns().address()))
                 .buildAsync(); var timer = Executors.newScheduledThreadPool(2)) {
@@ -229,7 +229,7 @@ final class LabClientIT {
     }
 
     private static long countRecords() {
-        String topic = "evenkeel.writes.search.products";
+        String topic = "evenkeel.writes.shop.products";
         try (var consumer =
                 new KafkaConsumer<>(Map.<String, Object>of("bootstrap.servers", lab.addresses().bootstrapServers()),
                         new StringDeserializer(), new StringDeserializer())) {

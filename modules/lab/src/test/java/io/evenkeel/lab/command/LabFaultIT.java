@@ -79,7 +79,7 @@ final class LabFaultIT {
             assertThat(lab.await(LIMIT)).as(lab.out() + lab.err()).isZero();
 
             assertThat(lab.out()).containsSubsequence("kill -9 every primary node", "from vantage-",
-                    "evenkeel.cluster-transitions.v1", "\"to\": \"FAILED\"", "Route 53 was changed", "search is down",
+                    "evenkeel.cluster-transitions.v1", "\"to\": \"FAILED\"", "Route 53 was changed", "shop is down",
                     "LONGEST PAUSE", "kill-primary: passed", "Try next:");
             assertThat(lab.processes()).isEmpty();
             assertThat(lab.directories()).isEmpty();

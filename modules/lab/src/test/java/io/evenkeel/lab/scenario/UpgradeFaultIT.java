@@ -116,7 +116,7 @@ final class UpgradeFaultIT {
     private long pagesOfTheOutage() {
         return stage.pages()
                 .stream()
-                .filter(page -> page.isUrgent() && page.summary().contains("search is down"))
+                .filter(page -> page.isUrgent() && page.summary().contains("shop is down"))
                 .count();
     }
 

@@ -69,13 +69,13 @@ import org.jspecify.annotations.Nullable;
 /** A queued index of one test: its topics, its producer, the documents that it must have, and a writer in this JVM. */
 public final class TestIndex implements AutoCloseable {
 
-    public static final ServiceId SERVICE = new ServiceId("search");
+    public static final ServiceId SERVICE = new ServiceId("shop");
     public static final int PARTITIONS = 2;
     private static final Duration CHECKPOINT_INTERVAL = Duration.ofMillis(200);
 
     public final String name = "products-" + UUID.randomUUID().toString().substring(0, 8);
     public final Topics topics = new Topics(SharedKafka.topicPrefix());
-    public final String topic = topics.prefix() + "writes.search." + name;
+    public final String topic = topics.prefix() + "writes.shop." + name;
     public final KafkaSettings kafka;
     public final Admin admin;
     public URI standbyUrl;

@@ -104,7 +104,7 @@ public final class WritesBench implements Bench {
     private record Round(KafkaWorld world, Admin admin, URI cluster, String index, int documents) {
 
         TopicSpec<?> topic() {
-            return KafkaWorld.TOPICS.writes(new ServiceId("search"), index, PARTITIONS, Duration.ofDays(7));
+            return KafkaWorld.TOPICS.writes(new ServiceId("shop"), index, PARTITIONS, Duration.ofDays(7));
         }
 
         Round fill() throws InterruptedException {
