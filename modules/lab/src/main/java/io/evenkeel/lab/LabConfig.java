@@ -71,7 +71,7 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                       - {name: standby-1, url: "%s", zone: us-west-2a, roles: [master, data, ingest]}
                     canaryIndex: %s%s
                 services:
-                  - name: search
+                  - name: shop
                     primary: primary
                     standby: standby
                     dns: %s

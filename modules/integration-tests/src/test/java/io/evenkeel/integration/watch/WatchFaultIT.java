@@ -110,7 +110,7 @@ final class WatchFaultIT {
         awaitOutput(watch, "primary became FAILED");
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(receiver.chat().messages())
-                        .anyMatch(message -> message.contains("search is down")));
+                        .anyMatch(message -> message.contains("shop is down")));
         watch.stop(LIMIT);
         assertThat(temporary).isEmptyDirectory();
     }

@@ -122,7 +122,7 @@ public final class ConfigText {
     private static String service(List<NamedCluster> clusters) {
         return clusters.size() == 1 ? "" : """
                 services:
-                  - name: search
+                  - name: shop
                     primary: primary
                     standby: standby
                     checkData: false  # CHANGE: replace it with indices, see docs/operate/standby.md
