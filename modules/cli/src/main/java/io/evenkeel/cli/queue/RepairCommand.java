@@ -106,10 +106,11 @@ final class RepairCommand implements Callable<Integer> {
      */
     private Optional<Source> readActive(EvenkeelConfig read, ServiceId service) {
         try (var session = options.config().openSession(read)) {
-            return session.fleet()
-                    .service(service)
-                    .filter(status -> !status.isSwitching() && !session.fleet().age().isOld())
-                    .map(status -> new Source(status.active(), false));
+            var status = session.fleet().service(service).orElse(null);
+            if (status == null || status.isSwitching() || session.fleet().age().isOld()) {
+                return Optional.empty();
+            }
+            return Optional.of(new Source(status.active(), false));
         } catch (RuntimeException unknown) {
             LoggerFactory.getLogger(RepairCommand.class)
                     .atDebug()

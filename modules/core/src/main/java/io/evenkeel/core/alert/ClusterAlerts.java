@@ -368,14 +368,17 @@ final class ClusterAlerts {
                 Boolean.TRUE.equals(state.fallbackAliases().get(key(service.id(), other))) && known != null
                         && !known.isLost(),
                 state.allowsSwitch(service.id()), decision(service, cluster),
-                state.comparisons().describeReadOnly(service, other),
-                service.describeUnchecked(other).or(() -> describeCaveats(service, other, known, own)),
+                state.comparisons().describeReadOnly(service, other), describeCaveats(service, other, known, own),
                 state.comparisons().outages().countRecoveries(cluster, step.now().minus(RELAPSE_WITHIN)) > 1);
     }
 
     /** @param left the cluster that traffic would move away from */
     private Optional<String> describeCaveats(Service service, ClusterId cluster, @Nullable KnownCluster known,
             @Nullable KnownCluster left) {
+        var unchecked = service.describeUnchecked(cluster);
+        if (unchecked.isPresent()) {
+            return unchecked;
+        }
         var data = state.comparisons().about(service, cluster, step.now());
         var lastWrites = Stream.ofNullable(left)
                 .filter(each -> each.state().isLost())

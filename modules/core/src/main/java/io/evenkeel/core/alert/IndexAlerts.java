@@ -8,6 +8,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Maintains the alerts about indices of one service that cannot be searched or written although their cluster is up.
@@ -66,10 +67,7 @@ final class IndexAlerts {
     private void checkWrites() {
         var name = AlertName.INDEX_READ_ONLY;
         var refusal = comparisons.describeReadOnly(service, active);
-        var block = comparisons.checks()
-                .describeWriteBlock(service, passive)
-                .filter(_ -> alerts.works(passive)
-                        && !state.open().contains(CleanupAlerts.writeBlock(service.id().value(), passive)));
+        var block = describeBlockOfPassive();
         boolean pages = lasts("active-block", refusal.isPresent())
                 || comparisons.agents().describeFollowers(service, active).isPresent();
         boolean warns = lasts("passive-block", block.isPresent());
@@ -87,12 +85,18 @@ final class IndexAlerts {
         }
     }
 
-    private AlertText readOnly(String refusal) {
+    /** Returns empty if another alert already reports that the passive cluster has failed or has a write block. */
+    private Optional<String> describeBlockOfPassive() {
+        if (!alerts.works(passive) || state.open().contains(CleanupAlerts.writeBlock(service.id().value(), passive))) {
+            return Optional.empty();
+        }
+        return comparisons.checks().describeWriteBlock(service, passive);
+    }
 
+    private AlertText readOnly(String refusal) {
         String title = "Writes to service " + service.id() + " fail: " + active + " refuses them";
-        boolean canSwitch = state.allowsSwitch(service.id()) && comparisons.describeReadOnly(service, passive)
-                .or(() -> comparisons.checks().describeFailure(service, passive))
-                .isEmpty();
+        boolean canSwitch = state.allowsSwitch(service.id()) && comparisons.describeReadOnly(service, passive).isEmpty()
+                && comparisons.checks().describeFailure(service, passive).isEmpty();
         return canSwitch
                 ? AlertText.of(title + ". You can switch to " + passive, new Remedy.Switch(service.id(), passive),
                         refusal)

@@ -398,7 +398,7 @@ final class CompareClustersFaultIT {
 
     @Test
     void aBusyClusterIsNotTakenForOneWithoutTemplates() throws IOException {
-        assumeTrue(credentials.isEmpty());
+        assumeTrue(credentials.isEmpty(), "the proxy of this test speaks only plain HTTP");
         fill(1);
         var proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         proxy.createContext("/", exchange -> {
