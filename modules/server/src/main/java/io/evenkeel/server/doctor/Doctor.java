@@ -83,6 +83,7 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
             groups.put("pipeline", () -> pipeline.pipeline(InstantSource.system()));
             groups.put("changes", new ChangeChecks(config, kafka)::check);
             groups.put("vantages", pipeline::vantages);
+            groups.put("facts", pipeline::facts);
             groups.put("failovers", pipeline::failovers);
             groups.put("replacements", pipeline::replacements);
             groups.put("overrides", () -> pipeline.overrides(Instant.now()));

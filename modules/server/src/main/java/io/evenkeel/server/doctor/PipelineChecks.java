@@ -161,6 +161,30 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
         return all.isEmpty() && !check.isYes() ? List.of(Finding.failed(no + check.decision().reason(), fix)) : all;
     }
 
+    /** Finds the clusters whose facts no agent reads, as happens if only programs of other teams probe them. */
+    List<Finding> facts() {
+        try (var session = kafka.openSession()) {
+            return facts(session.fleet());
+        }
+    }
+
+    public static List<Finding> facts(FleetView fleet) {
+        var present = fleet.decision();
+        var findings = new ArrayList<>(List.of(Finding.OK));
+        // Agents read facts from nodes, so a cluster that has only an endpoint never has any.
+        var clusters = fleet.nodeTargets().stream().filter(NodeTarget::isWatched).map(node -> node.node().cluster());
+        for (var cluster : clusters.distinct().toList()) {
+            if (!present.state().facts(cluster).hasReader(present.asOf())) {
+                findings.add(Finding.warning(
+                        "no agent reads the facts of " + cluster + ", such as its members and shards. Evenkeel needs "
+                                + "them to replace a node safely",
+                        "this is normal in the first minute after a start. Otherwise, for at least one vantage: "
+                                + "evenkeel agent --config FILE --vantage NAME"));
+            }
+        }
+        return findings;
+    }
+
     /** Checks the latest delivery of each channel. */
     List<Finding> deliveries(Instant now) {
         var channels = config.alerts().channels().keySet();
