@@ -4,8 +4,9 @@
 name: evenkeel
 
 x-evenkeel: &evenkeel
+  # Only the service run builds this image. Some versions of Docker fail if several services build the same tag.
   image: evenkeel
-  build: {context: ., dockerfile: deploy/Dockerfile, target: evenkeel}
+  pull_policy: never
   read_only: true
   tmpfs: ["/tmp:exec"]
   volumes: ["./deploy/compose/evenkeel.yaml:/etc/evenkeel/evenkeel.yaml:ro"]
@@ -22,6 +23,7 @@ x-evenkeel: &evenkeel
 
 x-elasticsearch: &elasticsearch
   image: docker.elastic.co/elasticsearch/elasticsearch:9.5.4
+  restart: always
 
 networks:
   default:
@@ -30,6 +32,7 @@ networks:
 services:
   run:
     <<: *evenkeel
+    build: {context: ., dockerfile: deploy/Dockerfile, target: evenkeel}
     command: run
     ports: ["127.0.0.1:9464:9464"]
 
@@ -66,23 +69,27 @@ services:
     image: evenkeel-aws
     build: {context: ., dockerfile: deploy/Dockerfile, target: aws}
     command: elasticsearch-primary elasticsearch-standby
-    ports: ["127.0.0.1:4566:4566", "127.0.0.1:8000:8000"]
+    restart: always
+    networks: {default: {ipv4_address: 172.29.77.203}}
+    ports: ["127.0.0.1:4566:4566"]
 
-  # An application on port 8000. It shares the network of aws, to reach its name server.
+  # An application that uses the name server of aws.
   example:
     image: evenkeel-example
     build: {context: ., dockerfile: deploy/examples/search-service/Dockerfile}
-    network_mode: service:aws
+    restart: always
     environment:
       SEARCH_URL: http://shop.evenkeel.test:9200
       SEARCH_PRIMARY_URL: http://elasticsearch-primary:9200
       SEARCH_STANDBY_URL: http://elasticsearch-standby:9200
-      EVENKEEL_DNS: 127.0.0.1:5353
+      EVENKEEL_DNS: 172.29.77.203:5353
       KAFKA_SERVERS: kafka:29092
+    ports: ["127.0.0.1:8000:8000"]
 
   kafka:
     # Later versions can lose transaction markers at a restart: see docs/operate/kafka.md.
     image: apache/kafka:4.2.2
+    restart: always
     environment:
       KAFKA_NODE_ID: "1"
       KAFKA_PROCESS_ROLES: broker,controller
@@ -148,15 +155,18 @@ services:
     <<: *elasticsearch
     volumes: ["./deploy/compose/canary.sh:/canary.sh:ro"]
     entrypoint: ["bash", "/canary.sh", "elasticsearch-primary", "elasticsearch-standby"]
+    restart: on-failure
 
   prometheus:
     image: prom/prometheus:v3.5.0
+    restart: always
     command: --config.file=/etc/prometheus/prometheus.yml
     volumes: ["./deploy/prometheus:/etc/prometheus:ro"]
     ports: ["127.0.0.1:9090:9090"]
 
   grafana:
     image: grafana/grafana:12.1.0
+    restart: always
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer

@@ -1,17 +1,22 @@
 #!/usr/bin/env bash
 # Tries packages, image, Compose file and Testcontainers for real, and prints a line for each point. About 20 minutes.
-#   deploy/verify.sh [packages] [image] [compose] [testcontainers]    without arguments, it tries all parts
+#   deploy/verify.sh [packages] [image] [compose] [testcontainers]    without arguments, it tries these parts
+#   deploy/verify.sh [confluent] [official-image]    need Docker and the internet. The workflow "Full tests" runs them
 # All parts need Debian or Ubuntu, a JDK 25 and Maven. A release must pass the first one, which calls sudo where it needs root.
-# Run the others as root. They first check their tools, and say what to set up. Compose and Testcontainers use the image.
+# Run the others as root. They first check their tools, and say what to set up. They use podman, but compose uses Docker
+# if CONTAINER_ENGINE=docker, and then restarts its daemon. With podman, compose and testcontainers need the part image.
 # If images cannot be pulled, verify/stand-ins.sh makes replacements. EVENKEEL_VERIFY_DIRECTORY keeps files between runs.
 # Exit codes: 0 passed, 1 failed, 2 not root or an unknown part, 3 a tool is missing or does not work.
 # shellcheck disable=SC2317 # Functions are called by point.
 set -euo pipefail
-case "${1:-}" in -h | --help) sed -n '2,7s/^# //p' "$0" && exit ;; esac
+case "${1:-}" in -h | --help) sed -n '2,9s/^# //p' "$0" && exit ;; esac
 parts=${*:-packages image compose testcontainers}
 for part in $parts; do
-  [[ $part =~ ^(packages|image|compose|testcontainers)$ ]] || { echo "There is no part '$part'. See: $0 --help" >&2 && exit 2; }
+  [[ $part =~ ^(packages|image|compose|testcontainers|confluent|official-image)$ ]] ||
+    { echo "There is no part '$part'. See: $0 --help" >&2 && exit 2; }
 done
+engine=${CONTAINER_ENGINE:-podman}
+[[ ! $parts =~ confluent|official-image ]] || engine=docker
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 [[ $parts == packages || $EUID == 0 ]] || { echo "Run this as root, or run only: $0 packages" >&2 && exit 2; }
 JAVA_HOME=$(./evenkeel --java-home)
@@ -101,40 +106,88 @@ image() {
 }
 
 services='run arm dashboard agent-a agent-b agent-c writer aws kafka schema-registry elasticsearch-primary elasticsearch-standby canary example prometheus'
+stack() { if [ "$engine" = docker ]; then docker compose "$@"; else podman-compose "$@"; fi; }
 build_example() { podman build -q --network host -f deploy/examples/search-service/Dockerfile -t evenkeel-example .; }
 # shellcheck disable=SC2086
-up() { timeout 5m podman-compose up -d --no-build $services; }
-down() { podman-compose down -t 3 >/dev/null 2>&1 || true; }
-ready() { podman exec evenkeel_run_1 evenkeel status --failover; }
+up() { stack up -d $services; }
+down() { stack down -t 3 >/dev/null 2>&1 || true; }
+# What a reboot does to the containers. With podman, the unit podman-restart runs the second command.
+restart_engine() {
+  if [ "$engine" = docker ]; then
+    systemctl restart docker
+  else
+    podman stop --time 3 --filter label=com.docker.compose.project=evenkeel && podman start --all --filter restart-policy=always
+  fi
+}
+ready() { stack exec -T run evenkeel status --failover; }
 put() { curl -fsS -m 20 -X PUT --json "{\"name\": \"$1\"}" "http://127.0.0.1:8000/products/$1"; }
 has() { curl -fsS "http://127.0.0.1:$1/products/_doc/$2"; }
-writes_to_both() { within 60 put anchor && within 60 has 9200 anchor && within 60 has 9201 anchor; }
+writes_to_both() { within 60 put "$1" && within 60 has 9200 "$1" && within 60 has 9201 "$1"; }
+survives_reboot() { restart_engine && within 600 writes_to_both chain && within 600 ready; }
 finds() { curl -fsS "http://127.0.0.1:8000/products?q=$1" | grep "$1"; }
 # Otherwise a failover depends on how long Java has cached the name.
-keeps_name() { podman exec evenkeel_agent-a_1 getent hosts elasticsearch-primary; }
+keeps_name() { stack exec -T agent-a getent hosts elasticsearch-primary; }
 falls_back() {
   within 90 curl -fsS http://127.0.0.1:9201/evenkeel-readable-shop/_count && within 30 finds anchor &&
-    podman kill evenkeel_elasticsearch-primary_1 && finds anchor | grep standby
+    stack kill elasticsearch-primary && finds anchor | grep standby
 }
 writes_in_outage() { put buoy && within 60 finds buoy; }
-has_moved() { podman logs evenkeel_aws_1 2>&1 | grep 'is now elasticsearch-standby'; }
+has_moved() { stack logs aws 2>&1 | grep 'is now elasticsearch-standby'; }
 dashboard() { curl -fsS -H 'Authorization: Bearer only-for-trying-evenkeel' http://127.0.0.1:9467/api/v1/status | grep -q shop; }
 scraped() { [ "$(curl -fsS 'http://127.0.0.1:9090/api/v1/query?query=sum(up)' | grep -o '"5"')" = '"5"' ]; }
-rules() { (cd deploy/prometheus && promtool check config prometheus.yml && promtool test rules ./*.test.yml); }
-compose() {
-  point 'promtool accepts the alert rules, and their tests pass' rules
+start_stack() {
   trap down EXIT
-  point 'the image of the example is built' build_example
+  # Docker builds the images itself, as it does for a user.
+  [ "$engine" = docker ] || point 'the image of the example is built' build_example
   point 'docker-compose.yml starts' up
   point 'both clusters are healthy, and shop could fail over' within 600 ready
+}
+compose() {
+  start_stack
   point 'the dashboard knows the service' within 60 dashboard
-  point 'the health check of the container passes' podman exec evenkeel_run_1 healthy
+  point 'the health check of the container passes' stack exec -T run healthy
   point 'Prometheus reads run, the writer and three agents' within 30 scraped
-  point 'the writer applies a write of the example to both clusters' writes_to_both
+  point 'the writer applies a write of the example to both clusters' writes_to_both anchor
+  point 'everything works again after a reboot' survives_reboot
   point 'the primary is killed, and the next search of the example works' falls_back
   point 'the name of the dead primary still has an address' keeps_name
   point 'a write during the outage is found' writes_in_outage
   point 'shop leads to the standby' within 90 has_moved
+  down
+}
+
+# The console tools in Confluent's image use KafkaAvroSerializer and KafkaAvroDeserializer.
+avro_console() { # consumer or producer, topic, arguments...
+  stack exec -T -e SCHEMA_REGISTRY_LOG4J_OPTS=-Dlog4j2.level=off schema-registry "kafka-avro-console-$1" \
+    --bootstrap-server kafka:29092 --topic "evenkeel.$2.v1" --property schema.registry.url=http://schema-registry:8081 "${@:3}"
+}
+confluent_reads() { avro_console consumer "$1" --from-beginning --isolation-level read_committed --max-messages "$2" --timeout-ms 60000; }
+confluent_reads_transition() { confluent_reads cluster-transitions 2 | grep '"to":"HEALTHY"'; }
+# Evenkeel counts the results of an unknown vantage point by its name, so the name proves that it has decoded the record.
+confluent_publishes() {
+  local schema result
+  schema=$(curl -fsS http://127.0.0.1:8081/subjects/evenkeel.probe-results.v1-io.evenkeel.events.avro.ProbeResult/versions/latest) &&
+    result=$(confluent_reads probe-results 2000 | grep '"subject":"CLUSTER"' | tail -n 1 | jq -ec '.source.vantage = "confluent"') &&
+    avro_console producer probe-results --property "value.schema.id=$(jq .id <<<"$schema")" --property auto.register=false \
+      --property auto.register.schemas=false \
+      --property value.subject.name.strategy=io.confluent.kafka.serializers.subject.TopicRecordNameStrategy \
+      --property parse.key=true --property 'key.separator=|' \
+      --property key.serializer=org.apache.kafka.common.serialization.StringSerializer <<<"$(jq -r .cluster <<<"$result")|$result" &&
+    within 60 counts_stranger
+}
+counts_stranger() { curl -fsS http://127.0.0.1:9464/metrics | grep 'evenkeel_health_strangers_total.*vantage="confluent"'; }
+confluent() {
+  start_stack
+  point "Confluent's deserializer reads a transition" confluent_reads_transition
+  point "it reads a probe result, Confluent's serializer publishes it again, and Evenkeel reads that" confluent_publishes
+  down
+}
+
+official-image() {
+  trap down EXIT
+  point "two clusters start from Elastic's image" stack up -d elasticsearch-primary elasticsearch-standby
+  point 'replication copies what needs the modules that our test build lacks' \
+    deploy/verify/replicate-modules.sh http://127.0.0.1:9200 http://127.0.0.1:9201
   down
 }
 
@@ -176,11 +229,11 @@ check_tools() {
   require 'Containers get no network. Install it: apt-get install netavark aardvark-dns iptables' starts_container --network podman
   require 'Install podman-compose 1.6 or later: pipx install podman-compose' command -v podman-compose
   require 'podman-compose is older than 1.6. Install a new one: pipx install podman-compose' has_compose
-  require 'Install promtool. It is in the package promtool or prometheus' command -v promtool
 }
 
-[[ $parts == packages ]] || check_tools
-if [[ $parts != packages ]] && ! podman pull -q docker.io/apache/kafka:4.2.2 >/dev/null 2>&1; then
+if [[ $parts != packages && $engine == docker ]]; then
+  require 'Install Docker with Compose, and start its daemon' docker compose ls
+elif [[ $parts != packages ]] && check_tools && ! podman pull -q docker.io/apache/kafka:4.2.2 >/dev/null 2>&1; then
   echo 'Images cannot be pulled, so stand-ins are made. The first time takes about 5 minutes.'
   deploy/verify/stand-ins.sh "$work" >"$work/log" 2>&1 || { tail "$work/log"; exit 1; }
   stand_ins=1

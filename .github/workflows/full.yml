@@ -58,3 +58,26 @@ jobs:
         with:
           persist-credentials: false
       - run: JAVA_HOME=$(./evenkeel --java-home) mvn -B -ntp -Dquick -DskipUnitTests -Dkafka=testcontainers verify
+
+  # These need Docker and the public images:
+  #   compose         docker compose up, a reboot and a failover
+  #   official-image  replication between two clusters from Elastic's image, which has all modules
+  #   confluent       a round trip with Confluent's Java serializer and its registry
+  docker:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [compose, official-image, confluent]
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: sudo CONTAINER_ENGINE=docker JAVA_HOME="$JAVA_HOME" deploy/verify.sh "$PART"
+        env:
+          PART: ${{ matrix.part }}

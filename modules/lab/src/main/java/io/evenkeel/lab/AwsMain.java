@@ -4,6 +4,7 @@ import io.evenkeel.testkit.aws.AwsEndpoint;
 import io.evenkeel.testkit.aws.AwsEndpointSettings;
 import io.evenkeel.testkit.aws.InstanceLauncher;
 import io.evenkeel.testkit.dns.DnsServer;
+import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;
 import software.amazon.awssdk.services.route53.model.RRType;
@@ -14,7 +15,6 @@ import software.amazon.awssdk.services.route53.model.RRType;
 public final class AwsMain {
 
     private static final int PORT = 4566;
-    /** On loopback, which the example application shares. */
     private static final int DNS_PORT = 5353;
 
     private AwsMain() {}
@@ -30,7 +30,7 @@ public final class AwsMain {
                 InstanceLauncher.NONE);
         var made = new AwsProvision(aws.uri(), RRType.CNAME, List.of(arguments[0]), arguments[1])
                 .make(LabDnsStrategy.HEALTH_CHECK, URI.create("http://127.0.0.1:" + PORT));
-        DnsServer.start(aws.publishedZones(), DNS_PORT);
+        DnsServer.start(aws.publishedZones(), InetAddress.ofLiteral("0.0.0.0"), DNS_PORT);
         System.out.println("the health check of shop is " + made.healthCheckId());
         Thread.currentThread().join();
     }

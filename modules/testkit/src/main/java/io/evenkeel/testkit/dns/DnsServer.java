@@ -21,8 +21,8 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 
 /**
- * An authoritative name server on 127.0.0.1 that serves UDP and TCP on one port. It reads the zones for each query, and
- * caches nothing.
+ * An authoritative name server that serves UDP and TCP on one port. It reads the zones for each query, and caches
+ * nothing.
  */
 public final class DnsServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
@@ -43,34 +43,38 @@ public final class DnsServer implements AutoCloseable {
     }
 
     /**
-     * Binds the port and starts to serve.
+     * Binds the port on 127.0.0.1, and starts to serve.
      *
      * @param port 0 takes one that is free for both UDP and TCP
      * @throws UncheckedIOException if the port is taken
      */
     public static DnsServer start(PublishedZones zones, int port) {
+        return start(zones, InetAddress.ofLiteral("127.0.0.1"), port);
+    }
+
+    /** The same on another address. */
+    public static DnsServer start(PublishedZones zones, InetAddress host, int port) {
         try {
-            var server = bind(zones, port, BIND_TRIES);
+            var server = bind(zones, host, port, BIND_TRIES);
             server.threads.execute(server::serveUdp);
             server.threads.execute(server::serveTcp);
             return server;
         } catch (IOException e) {
-            throw new UncheckedIOException("dns port " + port + " can not be bound on 127.0.0.1", e);
+            throw new UncheckedIOException("dns port " + port + " can not be bound on " + host.getHostAddress(), e);
         }
     }
 
-    private static DnsServer bind(PublishedZones zones, int port, int tries) throws IOException {
-        var loopback = InetAddress.ofLiteral("127.0.0.1");
-        var tcp = new ServerSocket(port, 50, loopback);
+    private static DnsServer bind(PublishedZones zones, InetAddress host, int port, int tries) throws IOException {
+        var tcp = new ServerSocket(port, 50, host);
         try {
-            var udp = new DatagramSocket(new InetSocketAddress(loopback, tcp.getLocalPort()));
+            var udp = new DatagramSocket(new InetSocketAddress(host, tcp.getLocalPort()));
             return new DnsServer(zones, udp, tcp);
         } catch (BindException e) {
             tcp.close();
             if (port != 0 || tries == 0) {
                 throw e;
             }
-            return bind(zones, port, tries - 1);
+            return bind(zones, host, port, tries - 1);
         }
     }
 
