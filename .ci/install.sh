@@ -45,7 +45,7 @@ need openssl openssl
 python3 -c 'import ensurepip' 2>/dev/null || missing+=(python3-venv)
 install_missing
 
-# Confluent's own client for ConfluentClientIT, botocore for ManagedDomainClientIT, and boto3 for the machines' programs.
+# Confluent's own client for OtherTeamsClientIT, botocore for ManagedDomainClientIT, and boto3 for the machines' programs.
 python=${HOME:?}/.cache/evenkeel/python
 [ -x "$python/bin/pip" ] || python3 -m venv "$python"
 "$python/bin/pip" install -q 'confluent-kafka[avro,schemaregistry]==2.16.2' {boto3,botocore}==1.45.8 zizmor==1.33.1

@@ -11,6 +11,7 @@ part() { # tier, name, what it covers, command
 # Each change. The first part builds the jars that all later parts test.
 part change verify 'the build with lint, the tests of mvn verify, and the slow unit tests' 'verify'
 part change workflow-audit 'zizmor on the workflows of GitHub' 'audit_workflows'
+part change asyncapi "schemas/asyncapi.yaml, with AsyncAPI's own parser" 'asyncapi'
 part change seeds 'the rules against the simulations that find each broken part, and 24 short ones' 'simulate_tagged seeds -Dhours=0.5'
 part change python 'the Python client' '.ci/python.sh'
 part change slow 'the safety of replication and of the queue, drills, killed processes, other clients, and two failovers in the lab' "tagged 'slow & !long'"
@@ -19,11 +20,14 @@ part change slow 'the safety of replication and of the queue, drills, killed pro
 part release linters 'actionlint on the workflows, and promtool on the alert rules' 'workflows && prometheus'
 part release site 'the docs as a site, in the strict mode of MkDocs' '.ci/site'
 part release seeds-longer 'the rules against 2 simulated hours per seed' "simulate_tagged 'seeds & !slow' -Dhours=2"
-part release components 'the client of Confluent, a secured registry, a slow broker, and the limits of single modules' 'tagged components'
+part release components 'a secured registry, a slow broker, and the limits of single modules' 'tagged components'
+part release subscribers 'an outside agent, and four Kafka clients on all public topics' 'kafka_clients && tagged subscribers'
+part release apicurio 'the pipeline and the same clients, with Apicurio as the registry' 'kafka_clients && on_apicurio tagged on-apicurio'
 part release lab 'one lab with kcat, the AWS CLI and a drill' '.ci/lab.sh'
 part release interfaces 'the dashboard in a browser, watch, and applications in Python and Spring Boot' 'tagged interfaces'
 part release replication 'all kinds of documents and indices, random faults, and rewinds by real writers' 'tagged replication'
 part release verdict 'each verdict on the standby against a ledger, on Elasticsearch and on the whole OpenSearch' 'tagged verdict && on_whole_opensearch tagged verdict'
+part release knn 'replication of the vectors of the k-NN plugin of OpenSearch' 'on_whole_opensearch tagged knn'
 part release queue '20 kills of the writer, comparisons, repairs and restores' 'tagged queue'
 part release lab-failover 'failovers, a hold, a switch, a killed pipeline, and a failback' 'with_resets tagged lab-failover'
 part release lab-regions 'the loss of a node, a Region, Evenkeel and Kafka, and a drill' 'tagged lab-regions'
@@ -96,8 +100,41 @@ with_resets() {
   mkdir -p "$bin" && printf '#!/bin/sh\nexec sudo -n %s "$@"\n' "$(command -v ss)" >"$bin/ss" &&
     chmod +x "$bin/ss" && PATH=$bin:$PATH "$@"
 }
-node_client() {
-  need npm npm && install_missing && npm install --silent --prefix "$HOME/.cache/evenkeel/node" @elastic/elasticsearch@9.4.3
+node_client() { npm_install node @elastic/elasticsearch@9.4.3; }
+npm_install() { # directory in the cache, packages...
+  need npm npm && install_missing && npm install --silent --ignore-scripts --prefix "$HOME/.cache/evenkeel/$1" "${@:2}"
+}
+download() { # Maven artifact, directory
+  maven -q -N org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy "-Dartifact=$1" "-DoutputDirectory=$2"
+}
+
+asyncapi() {
+  npm_install asyncapi @asyncapi/parser@3.6.6 @asyncapi/avro-schema-parser@3.1.0 &&
+    NODE_PATH=$HOME/.cache/evenkeel/asyncapi/node_modules node .ci/asyncapi.js
+}
+
+# They get no library for a codec, because a subscriber must not need one.
+kafka_clients() {
+  npm_install subscribers kafkajs@2.2.4 @kafkajs/confluent-schema-registry@3.9.0 &&
+    "$HOME/.cache/evenkeel/python/bin/pip" install -q kafka-python==3.0.13
+}
+
+# The newest Apicurio whose server is on Maven Central. It keeps its schemas in memory, and needs JDK 17.
+on_apicurio() {
+  local directory=$HOME/.cache/evenkeel/apicurio name=apicurio-registry-app-2.3.1.Final code=0 server
+  local url=http://127.0.0.1:18081/apis/ccompat/v6
+  if [ ! -f "$directory/$name-runner.jar" ]; then
+    download io.apicurio:apicurio-registry-app:2.3.1.Final:tar.gz:all "$directory" &&
+      tar -xzf "$directory/$name-all.tar.gz" -C "$directory" || return
+  fi
+  "$(update-alternatives --list java | grep -m 1 -- -17-)" -Xmx512m -Dquarkus.http.host=127.0.0.1 -Dquarkus.http.port=18081 \
+    -jar "$directory/$name-runner.jar" >"$directory/log" 2>&1 &
+  server=$!
+  curl -fsS --retry 120 --retry-delay 1 --retry-all-errors "$url/subjects" &>/dev/null && "$@" "-Dregistry.url=$url" &&
+    curl -fsS "$url/subjects" | grep -q cluster-transitions || code=$?
+  kill "$server"
+  [ $code = 0 ] || echo "The log of Apicurio is in $directory/log." >&2
+  return $code
 }
 
 # The brokers have the version that Terraform creates, unless BROKER_VERSION names another one.
@@ -109,13 +146,13 @@ on_msk() {
   return $code
 }
 
-# The zips on Maven Central have no modules. conda-forge has the whole server.
+# The zips on Maven Central have no modules. conda-forge has the whole server, and Maven Central its k-NN plugin.
 on_whole_opensearch() {
-  local prefix=$HOME/.cache/evenkeel/opensearch
+  local prefix=$HOME/.cache/evenkeel/opensearch-with-knn
   if [ ! -f "$prefix.zip" ]; then
-    conda_install "$prefix" --no-deps opensearch=3.5.0 || return
-    mkdir -p "$prefix/libexec/opensearch/plugins"
-    python3 -m zipfile -c "$prefix.zip" "$prefix/libexec/opensearch" || return
+    conda_install "$prefix" --no-deps opensearch=3.5.0 && download org.opensearch.plugin:opensearch-knn:3.5.0.0:zip "$prefix" &&
+      python3 -m zipfile -e "$prefix/opensearch-knn-3.5.0.0.zip" "$prefix/libexec/opensearch/plugins/opensearch-knn" &&
+      python3 -m zipfile -c "$prefix.zip" "$prefix/libexec/opensearch" || return
   fi
   "$@" -Dengine=opensearch-3 "-Dengine.zip=$prefix.zip"
 }
@@ -160,11 +197,11 @@ applications() {
 
 libraries() {
   local directory=$HOME/.cache/evenkeel/libraries sources=modules/client/src/test/libraries
-  need npm npm && need go golang-go && need gcc gcc && need python3-config python3-dev && install_missing &&
+  need go golang-go && need gcc gcc && need python3-config python3-dev && install_missing &&
     python3 -m venv "$directory/python" && python3 -m venv "$directory/haystack" &&
     "$directory/python/bin/pip" install -q -e modules/client-python -r $sources/requirements.txt &&
     "$directory/haystack/bin/pip" install -q -r $sources/requirements-haystack.txt &&
-    npm install --silent --prefix "$directory" @elastic/elasticsearch@8.19.1 &&
+    npm_install libraries @elastic/elasticsearch@8.19.1 &&
     cp -r $sources/go "$directory" && go build -C "$directory/go" -mod=mod &&
     tagged libraries && on_whole_opensearch tagged libraries
 }

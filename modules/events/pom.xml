@@ -37,6 +37,7 @@
             <goals><goal>schema</goal></goals>
             <configuration>
               <sourceDirectory>${maven.multiModuleProjectDirectory}/schemas</sourceDirectory>
+              <excludes><exclude>complete/**</exclude></excludes>
               <!-- Types that several events share come first. -->
               <imports>
                 <import>${maven.multiModuleProjectDirectory}/schemas/public/types</import>

@@ -21,13 +21,14 @@ class PublishProbesDocTest {
 
     @ParameterizedTest
     @CsvSource({"java, modules/integration-tests/src/test/java/io/evenkeel/integration/examples/ProbePublisher.java",
-            "python, docs/reference/examples/publish_probe.py", "json, docs/reference/examples/probe-result.json"})
+            "python, docs/reference/examples/publish_probe.py", "json, docs/reference/examples/probe-result.json",
+            "json, docs/reference/examples/cluster-result.json"})
     void theCodeBlockEqualsTheFile(String language, String file) throws IOException {
         var blocks = Pattern.compile("^```" + language + "\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE)
                 .matcher(text("docs/reference/publish-probes.md"))
                 .results()
                 .map(block -> block.group(1))
                 .toList();
-        assertThat(blocks).containsExactly(text(file));
+        assertThat(blocks).contains(text(file));
     }
 }

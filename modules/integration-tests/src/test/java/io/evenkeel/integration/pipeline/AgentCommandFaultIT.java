@@ -82,7 +82,7 @@ final class AgentCommandFaultIT {
                     nodes: %s
                     probe: {interval: 500ms, timeout: 400ms}
                 agent: {health: {enabled: false}, metrics: {port: %d}}
-                """.formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(), bench.registry().url(),
+                """.formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(), bench.registryUrl(),
                 nodes.configuration(names), metricsPort);
     }
 }

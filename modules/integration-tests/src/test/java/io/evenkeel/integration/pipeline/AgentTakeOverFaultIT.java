@@ -163,6 +163,6 @@ final class AgentTakeOverFaultIT {
                 agent: {health: {enabled: false}}
                 metrics: {port: 0}
                 """.formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(), directory.resolve("state"),
-                bench.registry().url(), nodes.configuration(nodes.names()), THRESHOLD);
+                bench.registryUrl(), nodes.configuration(nodes.names()), THRESHOLD);
     }
 }

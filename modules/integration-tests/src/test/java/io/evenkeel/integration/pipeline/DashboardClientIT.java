@@ -98,8 +98,7 @@ final class DashboardClientIT {
                               port: %d
                               tokens: [{name: ann, token: {file: %s}, access: act}, {name: wall, token: {file: %s}, access: read}]
                             """
-                            .formatted(PipelineBench.healthCheck(route53, "shop"), port, token("ann"),
-                                    token("wall")));
+                            .formatted(PipelineBench.healthCheck(route53, "shop"), port, token("ann"), token("wall")));
         }
     }
 

@@ -65,7 +65,7 @@ final class ImageClientIT {
                 vantages: [{name: a, zone: a}]
                 clusters: [{id: one, nodes: %s, probe: {interval: 500ms, timeout: 400ms}}]
                 agent: {health: {enabled: false}}
-                """.formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(), bench.registry().url(),
+                """.formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(), bench.registryUrl(),
                 nodes.configuration(nodes.names())), UTF_8);
     }
 }

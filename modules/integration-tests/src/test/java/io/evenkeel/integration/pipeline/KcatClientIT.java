@@ -55,7 +55,7 @@ final class KcatClientIT {
     @BeforeAll
     static void start() throws Exception {
         bench = new PipelineBench(directory.resolve("bench"), TOPICS, List.of("murmur2", ASTRAY, "silent", "poisoned"));
-        kcat = new Kcat(directory, bench.kafka().bootstrapServers(), bench.registry().url().toString());
+        kcat = new Kcat(directory, bench.kafka().bootstrapServers(), bench.registryUrl());
         ChildProcess run = bench.run("run");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
         transitions = new RecordedEvents<>(bench.kafka(), TOPICS.nodeTransitions(), bench.serdes().deserializer());

@@ -340,7 +340,7 @@ final class LostStateFaultIT {
         Files.delete(directory.resolve("bench").resolve("registry.json"));
         bench.registry().start();
         var shift = new Schema.Parser().parse("\"string\"");
-        try (var registry = RegistryClient.of(Map.of("schema.registry.url", bench.registry().url().toString()))) {
+        try (var registry = RegistryClient.of(Map.of("schema.registry.url", bench.registryUrl()))) {
             assertThat(registry.register("other", shift)).isOne();
         }
         await().atMost(LIMIT).until(() -> starts() > before);

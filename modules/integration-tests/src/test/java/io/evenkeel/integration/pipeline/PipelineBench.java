@@ -50,10 +50,14 @@ import software.amazon.awssdk.services.route53.model.HealthCheckType;
 /** Kafka, a schema registry and an AWS endpoint, for tests that start {@code evenkeel run}. */
 final class PipelineBench implements AutoCloseable {
 
+    /** The property with the URL of a registry to use instead of our own. The part {@code apicurio} sets it. */
+    private static final String OTHER_REGISTRY = "registry.url";
+
     private final LabProcesses processes;
     private final Topics topics;
     private final @Nullable KafkaBroker ownBroker;
     private final SchemaRegistry registry;
+    private final String registryUrl;
     private final AwsEndpoint aws;
     private final KafkaSettings kafka;
     private final EventSerdes serdes;
@@ -105,11 +109,11 @@ final class PipelineBench implements AutoCloseable {
         ownBroker = brokerSettings == null ? null : new KafkaBroker(processes, brokerSettings);
         registry = new SchemaRegistry(directory.resolve("registry.json"));
         registry.start();
+        registryUrl = System.getProperty(OTHER_REGISTRY, registry.url().toString());
         aws = AwsEndpoint.start(AwsEndpointSettings.defaults(), launcher);
         kafka = new KafkaSettings(Map.of("bootstrap.servers",
                 ownBroker == null ? SharedKafka.bootstrapServers() : ownBroker.bootstrapServers()));
-        serdes = new EventSerdes(
-                Map.of("schema.registry.url", registry.url().toString(), "auto.register.schemas", "true"));
+        serdes = new EventSerdes(Map.of("schema.registry.url", registryUrl, "auto.register.schemas", "true"));
         publisher = new EventPublisher(kafka, "test", serdes.serializer());
     }
 
@@ -131,6 +135,11 @@ final class PipelineBench implements AutoCloseable {
 
     SchemaRegistry registry() {
         return registry;
+    }
+
+    /** The URL of the registry that the processes use. */
+    String registryUrl() {
+        return registryUrl;
     }
 
     AwsEndpoint aws() {
@@ -318,8 +327,7 @@ final class PipelineBench implements AutoCloseable {
                 actions: {home: %s}
                 metrics: {port: %d}
                 """.formatted(kafka.bootstrapServers(), topics.prefix(), processes.directory().resolve("state"),
-                registry.url(), vantages, clusterItems, decision, discoveryInterval, processes.directory(),
-                metricsPort);
+                registryUrl, vantages, clusterItems, decision, discoveryInterval, processes.directory(), metricsPort);
     }
 
     private static String cluster(String id) {

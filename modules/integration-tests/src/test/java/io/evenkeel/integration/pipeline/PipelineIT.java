@@ -15,10 +15,12 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs {@code evenkeel run} with a real broker and registry, and publishes the results of agents. */
+@Tag("on-apicurio")
 @ExtendWith(SharedPipeline.Resolver.class)
 final class PipelineIT {
 

@@ -46,7 +46,7 @@ final class SavedIdsFaultIT {
 
             Files.delete(saved);
             assertThat(call(1, "status", "--config", home.resolve("other.yaml").toString()))
-                    .contains("registry " + bench.registry().url());
+                    .contains("registry " + bench.registryUrl());
 
             Files.write(saved, earlier);
             var late = bench.run("late");
@@ -77,7 +77,7 @@ final class SavedIdsFaultIT {
         bench.registry().stop();
         Files.delete(home.resolve("registry.json"));
         bench.registry().start();
-        try (var registry = RegistryClient.of(Map.of("schema.registry.url", bench.registry().url().toString()))) {
+        try (var registry = RegistryClient.of(Map.of("schema.registry.url", bench.registryUrl()))) {
             assertThat(registry.register("shifts-all-ids", Schema.create(Schema.Type.STRING))).isOne();
         }
     }

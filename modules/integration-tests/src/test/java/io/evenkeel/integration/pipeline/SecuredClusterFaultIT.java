@@ -185,7 +185,7 @@ final class SecuredClusterFaultIT {
                                 .formatted(kafka.listener().bootstrapServers(), directory.resolve("state"), key("run"),
                                         SecuredListener.properties(
                                                 kafka.listener().clientSettings(user(role), "secret", trusted)),
-                                        bench.registry().url(), key("a"), nodes.seed(), GROUP, directory, chat, deadMan,
+                                        bench.registryUrl(), key("a"), nodes.seed(), GROUP, directory, chat, deadMan,
                                         PORTS.get(Role.AGENT), PORTS.get(Role.RUN), PORTS.get(Role.SERVE), token))
                 .toString();
     }

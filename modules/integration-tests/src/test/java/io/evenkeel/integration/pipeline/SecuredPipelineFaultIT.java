@@ -80,7 +80,7 @@ final class SecuredPipelineFaultIT {
                         """.formatted(kafka.listener().bootstrapServers(), directory.resolve("state"),
                         SecuredListener.properties(
                                 kafka.listener().clientSettings("run", "${file:" + password + "}", trusted)),
-                        bench.registry().url(), port))
+                        bench.registryUrl(), port))
                 .toString();
     }
 

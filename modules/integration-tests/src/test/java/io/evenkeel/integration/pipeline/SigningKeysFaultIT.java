@@ -90,7 +90,7 @@ final class SigningKeysFaultIT {
                 metrics: {enabled: false}
                 agent: {health: {enabled: false}, metrics: {enabled: false}}
                 """.replace("DIR", directory.toString())
-                .formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(), bench.registry().url(),
+                .formatted(bench.kafka().bootstrapServers(), TOPICS.prefix(), bench.registryUrl(),
                         nodes.configuration(List.of("n0"))));
     }
 }

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the Java example of docs/reference/publish-probes.md against {@code evenkeel run}, and reads its metrics. */
 @Tag("slow")
+@Tag("on-apicurio")
 @ExtendWith(SharedPipeline.Resolver.class)
 final class ThirdPartyAgentIT {
 
@@ -53,7 +54,7 @@ final class ThirdPartyAgentIT {
         var settings = new HashMap<String, Object>(bench.kafka().producer("example"));
         settings.put("key.serializer", StringSerializer.class.getName());
         settings.put("value.serializer", ByteArraySerializer.class.getName());
-        settings.put("schema.registry.url", bench.registry().url().toString());
+        settings.put("schema.registry.url", bench.registryUrl());
         settings.put("auto.register.schemas", "false");
         settings.put("value.subject.name.strategy", "io.confluent.kafka.serializers.subject.TopicRecordNameStrategy");
         return settings;

@@ -156,8 +156,7 @@ final class WritesCompareFaultIT {
         index.startWriter();
         eventually(() -> comparison(STANDBY));
 
-        assertThat(report(1, "compare shop --full").result().examples())
-                .anyMatch(example -> example.contains("old-7"));
+        assertThat(report(1, "compare shop --full").result().examples()).anyMatch(example -> example.contains("old-7"));
 
         awaitRounds();
         assertThat(comparison(STANDBY).wrong()).isPositive();

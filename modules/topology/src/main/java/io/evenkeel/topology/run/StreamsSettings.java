@@ -39,6 +39,14 @@ public record StreamsSettings(String applicationId, String stateDirectory, int r
     private static final String HEARTBEAT_INTERVAL_MS = "300";
 
     /**
+     * The fastest level of gzip. Other teams read what this producer publishes, and gzip is the only codec that all
+     * common clients include (decision 0134).
+     */
+    private static final Map<String, String> COMPRESSION =
+            Map.of(StreamsConfig.producerPrefix(ProducerConfig.COMPRESSION_TYPE_CONFIG), "gzip",
+                    StreamsConfig.producerPrefix(ProducerConfig.COMPRESSION_GZIP_LEVEL_CONFIG), "1");
+
+    /**
      * Settings that save disk writes in a broker that fsyncs each request, as the one of {@code standalone} does. A
      * transaction then sends all its records in one request. With the cache of the stores, each of the 12 tasks would
      * send its own at the commit. Lingering delays no consumer, because records are invisible until the commit
@@ -62,6 +70,7 @@ public record StreamsSettings(String applicationId, String stateDirectory, int r
     public Properties properties() {
         var settings = new HashMap<String, Object>(KafkaSettings.timeouts());
         settings.putAll(defaults());
+        settings.putAll(COMPRESSION);
         settings.put(StreamsConfig.producerPrefix(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION),
                 KafkaSettings.TRANSACTIONAL_MAX_IN_FLIGHT);
         settings.putAll(KafkaSettings.present(common));
@@ -87,7 +96,6 @@ public record StreamsSettings(String applicationId, String stateDirectory, int r
                 // Allow large records: state is JSON, about 1 KB per node, and DECISION stores all nodes of a cluster
                 // in one row.
                 StreamsConfig.producerPrefix(ProducerConfig.MAX_REQUEST_SIZE_CONFIG), "16777216",
-                StreamsConfig.producerPrefix(ProducerConfig.COMPRESSION_TYPE_CONFIG), "lz4",
                 StreamsConfig.producerPrefix(ProducerConfig.BATCH_SIZE_CONFIG), "131072",
                 StreamsConfig.producerPrefix(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG), TRANSACTION_TIMEOUT_MS,
                 StreamsConfig.consumerPrefix(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG),

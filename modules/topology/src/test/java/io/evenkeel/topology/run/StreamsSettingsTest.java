@@ -18,6 +18,12 @@ class StreamsSettingsTest {
                 .containsEntry("producer.transaction.timeout.ms", "10000");
     }
 
+    /** OtherTeamsClientIT reads the topics with the clients themselves. */
+    @Test
+    void theProducerUsesTheCodecThatAllClientsInclude() {
+        assertThat(settings(Map.of()).properties()).containsEntry("producer.compression.type", "gzip");
+    }
+
     /** SlowBrokerFaultIT in the module events shows what happens otherwise. */
     @Test
     void theProducerHasOneRequestInFlight() {
