@@ -663,10 +663,9 @@ final class HaproxyClientIT implements PublishedZones {
         int listen = FreePorts.find();
         var authorities = Files.writeString(processes.directory().resolve(listen + ".pem"),
                 Files.readString(primary.certificate.pem()) + Files.readString(standby.certificate.pem()));
-        var environment = new HashMap<>(
-                Map.of("SEARCH_HOST", TwoClusters.NAME, "SEARCH_SERVICE", "shop", "SEARCH_PORT", String.valueOf(port),
-                        "SEARCH_LISTEN", "127.0.0.1:" + listen, "SEARCH_CA_FILE", authorities.toString(),
-                        "EVENKEEL_DNS", "127.0.0.1:" + dns.address().getPort(), "SEARCH_PROBE_TIMEOUT", "1m"));
+        var environment = new HashMap<>(Map.of("SEARCH_HOST", TwoClusters.NAME, "SEARCH_SERVICE", "shop", "SEARCH_PORT",
+                String.valueOf(port), "SEARCH_LISTEN", "127.0.0.1:" + listen, "SEARCH_CA_FILE", authorities.toString(),
+                "EVENKEEL_DNS", "127.0.0.1:" + dns.address().getPort(), "SEARCH_PROBE_TIMEOUT", "1m"));
         environment.putAll(Map.of("SEARCH_PRIMARY_HOST", primary.host, "SEARCH_PRIMARY_AUTHORIZATION", primary.auth,
                 "SEARCH_STANDBY_HOST", standby.host, "SEARCH_STANDBY_AUTHORIZATION", standby.auth));
         environment.putAll(variables);
