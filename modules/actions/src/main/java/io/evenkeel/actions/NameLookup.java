@@ -29,7 +29,7 @@ public record NameLookup(@Nullable String resolver) {
     /**
      * Returns the addresses of a name. For an IP address, returns that address in the notation of a DNS response.
      *
-     * @throws IOException if the name has no address, or if the resolver does not respond within 4 s
+     * @throws IOException if the name has no address, or if the query for its IPv4 addresses fails or takes over 4 s
      */
     public Set<String> addresses(String nameOrAddress) throws IOException {
         if (nameOrAddress.matches("[0-9.]+|.*:.*")) {
@@ -43,6 +43,11 @@ public record NameLookup(@Nullable String resolver) {
             lookup.setResolver(server);
             lookup.setCache(null);
             var records = lookup.run();
+            // Some name servers fail every query for IPv6, so only the query for IPv4 must succeed.
+            if (type == Type.A
+                    && (lookup.getResult() == Lookup.TRY_AGAIN || lookup.getResult() == Lookup.UNRECOVERABLE)) {
+                throw new IOException(nameOrAddress + ": " + lookup.getErrorString());
+            }
             if (records == null) {
                 problem = lookup.getErrorString();
             } else {
