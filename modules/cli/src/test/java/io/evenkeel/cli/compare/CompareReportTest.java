@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.elasticsearch.compare.IndexResult;
+import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import io.evenkeel.writer.repair.Repair;
 import io.evenkeel.writer.repair.RepairCounts;
 import java.io.PrintWriter;
@@ -60,5 +61,16 @@ final class CompareReportTest {
                 .containsSubsequence("shop - - - could not be compared", "- an error", "2 definitions differ:",
                         "sku.type is keyword in blue, and text in green. This breaks searches",
                         "users.ann is present in blue, and missing in green\n", "Not compared: users and roles");
+    }
+
+    @Test
+    void aMissingScriptIsListedOnceWithTheCommandThatCopiesIt() {
+        var out = new StringWriter();
+        new CompareReport(CompareReport.Verdict.DIFFERENT, "blue", "green", List.of(),
+                List.of(new DefinitionDifference(null, "scripts.rank", "1 + 1", null, false)),
+                List.of(new UncopiedDefinitions.Definition("scripts.rank", true, "curl")), List.of())
+                .print(new PrintWriter(out));
+
+        assertThat(out.toString()).containsOnlyOnce("scripts.rank").contains("To copy it");
     }
 }
