@@ -157,7 +157,7 @@ class CommandsTest {
 
     @ParameterizedTest
     @CsvSource({"config, config check", "kafka, kafka topics", "target, target accept", "queue, queue dead-letters",
-            "rewind, rewind search"})
+            "rewind, rewind shop"})
     void aGroupWithoutItsSubcommandIsAnsweredWithAnExample(String group, String example) {
         var answer = call(group);
         assertThat(answer.code()).isEqualTo(2);

@@ -12,9 +12,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-@Command(name = "list", header = "List the drills that ship with Evenkeel", footer = """
-        evenkeel drill list
-        evenkeel drill list --output json""")
+@Command(name = "list", header = "List the drills that ship with Evenkeel",
+        description = "Shows the name of each drill, and what it breaks. It changes nothing.", footer = """
+                evenkeel drill list
+                evenkeel drill list --output json""")
 final class DrillListCommand implements Callable<Integer> {
 
     @Mixin

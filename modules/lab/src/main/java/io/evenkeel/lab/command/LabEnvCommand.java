@@ -6,8 +6,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-@Command(name = "env", header = "Print the addresses of the running lab as shell variables", footer = """
-        eval "$(evenkeel lab env)"; kcat -L -b "$EVENKEEL_BOOTSTRAP_SERVERS\"""")
+@Command(name = "env", header = "Print the addresses of the running lab as shell variables",
+        description = "With these variables set, the commands of Evenkeel use the lab.", footer = """
+                eval "$(evenkeel lab env)"; kcat -L -b "$EVENKEEL_BOOTSTRAP_SERVERS\"""")
 final class LabEnvCommand implements Callable<Integer> {
 
     @Spec

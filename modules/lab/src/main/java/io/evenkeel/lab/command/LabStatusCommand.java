@@ -11,8 +11,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-@Command(name = "status", header = "Show the addresses of the running lab", footer = """
-        evenkeel lab status""")
+@Command(name = "status", header = "Show the addresses of the running lab",
+        description = "Also shows the process id of the lab.", footer = """
+                evenkeel lab status""")
 final class LabStatusCommand implements Callable<Integer> {
 
     @Spec

@@ -11,8 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-@Command(name = "stop", header = "Stop the running lab and all its processes", footer = """
-        evenkeel lab stop""")
+@Command(name = "stop", header = "Stop the running lab and all its processes",
+        description = "Also removes its clusters and their data.", footer = """
+                evenkeel lab stop""")
 final class LabStopCommand implements Callable<Integer> {
 
     private static final Duration ENDS_WITHIN = Duration.ofSeconds(60);
