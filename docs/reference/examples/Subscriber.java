@@ -16,9 +16,13 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * Prints each record of Evenkeel's topics as JSON, and waits for new ones. It needs only kafka-clients and avro:
+ * Prints each record of Evenkeel's topics as JSON, and waits for new ones. It needs only kafka-clients, avro, and the
+ * libraries that they depend on. Run these commands in this directory:
  *
- * <pre>java -cp 'lib/*' Subscriber.java BROKERS REGISTRY_URL TOPIC...</pre>
+ * <pre>
+ * mvn -q dependency:copy-dependencies
+ * java -cp 'target/dependency/*' Subscriber.java BROKERS REGISTRY_URL TOPIC...
+ * </pre>
  */
 public final class Subscriber {
 

@@ -9,6 +9,8 @@ import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.SecretCheck;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -52,10 +54,15 @@ final class CheckConfigCommand implements Callable<Integer> {
      * hosts that run those processes.
      */
     private void loadCertificates(EvenkeelConfig read) {
+        var reported = new HashSet<Path>();
         for (var cluster : read.clusters()) {
             var credentials = cluster.credentials(cluster.auth());
             var missing = credentials.files().stream().filter(file -> !Files.isReadable(file)).toList();
-            missing.forEach(file -> printNote("not checked, cannot be read here: " + file));
+            for (var file : missing) {
+                if (reported.add(file)) {
+                    printNote("not checked, cannot be read here: " + file);
+                }
+            }
             try {
                 if (missing.isEmpty()) {
                     var _ = TlsTrust.context(credentials);

@@ -11,6 +11,7 @@ import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,8 +87,8 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
         }
         var other = service.other(active);
         return new FailoverCheck(service, active, cluster.state(), other, state.cluster(other).state(),
-                assumed(decision, cluster), problems, traffic == null ? List.of() : traffic.check().notChecked(),
-                Gap.of(service, other));
+                assumed(decision, cluster, open != null), problems,
+                traffic == null ? List.of() : traffic.check().notChecked(), Gap.of(service, other));
     }
 
     /**
@@ -114,13 +115,16 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
                 && List.of(GateName.APPROVAL, GateName.WITNESS).containsAll(blocking);
     }
 
-    private static ActionVerdict assumed(ActionVerdict decided, ClusterSituation cluster) {
+    /** @param hasIncident false if the incident is only assumed, so that an operator cannot approve it */
+    private static ActionVerdict assumed(ActionVerdict decided, ClusterSituation cluster, boolean hasIncident) {
         var gates = new ArrayList<GateAnswer>();
         for (var gate : decided.gates()) {
             if (gate.gate() == GateName.EVIDENCE && gate.isYes()) {
                 gates.add(GateAnswer.yes(GateName.EVIDENCE,
                         "assumed: FAILED, and all " + cluster.expectedVantages().size()
                                 + " vantage points see it; it is " + cluster.state() + " now"));
+            } else if (!hasIncident && gate.remedies().stream().anyMatch(Remedy.Approve.class::isInstance)) {
+                gates.add(gate.endedBy(List.of()));
             } else {
                 gates.add(gate);
             }

@@ -101,7 +101,10 @@ class RegionScenariosTest {
     @Test
     void withOneObserverAPendingApprovalKeepsTheTrafficAndOneApprovalSatisfiesBothGates() {
         var world = new RegionWorld(List.of(new Vantage("this-host", "us-west-2a")), 1, true, true).requireApproval();
-        assertThat(world.minutes(5).checkFailover().needsOnlyApproval()).isTrue();
+        var check = world.minutes(5).checkFailover();
+        assertThat(check.needsOnlyApproval()).isTrue();
+        assertThat(check.decision().gates()).as("there is no incident to approve yet")
+                .allMatch(gate -> gate.remedies().isEmpty());
 
         assertMoved(world.begin(PRIMARY_DEAD).minutes(20), 0);
         assertThat(steering(world).mode()).isEqualTo(Steering.Mode.PINNED);

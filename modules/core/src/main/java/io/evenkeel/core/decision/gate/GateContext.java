@@ -346,9 +346,11 @@ public sealed interface GateContext {
                         + CommandLine.of(new Remedy.Rewind(service.id())));
             }
             if (problems.contains(ReplicationReading.State.REWINDING)) {
-                return Optional.of(
-                        to() + " catches up when its rewind has ended. Restart any application that still writes to "
-                                + to() + ", and repeat the command. 'evenkeel status' shows the progress.");
+                return Optional.of(state.cluster(to()).state() == ClusterState.FAILED
+                        ? to() + " is FAILED, so repair it first. Evenkeel then rewinds it, and it catches up."
+                        : to() + " has no write block now, and catches up when its rewind has ended. Repeat the command "
+                                + "in half a minute. If 'evenkeel status' shows no progress, restart any application "
+                                + "that still writes to " + to() + ".");
             }
             return Optional.empty();
         }
