@@ -44,6 +44,7 @@ boot() {
       "$name" "$directory" "$work/image:$cache/base" --boot --keep-unit --register=no --console=read-only --resolv-conf=off \
       --link-journal=no --network-namespace-path="/run/netns/$name" --bind-ro="$directory/seed:/var/lib/cloud/seed/nocloud" \
       --bind-ro="$java:/opt/java" --bind-ro="$work/stand-ins:/opt/stand-ins" --bind="$work/snapshots:/snapshots" \
+      --capability=CAP_NET_ADMIN \
       >"$directory/console" 2>&1 </dev/null &
     echo $! >"$directory/pid"
   done
