@@ -108,17 +108,18 @@ channels:
     messages:
       Notification:
         payload: {schemaFormat: application/vnd.apache.avro;version=1.9.0, schema: {$ref: complete/Notification.avsc}}
-        bindings: {kafka: {key: {type: string, description: "The id of the incident."}}}
+        bindings: {kafka: {key: {type: string, description: "The id of the incident, 'heartbeat', or 'event/' and the key of an alert."}}}
   alert-deliveries:
     address: evenkeel.alert-deliveries.v1
     description: Whether a channel has accepted a notification.
     messages:
       Delivery:
         payload: {schemaFormat: application/vnd.apache.avro;version=1.9.0, schema: {$ref: complete/Delivery.avsc}}
-        bindings: {kafka: {key: {type: string, description: "The id of the incident."}}}
+        bindings: {kafka: {key: {type: string, description: "The key of the notification."}}}
   overrides:
     address: evenkeel.overrides.v1
-    description: Holds, silences, arming and disarming, and their releases. Compacted. A value can be null.
+    description: Holds, silences, arming and disarming, and their releases, as JSON. Compacted. A release has the key of its
+      override and the field "released". A value can be null.
     messages:
       Override:
         contentType: application/json
@@ -155,7 +156,7 @@ channels:
         bindings: {kafka: {key: {type: string, description: "The id of the cluster."}}}
       Tick:
         payload: {schemaFormat: application/vnd.apache.avro;version=1.9.0, schema: {$ref: complete/Tick.avsc}}
-        bindings: {kafka: {key: {type: string, description: "The id of the cluster."}}}
+        bindings: {kafka: {key: {type: string, description: "The id of the process, which sends it to every partition."}}}
   cluster-facts:
     address: evenkeel.cluster-facts.v1
     description: The members, shards, disks and Auto Scaling groups of a cluster.

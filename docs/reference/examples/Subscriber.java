@@ -16,7 +16,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * Prints each record of Evenkeel's topics as JSON, and waits for new ones. It needs only kafka-clients, avro, and the
+ * Prints each record of Evenkeel's Avro topics as JSON, and waits for new ones. It needs only kafka-clients, avro, and the
  * libraries that they depend on. Run these commands in this directory:
  *
  * <pre>

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Evenkeel's topics with Confluent's own client: pip install 'confluent-kafka[avro,schemaregistry]'
+"""Evenkeel's Avro topics with Confluent's own client: pip install 'confluent-kafka[avro,schemaregistry]'
 
 confluent_client.py BROKERS REGISTRY_URL read TOPIC                     prints each record as JSON
 confluent_client.py BROKERS REGISTRY_URL follow TOPIC                   the same, and waits for new records
@@ -21,7 +21,9 @@ def read(follow=False):
     # The role reader allows groups that begin with "reader-".
     consumer = Consumer({"bootstrap.servers": brokers, "group.id": "reader-example", "enable.auto.commit": False,
                          "enable.partition.eof": not follow})
-    partitions = consumer.list_topics(topic).topics[topic].partitions
+    partitions = consumer.list_topics(topic, timeout=30).topics[topic].partitions
+    if not partitions:
+        sys.exit(f"There is no topic {topic}. Use its full name, such as evenkeel.alerts.v1.")
     consumer.assign([TopicPartition(topic, partition, OFFSET_BEGINNING) for partition in partitions])
     unread = len(partitions)
     while unread:

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prints each record of Evenkeel's topics as JSON, and waits for new ones: pip install kafka-python fastavro
+"""Prints each record of Evenkeel's Avro topics as JSON, and waits for new ones: pip install kafka-python fastavro
 
 kafka_python_subscriber.py BROKERS REGISTRY_URL TOPIC...
 """

@@ -1,4 +1,4 @@
-// Prints each record of Evenkeel's topics as JSON, and waits for new ones:
+// Prints each record of Evenkeel's Avro topics as JSON, and waits for new ones:
 //   npm install kafkajs @kafkajs/confluent-schema-registry
 //   node kafkajs-subscriber.js BROKERS REGISTRY_URL TOPIC...
 const { randomUUID } = require('node:crypto');

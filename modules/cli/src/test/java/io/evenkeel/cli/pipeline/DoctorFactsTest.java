@@ -49,10 +49,10 @@ final class DoctorFactsTest {
     }
 
     @Test
-    void anAgentThatCannotReadTheFactsIsLeftToItsAlert() {
+    void aFailedAttemptDoesNotCountAsReadingAndIsNamed() {
         publishFacts(Map.of(), Map.of(FactGroup.MEMBERSHIP, "HTTP 403"));
 
-        assertThat(warnings()).isEmpty();
+        assertThat(warnings()).singleElement().asString().endsWith("HTTP 403");
     }
 
     private void publishFacts(Map<FactGroup, Duration> ages, Map<FactGroup, String> problems) {

@@ -109,9 +109,9 @@ public record KnownFacts(ClusterFacts facts, SortedMap<FactGroup, Instant> readA
         return age(group, now).filter(age -> age.compareTo(MAX_AGE) <= 0).isPresent();
     }
 
-    /** Returns whether an agent has recently read some of the facts, or has reported why it cannot. */
-    public boolean hasReader(Instant now) {
-        return !facts.problems().isEmpty() || readAt.keySet().stream().anyMatch(group -> isFresh(group, now));
+    /** Returns whether an agent has recently read some of the facts. */
+    public boolean isAnyFresh(Instant now) {
+        return readAt.keySet().stream().anyMatch(group -> isFresh(group, now));
     }
 
     /** Returns the time since a group was read, or empty if it was never read. */

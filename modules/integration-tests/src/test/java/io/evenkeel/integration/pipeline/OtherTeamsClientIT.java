@@ -145,6 +145,15 @@ final class OtherTeamsClientIT {
         assertThat(lines).map(Json::tree).containsExactlyInAnyOrderElementsOf(published);
     }
 
+    @Test
+    void theShortNameOfATopicIsAnError() throws Exception {
+        var program = Program.start(List.of(PYTHON, EXAMPLES.resolve("confluent_client.py").toString(),
+                bench.kafka().bootstrapServers(), bench.registryUrl(), "follow", "alerts"), "");
+
+        assertThat(program.process().onExit()).succeedsWithin(LIMIT).returns(1, Process::exitValue);
+        assertThat(program.errors()).content().contains("Use its full name");
+    }
+
     private static void assertReadsAll(String... subscriber) throws Exception {
         var command = new ArrayList<>(List.of(subscriber));
         command.addAll(List.of(bench.kafka().bootstrapServers(), bench.registryUrl()));

@@ -174,11 +174,19 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
         // Agents read facts from nodes, so a cluster that has only an endpoint never has any.
         var clusters = fleet.nodeTargets().stream().filter(NodeTarget::isWatched).map(node -> node.node().cluster());
         for (var cluster : clusters.distinct().toList()) {
-            if (!present.state().facts(cluster).hasReader(present.asOf())) {
+            var known = present.state().facts(cluster);
+            if (!known.isAnyFresh(present.asOf())) {
+                String problem = known.facts()
+                        .problems()
+                        .values()
+                        .stream()
+                        .findFirst()
+                        .map(". The last attempt failed: "::concat)
+                        .orElse("");
                 findings.add(Finding.warning(
                         "no agent reads the facts of " + cluster + ", such as its members and shards. Evenkeel needs "
-                                + "them to replace a node safely",
-                        "this is normal in the first minute after a start. Otherwise, for at least one vantage: "
+                                + "them to replace a node safely" + problem,
+                        "this is normal while the cluster is down, and in the first minute after a start. Otherwise, for at least one vantage: "
                                 + "evenkeel agent --config FILE --vantage NAME"));
             }
         }
