@@ -119,7 +119,7 @@ kafka_clients() {
     "$HOME/.cache/evenkeel/python/bin/pip" install -q kafka-python==3.0.13
 }
 
-# The newest Apicurio whose server is on Maven Central. It keeps its schemas in memory, and needs JDK 17.
+# This version of Apicurio keeps its schemas in memory, and needs JDK 17.
 on_apicurio() {
   local directory=$HOME/.cache/evenkeel/apicurio name=apicurio-registry-app-2.3.1.Final code=0 server
   local url=http://127.0.0.1:18081/apis/ccompat/v6
@@ -131,7 +131,7 @@ on_apicurio() {
     -jar "$directory/$name-runner.jar" >"$directory/log" 2>&1 &
   server=$!
   curl -fsS --retry 120 --retry-delay 1 --retry-all-errors "$url/subjects" &>/dev/null && "$@" "-Dregistry.url=$url" &&
-    curl -fsS "$url/subjects" | grep -q cluster-transitions || code=$?
+    curl -fsS "$url/subjects" | grep cluster-transitions >/dev/null || code=$?
   kill "$server"
   [ $code = 0 ] || echo "The log of Apicurio is in $directory/log." >&2
   return $code
