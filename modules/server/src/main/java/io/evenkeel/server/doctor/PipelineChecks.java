@@ -176,18 +176,14 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
         for (var cluster : clusters.distinct().toList()) {
             var known = present.state().facts(cluster);
             if (!known.isAnyFresh(present.asOf())) {
-                String problem = known.facts()
-                        .problems()
-                        .values()
-                        .stream()
-                        .findFirst()
-                        .map(". The last attempt failed: "::concat)
-                        .orElse("");
+                var problems = known.facts().problems();
+                String problem =
+                        problems.isEmpty() ? "" : ". The last attempt failed: " + problems.firstEntry().getValue();
                 findings.add(Finding.warning(
                         "no agent reads the facts of " + cluster + ", such as its members and shards. Evenkeel needs "
                                 + "them to replace a node safely" + problem,
-                        "this is normal while the cluster is down, and in the first minute after a start. Otherwise, for at least one vantage: "
-                                + "evenkeel agent --config FILE --vantage NAME"));
+                        "this is normal while the cluster is down, and in the first minute after a start. "
+                                + "Otherwise, for at least one vantage: evenkeel agent --config FILE --vantage NAME"));
             }
         }
         return findings;
