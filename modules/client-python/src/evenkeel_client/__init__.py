@@ -160,9 +160,7 @@ def _attach(
     if clusters is not None and len(clusters) != 2:
         raise ValueError(f"clusters must name both clusters of the service, named {list(clusters)}")
     if clusters and not service:
-        raise ValueError(
-            'clusters needs the name of the service in Evenkeel\'s configuration, such as service="shop"'
-        )
+        raise ValueError('clusters needs the name of the service in Evenkeel\'s configuration, such as service="shop"')
     for setting, value in (("service", service), ("probe_index", probe_index)):
         # A wildcard pattern would return 200 from any cluster, even from one without the fallback alias.
         if value is not None and not re.fullmatch("[a-z0-9._-]+", value):
