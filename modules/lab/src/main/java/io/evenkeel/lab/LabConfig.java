@@ -63,12 +63,14 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
                     nodes:
                 %s
                     autoScalingGroups: %s
+                    indexSettings: {'*': {auto_expand_replicas: 0-1}}
                     canaryIndex: %s%s
                   - id: standby%s
                     clusterName: %s
                     seeds: [%s]
                     nodes:
                       - {name: standby-1, url: "%s", zone: us-west-2a, roles: [master, data, ingest]}
+                    indexSettings: {'*': {auto_expand_replicas: 0-1}}
                     canaryIndex: %s%s
                 services:
                   - name: shop

@@ -37,7 +37,7 @@ public final class Indices {
 
     /** The canary index, a few products to search for, and a first order. */
     public static void fill(URI node, int replicas) {
-        // Replication does not copy the number of replicas, and the default would leave a single node yellow.
+        // The default of one replica would leave a single node yellow. Copies get the same setting from LabConfig.
         call(node, "PUT", "/_index_template/replicated", """
                 {"index_patterns": ["%s", "%s", "%s"], "template": {"settings": {"auto_expand_replicas": "0-1",
                   "index.unassigned.node_left.delayed_timeout": "1s"}}}""".formatted(REPLICATED_INDICES, DRILL_INDEX,
