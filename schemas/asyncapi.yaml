@@ -118,12 +118,23 @@ channels:
         bindings: {kafka: {key: {type: string, description: "The key of the notification."}}}
   overrides:
     address: evenkeel.overrides.v1
-    description: Holds, silences, arming and disarming, and their releases, as JSON. Compacted. A release has the key of its
-      override and the field "released". A value can be null.
+    description: Holds, silences, arming and disarming, and their releases, as JSON. Compacted.
     messages:
       Override:
         contentType: application/json
-        payload: {type: object}
+        payload:
+          type: [object, "null"]
+          properties:
+            id: {type: string}
+            kind: {type: string, examples: [HOLD, SILENCE, ARM, DISARM]}
+            subject: {type: string}
+            by: {type: string, description: "The name of the operator."}
+            verified: {type: boolean, description: "Whether evenkeel serve has authenticated the operator."}
+            reason: {type: string}
+            sentAt: {type: string, format: date-time}
+            lasts: {type: string, format: duration, description: "Counts from the record's timestamp. Absent if it never expires."}
+            silence: {type: boolean, description: "Whether a hold also silences alerts about failing nodes."}
+            released: {type: string, description: "Only in a release: the key of the override. A release also has by, verified and reason."}
         bindings: {kafka: {key: {type: string, description: "The kind, subject and id of the override."}}}
   operator-commands:
     address: evenkeel.operator-commands.v1
@@ -131,7 +142,23 @@ channels:
     messages:
       OperatorCommand:
         contentType: application/json
-        payload: {type: object}
+        payload:
+          type: object
+          properties:
+            id: {type: string}
+            command: {type: string, examples: [APPROVE, ACKNOWLEDGE, RESUME, UNBLOCK, SWITCH, REPLACE, NOTE]}
+            by: {type: string, description: "The name of the operator."}
+            verified: {type: boolean, description: "Whether evenkeel serve has authenticated the operator."}
+            reason: {type: string}
+            sentAt: {type: string, format: date-time}
+            lasts: {type: string, format: duration, description: "How long after the record's timestamp the command is still accepted."}
+            incident: {type: string, description: "Absent in RESUME and NOTE."}
+            subject: {type: string, description: "Absent in ACKNOWLEDGE and NOTE."}
+            version: {type: integer, description: "APPROVE: the version of the failure. Absent if any version is approved."}
+            target: {type: string, description: "SWITCH: the cluster. REPLACE: the instance."}
+            within: {type: string, format: duration, description: "SWITCH and REPLACE: how long to wait for the cluster to catch up, or for the shards to leave."}
+            forced: {type: array, items: {type: string}, description: "SWITCH, REPLACE and UNBLOCK: the gates that are bypassed."}
+            change: {type: string, description: "NOTE: what the operator has changed."}
         bindings: {kafka: {key: {type: string, description: "The command."}}}
   drills:
     address: evenkeel.drills.v1
