@@ -278,6 +278,12 @@ public record Topics(String prefix) {
                 overrides(), operatorCommands(), drills(), deadLetters());
     }
 
+    /** Returns the topics that other teams may subscribe to. The formats of the others can change in any release. */
+    public List<TopicSpec<?>> forSubscribers() {
+        var internal = List.of(clusterHistory(), healthProgress(), decisionInputs(), deadLetters());
+        return all().stream().filter(topic -> !internal.contains(topic)).toList();
+    }
+
     /**
      * Returns whether a topic carries several record types, in which case its schema subjects are named after both
      * topic and record. Works with any prefix.

@@ -54,12 +54,9 @@ final class OtherTeamsClientIT {
             List.of(TOPICS.clusterTransitions(), TOPICS.clusterStates(), TOPICS.nodeTransitions(), TOPICS.nodeStates(),
                     TOPICS.failoverTransitions(), TOPICS.serviceStates(), TOPICS.alerts());
     /** All public topics with Avro values. */
-    private static final List<String> AVRO_TOPICS = TOPICS.all()
+    private static final List<String> AVRO_TOPICS = TOPICS.forSubscribers()
             .stream()
-            .filter(topic -> !List
-                    .of(TOPICS.clusterHistory(), TOPICS.healthProgress(), TOPICS.decisionInputs(), TOPICS.deadLetters(),
-                            TOPICS.overrides(), TOPICS.operatorCommands())
-                    .contains(topic))
+            .filter(topic -> !List.of(TOPICS.overrides(), TOPICS.operatorCommands()).contains(topic))
             .map(TopicSpec::name)
             .toList();
 

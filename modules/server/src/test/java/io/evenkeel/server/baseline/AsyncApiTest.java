@@ -23,8 +23,6 @@ final class AsyncApiTest {
 
     private static final Path SCHEMAS = Path.of("../../schemas");
     private static final Topics TOPICS = new Topics();
-    private static final List<TopicSpec<?>> INTERNAL =
-            List.of(TOPICS.clusterHistory(), TOPICS.healthProgress(), TOPICS.decisionInputs(), TOPICS.deadLetters());
 
     @Test
     void eachPublicTopicIsAChannelWithTheSchemasOfItsSubjects() throws IOException {
@@ -36,14 +34,14 @@ final class AsyncApiTest {
             described.put(channel.get("address").asText(), files.stream().sorted().toList());
         }
         var actual = new TreeMap<String, List<String>>();
-        publicTopics().forEach(topic -> actual.put(topic.name(), List.copyOf(schemasOf(topic).keySet())));
+        TOPICS.forSubscribers().forEach(topic -> actual.put(topic.name(), List.copyOf(schemasOf(topic).keySet())));
 
         assertThat(described).isEqualTo(actual);
     }
 
     @Test
     void theCompleteSchemasAreThoseThatEvenkeelRegisters() throws IOException {
-        for (var topic : publicTopics()) {
+        for (var topic : TOPICS.forSubscribers()) {
             for (var schema : schemasOf(topic).entrySet()) {
                 var file = SCHEMAS.resolve(schema.getKey());
                 if (Boolean.getBoolean("golden.write")) {
@@ -52,10 +50,6 @@ final class AsyncApiTest {
                 assertThat(file).as("%s; -Dgolden.write=true overwrites it", file).hasContent(schema.getValue());
             }
         }
-    }
-
-    private static List<TopicSpec<?>> publicTopics() {
-        return TOPICS.all().stream().filter(topic -> !INTERNAL.contains(topic)).toList();
     }
 
     /** Returns the complete schemas of a topic, by the name of their file. */
