@@ -103,8 +103,10 @@ public record CompareReport(Verdict verdict, String primary, String standby, Lis
     public static CompareReport of(ClusterPair clusters, DefinitionComparison.Result definitions,
             UncopiedDefinitions uncopied, List<Row> rows) {
         boolean areDefinitionsEqual = definitions.differences().isEmpty() && uncopied.found().isEmpty();
+        // Both comparisons find a stored script that the standby lacks. Only the second one says how to copy it.
+        var differences = definitions.differences().stream().filter(found -> !uncopied.lacks(found.path())).toList();
         return new CompareReport(judge(areDefinitionsEqual, rows), clusters.primary().name(), clusters.standby().name(),
-                rows, definitions.differences(), uncopied.found(),
+                rows, differences, uncopied.found(),
                 Stream.concat(definitions.notCompared().stream(), uncopied.notCompared().stream()).toList());
     }
 
@@ -149,17 +151,16 @@ public record CompareReport(Verdict verdict, String primary, String standby, Lis
     }
 
     private void printDefinitions(PrintWriter out) {
-        var differences = definitions.stream().filter(found -> !isListedAsUncopied(found)).toList();
-        out.println(differences.isEmpty()
+        out.println(definitions.isEmpty()
                 ? (uncopied.isEmpty() ? "The definitions are equal." : "The definitions of the indices are equal.")
-                : Counts.exact(differences.size(), "definition")
-                        + (differences.size() == 1 ? " differs:" : " differ:"));
-        differences.stream()
+                : Counts.exact(definitions.size(), "definition")
+                        + (definitions.size() == 1 ? " differs:" : " differ:"));
+        definitions.stream()
                 .limit(SHOWN_DEFINITIONS)
                 .map(found -> "- " + found.describe(new ClusterId(primary), new ClusterId(standby))
                         + (found.breaksSearches() ? ". This breaks searches" : ""))
                 .forEach(line -> out.println(Printable.line(line)));
-        if (differences.size() > SHOWN_DEFINITIONS) {
+        if (definitions.size() > SHOWN_DEFINITIONS) {
             out.println("- and more with --output json");
         }
         for (var found : uncopied) {
@@ -171,10 +172,5 @@ public record CompareReport(Verdict verdict, String primary, String standby, Lis
                     "If no application needs one of them, name it in --ignore-definition, or for a service in ignoreDefinitions of a cluster.");
         }
         notCompared.forEach(what -> out.println(Printable.line("Not compared: " + what)));
-    }
-
-    /** Both comparisons find a stored script that the standby lacks. Only the second one says how to copy it. */
-    private boolean isListedAsUncopied(DefinitionDifference difference) {
-        return uncopied.stream().anyMatch(found -> found.isMissing() && found.path().equals(difference.path()));
     }
 }
