@@ -22,7 +22,7 @@ x-evenkeel: &evenkeel
   restart: always
 
 x-elasticsearch: &elasticsearch
-  image: docker.elastic.co/elasticsearch/elasticsearch:9.2.0
+  image: docker.elastic.co/elasticsearch/elasticsearch:9.5.4
   restart: always
 
 networks:

@@ -71,7 +71,7 @@
     <avro.version>1.12.2</avro.version>
     <awssdk.version>2.59.7</awssdk.version>
     <aws-msk-iam-auth.version>2.4.0</aws-msk-iam-auth.version>
-    <elasticsearch.version>9.2.0</elasticsearch.version>
+    <elasticsearch.version>9.5.4</elasticsearch.version>
     <elasticsearch-java.version>9.2.9</elasticsearch-java.version>
     <httpclient5.version>5.6.4</httpclient5.version>
     <httpcore5.version>5.4.3</httpcore5.version>

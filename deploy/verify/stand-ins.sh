@@ -59,7 +59,7 @@ image() { # name, instructions
 image docker.io/library/maven:3.9-eclipse-temurin-25 'CMD ["bash"]'
 image docker.io/apache/kafka:4.2.2 'CMD ["/etc/kafka/docker/run"]'
 image docker.io/confluentinc/cp-schema-registry:8.1.0 'CMD ["stand-in", "registry"]'
-image docker.elastic.co/elasticsearch/elasticsearch:9.2.0 $'USER 1000\nENTRYPOINT ["elasticsearch"]'
+image docker.elastic.co/elasticsearch/elasticsearch:9.5.4 $'USER 1000\nENTRYPOINT ["elasticsearch"]'
 image docker.io/prom/prometheus:v3.5.0 'ENTRYPOINT ["prometheus", "--storage.tsdb.path=/tmp/prometheus"]'
 image "$(sed -n 's/^FROM //p' "$here/../examples/search-service/Dockerfile")" \
   'ENV PATH=/opt/python/bin:/usr/bin:/bin PIP_CERT=/etc/ssl/certs/ca-certificates.crt'

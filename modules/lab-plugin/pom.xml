@@ -30,7 +30,7 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
-      <groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>10.3.1</version><scope>provided</scope>
+      <groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>10.5.0</version><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>

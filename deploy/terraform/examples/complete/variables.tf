@@ -59,7 +59,7 @@ variable "cidr" {
 variable "elasticsearch" {
   description = "The archive for new nodes. Without sha512, each plan reads the checksum from the URL with .sha512 appended."
   type        = object({ url = string, sha512 = optional(string) })
-  default     = { url = "https://artifacts.elastic.co/downloads/elasticsearch/elasticsearch-9.2.0-linux-x86_64.tar.gz" }
+  default     = { url = "https://artifacts.elastic.co/downloads/elasticsearch/elasticsearch-9.5.4-linux-x86_64.tar.gz" }
 }
 
 variable "indices" {

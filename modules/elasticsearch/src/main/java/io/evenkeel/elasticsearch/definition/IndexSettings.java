@@ -56,7 +56,7 @@ public final class IndexSettings {
      */
     private static final Set<String> COPIED = names("""
             number_of_shards routing_partition_size codec refresh_interval
-            analyze dense_vector highlight mapping percolator query query_string
+            analyze dense_vector highlight mapping percolator query query_string slice
             knn.advanced knn.algo_param knn.disk
             max_adjacency_matrix_filters max_ngram_diff max_refresh_listeners max_shingle_diff max_slices_per_pit
             max_slices_per_scroll""");
@@ -79,8 +79,10 @@ public final class IndexSettings {
             time_series
 
             composite_index composite_store compound_format context_aware derived_source disable_sequence_numbers
-            knn.derived_source recovery remote_store searchable_snapshot seq_no soft_deletes source_only store translog
-            use_compound_file
+            knn.derived_source recovery remote_store searchable_snapshot seq_no soft_deletes source_only store
+            synthetic_id.bloom_filter translog use_compound_file use_legacy_postings_format
+            use_time_series_doc_values_format use_time_series_doc_values_format_large_binary_block_size
+            use_time_series_doc_values_format_large_block_size
 
             aggregation auto_force_merge bloom_filter_for_id_field check_pending_flush fast_refresh fielddata
             flush_after_merge force_memory_term_dictionary gc_deletes indexing.slowlog knn.memory_optimized_search

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.NodePreferenceException;
 import io.evenkeel.elasticsearch.UnreadableResponseException;
+import io.evenkeel.elasticsearch.client.ClusterResponse;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.hc.core5.http.ConnectionClosedException;
 
 /** Reads documents by id in real time, so it needs no refresh. Only this class builds {@code _mget}. Immutable. */
 public final class MultiGet {
@@ -70,12 +72,7 @@ public final class MultiGet {
         if (ids.isEmpty()) {
             return Map.of();
         }
-        String path = index.path() + "/_mget?" + parameters;
-        var request = Map.of("docs", ids.stream().map(MultiGet::toItem).toList());
-        var response = readsSource && ids.size() > 1
-                ? index.cluster().postForSmallResponse(path, request)
-                : index.cluster().post(path, request);
-        var documents = ShardResponses.requireAllDocuments(response, index.name(), ids.size(), ignoredErrors);
+        var documents = ShardResponses.requireAllDocuments(send(ids), index.name(), ids.size(), ignoredErrors);
         var found = new LinkedHashMap<DocumentId, JsonNode>();
         for (int i = 0; i < ids.size(); i++) {
             if (documents.get(i).path("found").asBoolean()) {
@@ -83,6 +80,30 @@ public final class MultiGet {
             }
         }
         return found;
+    }
+
+    private ClusterResponse send(List<DocumentId> ids) throws ClusterException {
+        String path = index.path() + "/_mget?" + parameters;
+        var request = Map.of("docs", ids.stream().map(MultiGet::toItem).toList());
+        try {
+            return readsSource && ids.size() > 1
+                    ? index.cluster().postForSmallResponse(path, request)
+                    : index.cluster().post(path, request);
+        } catch (ClusterException failed) {
+            // Elasticsearch 9.5 closes the connection if it cannot render a document. A network fault looks the same.
+            // Asking for fewer documents is right in both cases, but blaming one needs the cluster's own word.
+            boolean wasClosed = failed.getCause() instanceof ConnectionClosedException;
+            if (readsSource && wasClosed && (ids.size() > 1 || failsToRender(ids.getFirst()))) {
+                throw new UnreadableResponseException(failed.getMessage(), failed);
+            }
+            throw failed;
+        }
+    }
+
+    private boolean failsToRender(DocumentId id) throws ClusterException {
+        String path = index.path() + "/_doc/" + IndexClient.encode(id.id()) + "?" + parameters;
+        String routing = id.routing() == null ? "" : "&routing=" + IndexClient.encode(id.routing());
+        return index.cluster().get(path + routing).status() == 500;
     }
 
     private static Map<String, String> toItem(DocumentId id) {

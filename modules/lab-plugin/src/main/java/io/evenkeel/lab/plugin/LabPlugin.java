@@ -31,12 +31,39 @@ import org.jspecify.annotations.Nullable;
  * request first. It also adds the analysis that the index of API keys refers to. The server loads the plugin through
  * {@code plugin-descriptor.properties}. It needs no entitlements.
  */
-public final class LabPlugin extends Plugin implements ActionPlugin, AnalysisPlugin {
+public abstract sealed class LabPlugin extends Plugin implements ActionPlugin, AnalysisPlugin {
 
     private @Nullable ClusterService clusterService;
 
-    /** For the server. */
-    public LabPlugin() {}
+    LabPlugin() {}
+
+    /** The plugin for Elasticsearch 9. Each version has its own class, because they ask for handlers differently. */
+    public static final class ForVersion9 extends LabPlugin {
+
+        /** For the server. */
+        public ForVersion9() {}
+
+        @Override
+        public Collection<RestHandler> getRestHandlers(RestHandlersServices services,
+                Supplier<DiscoveryNodes> nodesInCluster, Predicate<NodeFeature> clusterSupportsFeature) {
+            return restHandlers();
+        }
+    }
+
+    /** The plugin for Elasticsearch 8. */
+    public static final class ForVersion8 extends LabPlugin {
+
+        /** For the server. */
+        public ForVersion8() {}
+
+        /** Overrides the method that {@link ActionPlugin} has in version 8. */
+        public Collection<RestHandler> getRestHandlers(Settings settings, NamedWriteableRegistry namedWriteables,
+                RestController controller, ClusterSettings clusterSettings, IndexScopedSettings indexScopedSettings,
+                SettingsFilter settingsFilter, IndexNameExpressionResolver resolver,
+                Supplier<DiscoveryNodes> nodesInCluster, Predicate<NodeFeature> clusterSupportsFeature) {
+            return restHandlers();
+        }
+    }
 
     @Override
     public Collection<?> createComponents(PluginServices services) {
@@ -44,11 +71,7 @@ public final class LabPlugin extends Plugin implements ActionPlugin, AnalysisPlu
         return List.of();
     }
 
-    @Override
-    public Collection<RestHandler> getRestHandlers(Settings settings, NamedWriteableRegistry namedWriteables,
-            RestController controller, ClusterSettings clusterSettings, IndexScopedSettings indexScopedSettings,
-            SettingsFilter settingsFilter, IndexNameExpressionResolver resolver,
-            Supplier<DiscoveryNodes> nodesInCluster, Predicate<NodeFeature> clusterSupportsFeature) {
+    final Collection<RestHandler> restHandlers() {
         var service = clusterService;
         if (service == null) {
             throw new IllegalStateException("Elasticsearch has not created the components yet");

@@ -151,10 +151,11 @@ public final class ElasticsearchDistribution {
                 throw new IOException(jar + " holds no " + DESCRIPTOR);
             }
             try (var content = zip.getInputStream(entry)) {
-                // A server refuses a plugin of another version, although this one fits both.
+                // A server refuses a plugin whose descriptor names another version.
                 Files.writeString(directory.resolve(DESCRIPTOR),
                         new String(content.readAllBytes(), StandardCharsets.UTF_8)
-                                .replaceFirst("elasticsearch.version=.*", "elasticsearch.version=" + engine.version()));
+                                .replaceFirst("elasticsearch.version=.*", "elasticsearch.version=" + engine.version())
+                                .replaceFirst("ForVersion.*", "ForVersion" + engine.version().charAt(0)));
             }
             readable(directory.resolve(DESCRIPTOR), false);
         }

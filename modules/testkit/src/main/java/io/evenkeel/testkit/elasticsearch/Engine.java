@@ -5,7 +5,7 @@ import java.util.Locale;
 /** The servers that the lab can run. Each is the distribution for integration tests from Maven Central. */
 public enum Engine {
     /** The build provides it. */
-    ELASTICSEARCH_9("elasticsearch", "9.2.0"),
+    ELASTICSEARCH_9("elasticsearch", "9.5.4"),
     /** With TLS and authentication, as it is installed by default. */
     ELASTICSEARCH_8("elasticsearch", "8.19.0"),
     /** It has no point in time, so replication refuses it. */

@@ -76,7 +76,7 @@ final class ElasticsearchNodeFaultIT {
             var info = client.info();
             assertThat(info.name()).isEqualTo("n1");
             assertThat(info.clusterName()).isEqualTo("it");
-            assertThat(info.version().number()).isEqualTo("9.2.0");
+            assertThat(info.version().number()).isEqualTo(Engine.ELASTICSEARCH_9.version());
             assertThat(info.tagline()).isEqualTo("You Know, for Search");
             return info.clusterUuid();
         }
