@@ -137,13 +137,13 @@ public final class KafkaBroker {
         return processes.log("kafka-" + id);
     }
 
-    /** The version of Kafka that the broker's process logged at its start, such as "3.9.1". */
+    /** The version of Kafka that the broker logged at its last start, such as "3.9.1". The log keeps earlier runs. */
     public String version() throws IOException {
         return Files.readAllLines(log())
                 .stream()
                 .filter(line -> line.startsWith(BrokerMain.VERSION))
-                .findFirst()
-                .orElseThrow()
+                .toList()
+                .getLast()
                 .substring(BrokerMain.VERSION.length());
     }
 
