@@ -107,7 +107,13 @@ final class LibrariesClientIT implements PublishedZones {
         uwsgi.forEach(url -> assertAnsweredBy(url, "primary"));
         String writes = countWrites(standby);
 
+        int logged = Files.readString(proxy.log()).length();
         primary.kill9();
+        // HAProxy cannot retry the large search of LangChain, which therefore falls back only after a probe has failed.
+        checkReads("a primary that has just died",
+                NAMES.stream().filter(name -> !name.equals("langchain-haproxy")).toList());
+        await().atMost(TwoClusters.LIMIT)
+                .until(() -> Files.readString(proxy.log()).substring(logged).contains("backend primary has no server"));
         checkOutage("a dead primary");
         uwsgi.forEach(url -> assertAnsweredBy(url, "standby"));
         restartAll();
@@ -119,17 +125,17 @@ final class LibrariesClientIT implements PublishedZones {
                 .until(() -> Indices.send(booting.url(), "GET", "/products/_search", "").statusCode() == 503);
         // Longer than clients wait before they return to a cluster.
         for (long end = System.nanoTime() + Duration.ofSeconds(15).toNanos(); System.nanoTime() < end;) {
-            checkReads("a primary that boots");
+            checkReads("a primary that boots", NAMES);
         }
         restartAll();
-        checkReads("a new process, and a primary that boots");
+        checkReads("a new process, and a primary that boots", NAMES);
 
         softly.assertThat(countWrites(standby)).as("the writes in the standby").isEqualTo(writes);
         softly.assertAll();
     }
 
     private void checkOutage(String phase) throws IOException {
-        checkReads(phase);
+        checkReads(phase, NAMES);
         for (var library : running.entrySet()) {
             softly.assertThat(library.getValue().call("cursor").values())
                     .as("%s with %s", library.getKey(), phase)
@@ -138,11 +144,9 @@ final class LibrariesClientIT implements PublishedZones {
         }
     }
 
-    private void checkReads(String phase) throws IOException {
-        for (var library : running.entrySet()) {
-            softly.assertThat(library.getValue().call("read"))
-                    .as("%s with %s", library.getKey(), phase)
-                    .isEqualTo(healthy.get(library.getKey()));
+    private void checkReads(String phase, List<String> names) throws IOException {
+        for (String name : names) {
+            softly.assertThat(running.get(name).call("read")).as("%s with %s", name, phase).isEqualTo(healthy.get(name));
         }
     }
 
