@@ -367,10 +367,13 @@ public final class AgentComparisons {
                 Comparator.<Boolean>reverseOrder(), false);
     }
 
-    /** Describes what the cluster lacked in the last comparison of both clusters, however little it was. */
-    Optional<String> describeLastDifference(Service service, ClusterId cluster) {
-        return median(service, source -> rules(source, service, cluster).describeLastDifference(),
-                Comparator.comparing(Optional::isPresent), Optional.empty());
+    /**
+     * Lists what the cluster lacked in the last comparison of both clusters, however little it was, and an outage that
+     * it has had since.
+     */
+    List<String> describeProblems(Service service, ClusterId cluster) {
+        return median(service, source -> rules(source, service, cluster).describeProblems(),
+                Comparator.comparingInt(List::size), List.of());
     }
 
     /**

@@ -172,7 +172,7 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
             }
         }
         if (service.direct() != null) {
-            comparisons.agents().describeLastDifference(service, cluster).ifPresent(lines::add);
+            lines.addAll(comparisons.agents().describeProblems(service, cluster));
         }
         var definitions = comparisons.definitions(service);
         if (definitions.isPresent()) {

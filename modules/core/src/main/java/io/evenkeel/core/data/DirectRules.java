@@ -31,6 +31,7 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
      * changed shards or fewer documents as a loss. This is longer than another writer needs to take over.
      */
     private static final Duration WRITER_SILENT_AFTER = Duration.ofSeconds(30);
+    private static final String NOT_COMPARED_SINCE_OUTAGE = "was not compared since its outage";
 
     /**
      * The readings of one cluster.
@@ -62,12 +63,11 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
         }
         var own = requireNonNull(target.whole());
         if (target.wasAwaySince(complete)) {
-            String why = "was not compared since its outage";
             if (!hasSameShards(complete, own)) {
-                facts.add(withoutComparison(why));
+                facts.add(withoutComparison(NOT_COMPARED_SINCE_OUTAGE));
                 return facts;
             }
-            facts.add(new DataFact.NotCompared(describeUnknown(why)));
+            facts.add(new DataFact.NotCompared(describeUnknown(NOT_COMPARED_SINCE_OUTAGE)));
         }
         var rules = catchUp(excused, now);
         String outdated = "was last compared at " + Times.minute(complete.at(), now);
@@ -171,14 +171,21 @@ record DirectRules(DirectIndices direct, Reading newest, @Nullable Reading compl
         return (history.isPresent() && present.isPresent()) ? history.equals(present) : !target.wasAwaySince(before);
     }
 
-    /** Describes what the target lacked in the last complete comparison. */
-    Optional<String> describeLastDifference() {
+    /** Lists what the target lacked in the last complete comparison, and an outage that it has had since. */
+    List<String> describeProblems() {
         if (complete == null || !covers(complete, source) || !covers(complete, target)) {
-            return Optional.empty();
+            return List.of();
         }
+        var problems = new ArrayList<String>();
         var facts = catchUp(Gaps.NONE, complete.at()).findFacts(complete, complete, null, complete).orElseThrow();
         var verdict = Strictness.SWITCH.judge(facts);
-        return verdict.allowsMove() ? Optional.empty() : Optional.of(verdict.detail());
+        if (!verdict.allowsMove()) {
+            problems.add(verdict.detail());
+        }
+        if (target.wasAwaySince(complete)) {
+            problems.add(target.cluster() + " " + NOT_COMPARED_SINCE_OUTAGE);
+        }
+        return problems;
     }
 
     boolean hasAllShards(Instant since, Instant now) {

@@ -223,6 +223,8 @@ class DataGatesTest {
         returnWith(side(STANDBY, 900, "old", false));
 
         assertThat(world.requested()).containsExactly("move search from primary to standby");
+        assertThat(world.state.comparisons().about(SEARCH, STANDBY, world.now).describeProblems())
+                .containsExactly("standby was not compared since its outage");
     }
 
     @Test
