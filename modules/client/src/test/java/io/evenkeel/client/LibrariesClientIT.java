@@ -146,7 +146,9 @@ final class LibrariesClientIT implements PublishedZones {
 
     private void checkReads(String phase, List<String> names) throws IOException {
         for (String name : names) {
-            softly.assertThat(running.get(name).call("read")).as("%s with %s", name, phase).isEqualTo(healthy.get(name));
+            softly.assertThat(running.get(name).call("read"))
+                    .as("%s with %s", name, phase)
+                    .isEqualTo(healthy.get(name));
         }
     }
 
