@@ -115,7 +115,8 @@ services:
 
   schema-registry:
     image: confluentinc/cp-schema-registry:8.1.0
-    depends_on: [kafka]
+    # It restarts until Kafka is up. With depends_on, podman 4 would not start Evenkeel after a reboot, because it
+    # fails on a chain of dependencies.
     restart: always
     environment:
       SCHEMA_REGISTRY_HOST_NAME: schema-registry

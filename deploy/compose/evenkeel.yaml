@@ -21,7 +21,7 @@ services:
   - name: shop
     primary: primary
     standby: standby
-    dns: {strategy: health-check, healthCheckId: 72ad814a-ceb0-3a85-9908-9fcdcc5e9dd4, checkRecords: false}
+    dns: {strategy: health-check, healthCheckId: f0db5a2c-4878-3bd5-aaf8-9b6022f98d9f, checkRecords: false}
     indices: [{name: products, syncedBy: queue, partitions: 3}]
 writer:
   metrics: {host: 0.0.0.0}
