@@ -10,6 +10,7 @@ import io.evenkeel.elasticsearch.compare.DirectComparisons;
 import io.evenkeel.elasticsearch.compare.IndexResult;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
+import io.evenkeel.elasticsearch.definition.UncopiedDefinitions.Definition;
 import io.evenkeel.server.writer.ClusterPair;
 import io.evenkeel.writer.repair.Repair;
 import io.evenkeel.writer.repair.RepairCounts;
@@ -30,11 +31,16 @@ import org.jspecify.annotations.Nullable;
  * @param notCompared the definitions that were skipped, and why
  */
 public record CompareReport(Verdict verdict, String primary, String standby, List<Row> indices,
-        List<DefinitionDifference> definitions, List<UncopiedDefinitions.Definition> uncopied,
-        List<String> notCompared) {
+        List<DefinitionDifference> definitions, List<Definition> uncopied, List<String> notCompared) {
 
     private static final int SHOWN_DEFINITIONS = 20;
     private static final int SHOWN_IDS = 20;
+
+    public CompareReport {
+        // Both lists have a stored script that the standby lacks. Only the second one says how to copy it.
+        var missing = uncopied.stream().filter(Definition::isMissing).map(Definition::path).toList();
+        definitions = definitions.stream().filter(found -> !missing.contains(found.path())).toList();
+    }
 
     public enum Verdict {
         EQUAL(0), NO_DIFFERENCE_FOUND(0), DIFFERENT(1), UNKNOWN(4);
@@ -103,10 +109,8 @@ public record CompareReport(Verdict verdict, String primary, String standby, Lis
     public static CompareReport of(ClusterPair clusters, DefinitionComparison.Result definitions,
             UncopiedDefinitions uncopied, List<Row> rows) {
         boolean areDefinitionsEqual = definitions.differences().isEmpty() && uncopied.found().isEmpty();
-        // Both comparisons find a stored script that the standby lacks. Only the second one says how to copy it.
-        var differences = definitions.differences().stream().filter(found -> !uncopied.lacks(found.path())).toList();
         return new CompareReport(judge(areDefinitionsEqual, rows), clusters.primary().name(), clusters.standby().name(),
-                rows, differences, uncopied.found(),
+                rows, definitions.differences(), uncopied.found(),
                 Stream.concat(definitions.notCompared().stream(), uncopied.notCompared().stream()).toList());
     }
 

@@ -77,11 +77,6 @@ public record UncopiedDefinitions(List<Definition> found, List<String> notCompar
         return new UncopiedDefinitions(found, notCompared);
     }
 
-    /** Returns whether the target lacks the definition with this path. */
-    public boolean lacks(String path) {
-        return found.stream().anyMatch(definition -> definition.isMissing() && definition.path().equals(path));
-    }
-
     private static Map<String, Object> readClusterState(ClusterClient cluster) throws ClusterException {
         var metadata = ClusterMetadata.read(cluster);
         // Scripts come first, because a cluster rejects a pipeline whose stored script it lacks.
