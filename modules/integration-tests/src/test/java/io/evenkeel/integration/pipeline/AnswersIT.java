@@ -40,12 +40,7 @@ final class AnswersIT {
     @BeforeAll
     static void start(SharedPipeline pipeline) {
         shared = pipeline;
-        agent = new FakeAgent(SharedPipeline.TOPICS,
-                (topic, event) -> pipeline.bench()
-                        .publisher()
-                        .send(topic.carrying(Object.class), event)
-                        .toCompletableFuture()
-                        .join());
+        agent = new FakeAgent(SharedPipeline.TOPICS, pipeline.bench()::publish);
     }
 
     @Test

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -68,7 +69,7 @@ final class DashboardClientIT {
             await().atMost(LIMIT).untilAsserted(() -> assertThat(run.log()).content().contains("pipeline runs"));
             await().atMost(LIMIT).untilAsserted(() -> assertThat(serve.log()).content().contains("api started"));
             awaitDiscovery(bench);
-            CLUSTERS.forEach(cluster -> reportHealthy(agent, new ClusterId(cluster)));
+            CLUSTERS.forEach(cluster -> reportHealthy(bench, agent, new ClusterId(cluster)));
 
             Browser.play("pipeline", "http://127.0.0.1:" + port, directory,
                     Map.of("a node dies", () -> kill(agent, "search-east", 2), "many nodes die",
@@ -116,15 +117,18 @@ final class DashboardClientIT {
         return Files.writeString(directory.resolve(name + ".token"), UUID.randomUUID().toString(), UTF_8);
     }
 
-    private void reportHealthy(EventPublisher agent, ClusterId cluster) {
+    private void reportHealthy(PipelineBench bench, EventPublisher agent, ClusterId cluster) {
         String region = cluster.value().endsWith("west") ? "us-west-2" : "us-east-1";
+        var nodes = new ArrayList<NodeId>();
         for (int i = 0; i < 12; i++) {
             String role = i < 9 ? "data" : "master";
             var node = new NodeId(cluster, i == 11 ? role : role + "-" + (i % 9 + 1));
             send(agent, TOPICS.targets(), new NodeTarget(node, instance(node), "http://127.0.0.1:1",
                     region + "abc".charAt(i % 3), List.of(role), "group", List.of(VANTAGE), NodeTarget.Phase.EXPECTED));
-            report(agent, node, new ProbeResult.Outcome.Success());
+            nodes.add(node);
         }
+        bench.awaitTargetsRead();
+        nodes.forEach(node -> report(agent, node, new ProbeResult.Outcome.Success()));
         send(agent, TOPICS.probeResults(), new ProbeResult.ClusterProbed(cluster, source(), new ClusterView(3, 3,
                 Proof.SERVED, ClusterView.HealthStatus.GREEN, ClusterView.Master.SEEN, "")
                 .with(List

@@ -74,15 +74,14 @@ final class LargeFleetFaultIT {
             var serve = bench.evenkeel("serve",
                     List.of("serve", "--config", directory.resolve("bench/run.yaml").toString()));
             try (var api = ApiClient.of(serve, token)) {
-                // HEALTH drops a result that it reads before its target. An agent repeats its results too.
-                await().atMost(LIMIT).ignoreExceptions().untilAsserted(() -> {
-                    CLUSTERS.forEach(cluster -> reportHealthy(agent, cluster));
-                    awaitSent();
-                    await().atMost(Duration.ofSeconds(30))
-                            .pollInterval(Duration.ofSeconds(2))
-                            .untilAsserted(() -> assertThat(upNodes(api.get(200, "/api/v1/status")))
-                                    .isEqualTo(CLUSTERS.size() * NODES));
-                });
+                bench.awaitTargetsRead();
+                CLUSTERS.forEach(cluster -> reportHealthy(agent, cluster));
+                awaitSent();
+                await().atMost(LIMIT)
+                        .ignoreExceptions()
+                        .pollInterval(Duration.ofSeconds(2))
+                        .untilAsserted(() -> assertThat(upNodes(api.get(200, "/api/v1/status")))
+                                .isEqualTo(CLUSTERS.size() * NODES));
                 killNodes(agent, api);
             }
         }

@@ -10,11 +10,9 @@ import io.evenkeel.core.probe.ProbeResult.NodeProbed;
 import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.events.Topics;
-import io.evenkeel.events.kafka.EventPublisher;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.RecordMetadata;
 
@@ -25,13 +23,13 @@ final class NodeReports {
 
     private static final String INCARNATION = "i-1";
 
-    private final EventPublisher publisher;
+    private final PipelineBench bench;
     private final Topics topics;
     private final NodeId node;
     private final AtomicLong counter = new AtomicLong();
 
-    NodeReports(EventPublisher publisher, Topics topics, String cluster) {
-        this.publisher = publisher;
+    NodeReports(PipelineBench bench, Topics topics, String cluster) {
+        this.bench = bench;
         this.topics = topics;
         this.node = new NodeId(new ClusterId(cluster), "n1");
     }
@@ -40,20 +38,20 @@ final class NodeReports {
         return node;
     }
 
-    /** Publishes the node as a target and waits for the broker. */
-    void expect() throws Exception {
+    /** Publishes the node as a target, and waits until HEALTH knows it. */
+    void expect() {
         expect(VANTAGE);
     }
 
     /** The same, with the vantages that probe it. */
-    void expect(Vantage vantage) throws Exception {
+    void expect(Vantage vantage) {
         var target = new NodeTarget(node, INCARNATION, "http://127.0.0.1:1", "zone-1", List.of("data"), null,
                 List.of(vantage), NodeTarget.Phase.EXPECTED);
-        publisher.send(topics.targets(), target).toCompletableFuture().get(30, TimeUnit.SECONDS);
+        bench.publish(topics.targets(), target);
     }
 
     CompletionStage<RecordMetadata> report(boolean healthy) {
-        return publisher.send(topics.probeResults(), result(healthy));
+        return bench.publisher().send(topics.probeResults(), result(healthy));
     }
 
     /** The next result, which is not published yet. */

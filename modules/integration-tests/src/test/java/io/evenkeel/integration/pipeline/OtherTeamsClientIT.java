@@ -73,7 +73,7 @@ final class OtherTeamsClientIT {
     static void anOutsideAgentCausesAFailover() throws Exception {
         bench = new PipelineBench(directory.resolve("bench"), TOPICS, List.of());
         var run = startPipeline();
-        var agent = new FakeAgent(TOPICS, OtherTeamsClientIT::send);
+        var agent = new FakeAgent(TOPICS, bench::publish);
         agent.findCluster("primary");
         agent.findCluster("standby");
         var node = agent.findNode("primary", "data-1", "data", "zone-a");
@@ -192,10 +192,6 @@ final class OtherTeamsClientIT {
                 .put("zone", FakeAgent.VANTAGE.zone())
                 .put("counter", ++counter);
         return result;
-    }
-
-    private static void send(TopicSpec<?> topic, Object event) {
-        bench.publisher().send(topic.carrying(Object.class), event).toCompletableFuture().join();
     }
 
     private static void publish(JsonNode result) throws Exception {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.cli.Evenkeel;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.embedded.registry.SchemaRegistry;
+import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.events.kafka.EventPublisher;
@@ -37,8 +38,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -178,9 +186,56 @@ final class PipelineBench implements AutoCloseable {
         return publisher;
     }
 
+    /** Returns when the broker has the event. For a target, it also calls {@link #awaitTargetsRead}. */
+    void publish(TopicSpec<?> topic, Object event) {
+        publisher.send(topic.carrying(Object.class), event).toCompletableFuture().join();
+        if (topic.equals(topics.targets())) {
+            awaitTargetsRead();
+        }
+    }
+
+    /**
+     * Waits until HEALTH has read all targets. Kafka keeps no order between two topics, and HEALTH ignores a result
+     * that it reads before its target. An agent would repeat that result, but most tests send it only once. Does not
+     * wait for a HEALTH that starts later, because it reads the stored records of both topics in the order of their
+     * times.
+     */
+    void awaitTargetsRead() {
+        try (var admin = Admin.create(kafka.admin("test"))) {
+            await().atMost(Duration.ofMinutes(2))
+                    .pollDelay(Duration.ZERO)
+                    .until(() -> !isHealthRunning(admin) || hasHealthReadTargets(admin));
+        }
+    }
+
+    private boolean isHealthRunning(Admin admin) throws Exception {
+        return admin.listGroups()
+                .all()
+                .get()
+                .stream()
+                .anyMatch(group -> group.groupId().equals(healthGroup())
+                        && !group.groupState().equals(Optional.of(GroupState.EMPTY)));
+    }
+
+    private boolean hasHealthReadTargets(Admin admin) throws Exception {
+        var latest = IntStream.range(0, topics.targets().partitions())
+                .mapToObj(partition -> new TopicPartition(topics.targets().name(), partition))
+                .collect(Collectors.toMap(partition -> partition, _ -> OffsetSpec.latest()));
+        var ends = admin.listOffsets(latest).all().get();
+        var read = admin.listConsumerGroupOffsets(healthGroup()).partitionsToOffsetAndMetadata().get();
+        return ends.entrySet()
+                .stream()
+                .allMatch(end -> read.getOrDefault(end.getKey(), new OffsetAndMetadata(0)).offset() >= end.getValue()
+                        .offset());
+    }
+
+    private String healthGroup() {
+        return topics.prefix() + "health";
+    }
+
     /** Publishes results about node n1 of a cluster. */
     NodeReports reports(String cluster) {
-        return new NodeReports(publisher, topics, cluster);
+        return new NodeReports(this, topics, cluster);
     }
 
     /** Metrics of the first process: all get the same port. */
