@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -110,8 +111,7 @@ final class LibrariesClientIT implements PublishedZones {
         int logged = Files.readString(proxy.log()).length();
         primary.kill9();
         // HAProxy cannot retry the large search of LangChain, which therefore falls back only after a probe has failed.
-        checkReads("a primary that has just died",
-                NAMES.stream().filter(name -> !name.equals("langchain-haproxy")).toList());
+        checkReads("a primary that has just died", "langchain-haproxy: similar, large");
         await().atMost(TwoClusters.LIMIT)
                 .until(() -> Files.readString(proxy.log()).substring(logged).contains("backend primary has no server"));
         checkOutage("a dead primary");
@@ -125,17 +125,17 @@ final class LibrariesClientIT implements PublishedZones {
                 .until(() -> Indices.send(booting.url(), "GET", "/products/_search", "").statusCode() == 503);
         // Longer than clients wait before they return to a cluster.
         for (long end = System.nanoTime() + Duration.ofSeconds(15).toNanos(); System.nanoTime() < end;) {
-            checkReads("a primary that boots", NAMES);
+            checkReads("a primary that boots");
         }
         restartAll();
-        checkReads("a new process, and a primary that boots", NAMES);
+        checkReads("a new process, and a primary that boots");
 
         softly.assertThat(countWrites(standby)).as("the writes in the standby").isEqualTo(writes);
         softly.assertAll();
     }
 
     private void checkOutage(String phase) throws IOException {
-        checkReads(phase, NAMES);
+        checkReads(phase);
         for (var library : running.entrySet()) {
             softly.assertThat(library.getValue().call("cursor").values())
                     .as("%s with %s", library.getKey(), phase)
@@ -144,11 +144,14 @@ final class LibrariesClientIT implements PublishedZones {
         }
     }
 
-    private void checkReads(String phase, List<String> names) throws IOException {
-        for (String name : names) {
+    /** @param exempt the reads that may fail, as {@code LIBRARY: READ} */
+    private void checkReads(String phase, String... exempt) throws IOException {
+        for (String name : NAMES) {
+            var expected = new TreeMap<>(healthy.get(name));
+            expected.keySet().removeIf(read -> List.of(exempt).contains(name + ": " + read));
             softly.assertThat(running.get(name).call("read"))
                     .as("%s with %s", name, phase)
-                    .isEqualTo(healthy.get(name));
+                    .containsAllEntriesOf(expected);
         }
     }
 
