@@ -39,6 +39,14 @@ public record ClusterResponse(int status, JsonNode body, String cluster) {
     }
 
     /**
+     * Returns whether a read may have failed because of one of its documents. Both engines store some documents, such
+     * as UTF-16, that break every response that contains them.
+     */
+    public boolean isUnreadable() {
+        return status == 500;
+    }
+
+    /**
      * Returns whether the request was rejected because of the shard limit. Both engines show that only in the reason
      * text.
      */

@@ -103,7 +103,7 @@ public final class MultiGet {
     private boolean failsToRender(DocumentId id) throws ClusterException {
         String path = index.path() + "/_doc/" + IndexClient.encode(id.id()) + "?" + parameters;
         String routing = id.routing() == null ? "" : "&routing=" + IndexClient.encode(id.routing());
-        return index.cluster().get(path + routing).status() == 500;
+        return index.cluster().get(path + routing).isUnreadable();
     }
 
     private static Map<String, String> toItem(DocumentId id) {

@@ -76,12 +76,8 @@ public final class ShardResponses {
                 .findFirst();
     }
 
-    /**
-     * Rejects an unusable response. Both engines store some documents, such as UTF-16, that break every response that
-     * contains them.
-     */
     private static JsonNode requireReadable(ClusterResponse response, String index) throws ClusterException {
-        if (response.status() == 500) {
+        if (response.isUnreadable()) {
             throw new UnreadableResponseException(response.failure().getMessage(), null);
         }
         var body = response.orThrow();
