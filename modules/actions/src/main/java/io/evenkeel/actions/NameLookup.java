@@ -16,7 +16,8 @@ import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 
 /**
- * Resolves DNS names without a cache.
+ * Resolves DNS names without a cache. The hosts file is ignored, because an entry there says nothing about where
+ * clients on other hosts connect.
  *
  * @param resolver the {@code host:port} of a name server; null for the name servers of this host
  */
@@ -42,6 +43,7 @@ public record NameLookup(@Nullable String resolver) {
             var lookup = new Lookup(Name.fromString(nameOrAddress, Name.root), type);
             lookup.setResolver(server);
             lookup.setCache(null);
+            lookup.setHostsFileParser(null);
             var records = lookup.run();
             // Some name servers fail every query for IPv6, so only the query for IPv4 must succeed.
             if (type == Type.A

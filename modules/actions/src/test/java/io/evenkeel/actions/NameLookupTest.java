@@ -45,6 +45,15 @@ final class NameLookupTest {
         assertThatIOException().isThrownBy(() -> new NameLookup("[unknown]:53").addresses("search.lab"));
     }
 
+    /** Every hosts file has this name. An entry for a service would hide that its traffic has moved. */
+    @Test
+    void theHostsFileIsIgnored() throws IOException {
+        try (var server = DnsServer.start(new NoZones(), 0)) {
+            assertThatIOException()
+                    .isThrownBy(() -> new NameLookup("127.0.0.1:" + server.address().getPort()).addresses("localhost"));
+        }
+    }
+
     @Test
     @Tag("slow")
     void theSecondNameServerRespondsIfTheFirstIsDown() throws IOException {
