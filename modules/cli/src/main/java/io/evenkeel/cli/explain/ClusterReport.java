@@ -53,11 +53,13 @@ record ClusterReport(PrintWriter out, Instant now) {
         for (var view : why.views()) {
             table.row(view.vote().vantage(), view.vote().zone(), view.vote().state().name(),
                     "" + view.counts().failing(), "" + view.counts().masterless(), "" + view.counts().unhealthy(),
-                    "" + view.counts().healthy(), view.badPercent() + " %",
+                    "" + view.counts().healthy(),
+                    why.state().failsSearches() ? "not counted" : view.badPercent() + " %",
                     ReportTimes.relative(view.observedAt(), now), Objects.requireNonNullElse(view.newest(), ""));
         }
         out.println();
         table.print(out);
+        out.println("UNUSABLE, NO MASTER, DEGRADED and HEALTHY count probes in a row.");
     }
 
     private void vantages(ClusterExplanation why) {

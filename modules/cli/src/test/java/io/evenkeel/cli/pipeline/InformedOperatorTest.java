@@ -19,6 +19,8 @@ import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.testing.SampleReadings;
+import io.evenkeel.server.doctor.Finding;
+import io.evenkeel.server.doctor.PipelineChecks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -113,6 +115,27 @@ final class InformedOperatorTest {
 
         pipeline.passUntil(() -> assertThat(pipeline.fleet().alerts()).flatMap(Alert::lines)
                 .contains("Approval: by ann (not verified): unreachable"));
+    }
+
+    @Test
+    void whyShowsNoRateOfBadSearchesDuringAnOutage() {
+        assertThat(pipeline.call(0, "why primary")).containsPattern("(?m)^vantage-a .* 0 %");
+
+        killPrimary();
+
+        assertThat(pipeline.call(0, "why primary")).contains("100 % failed")
+                .containsPattern("(?m)^vantage-a .* not counted");
+    }
+
+    @Test
+    void doctorDoesNotCallAnApprovalAFailure() {
+        pipeline.call(0, "hold search --reason upgrade");
+        pipeline.pass(Duration.ofSeconds(1));
+
+        assertThat(PipelineChecks.failovers(pipeline.fleet()))
+                .filteredOn(finding -> String.valueOf(finding.text()).contains("a person must approve it"))
+                .extracting(Finding::level)
+                .containsExactly(Finding.Level.WARNING);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.evenkeel.server.doctor;
 
 import io.evenkeel.admin.FleetView;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.cluster.NodeTarget;
@@ -138,7 +139,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
 
     /**
      * Returns a finding for every reason why the service could not fail over, so that the operator does not discover
-     * them one fix at a time. Dry run is only a warning, because it is deliberate.
+     * them one fix at a time. Dry run and approval are only warnings, because they are deliberate.
      */
     private static List<Finding> failover(FailoverCheck check) {
         String service = check.service().id().value();
@@ -151,7 +152,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
                 .gates()
                 .stream()
                 .filter(gate -> !gate.isYes())
-                .map(gate -> new Finding(gate.gate().isDryRun() ? Finding.Level.WARNING : Finding.Level.FAILED,
+                .map(gate -> new Finding(isDeliberate(gate.gate()) ? Finding.Level.WARNING : Finding.Level.FAILED,
                         no + gate.gate() + ": " + gate.detail(),
                         gate.blocks()
                                 ? fix
@@ -159,6 +160,10 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
                                         + "Check again with: " + fix));
         var all = Stream.concat(check.problems().stream().map(text -> Finding.failed(no + text, fix)), gates).toList();
         return all.isEmpty() && !check.isYes() ? List.of(Finding.failed(no + check.decision().reason(), fix)) : all;
+    }
+
+    private static boolean isDeliberate(GateName gate) {
+        return gate.isDryRun() || gate == GateName.APPROVAL;
     }
 
     /** Finds the clusters whose facts no agent reads, as happens if only programs of other teams probe them. */
