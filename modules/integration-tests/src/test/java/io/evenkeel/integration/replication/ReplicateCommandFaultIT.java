@@ -142,7 +142,7 @@ final class ReplicateCommandFaultIT extends ShopFixture {
             commands.startReplicate("--metrics-listen", "127.0.0.1:" + port);
             await().atMost(Shop.LIMIT).ignoreExceptions().until(() -> readMetric(port, "errors_total") >= 3);
             assertThat(shop.log().lines().filter(line -> line.contains("Waiting: "))).as("one per process").hasSize(2);
-            assertThat(readMetric(port, "write_lag_seconds")).isNaN();
+            assertThat(readMetric(port, "write_lag_seconds")).isEqualTo(Double.POSITIVE_INFINITY);
 
             proxy.fault = FaultyProxy.NONE;
             await().atMost(Shop.LIMIT)

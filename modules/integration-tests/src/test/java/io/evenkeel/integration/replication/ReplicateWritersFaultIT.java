@@ -69,7 +69,8 @@ final class ReplicateWritersFaultIT extends ShopServiceFixture {
 
             slow.fault = FaultyProxy.NONE;
             service.awaitCaughtUp(STANDBY);
-            assertThat(service.read(STANDBY).data().sync()).isNull();
+            // The lags come from the stored positions, but the progress from the last poll, which can be older.
+            await().atMost(Shop.LIMIT).untilAsserted(() -> assertThat(service.read(STANDBY).data().sync()).isNull());
             var served = Pattern.compile("metrics are served.*port=\"?(\\d+)").matcher(shop.log());
             assertThat(served.find()).as(shop.log()).isTrue();
             int port = Integer.parseInt(served.group(1));
