@@ -76,7 +76,7 @@ public final class Notifications {
     }
 
     private static SortedMap<String, String> labels() {
-        return new TreeMap<>(Map.of(Labels.CLUSTER, "primary", Labels.SERVICE, "search"));
+        return new TreeMap<>(Map.of(Labels.CLUSTER, "primary", Labels.SERVICE, "shop"));
     }
 
     /** A node that is DOWN, with this text. */

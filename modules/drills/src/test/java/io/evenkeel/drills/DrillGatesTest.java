@@ -32,11 +32,11 @@ class DrillGatesTest {
 
     private static final Scope[] ALL = Scope.values();
 
-    private final TestService search = new TestService();
+    private final TestService shop = new TestService();
     private @Nullable Subject wanted;
 
     private Clearance check(Scope scope) {
-        return search.gates(new DrillFault.Shell(scope, "", "")).check(wanted, "own");
+        return shop.gates(new DrillFault.Shell(scope, "", "")).check(wanted, "own");
     }
 
     private void assertAllowed(Scope... scopes) {
@@ -67,7 +67,7 @@ class DrillGatesTest {
 
     @Test
     void outsideTheLabNoDrillBreaksAClusterOrRisksWrites() {
-        search.isLab = false;
+        shop.isLab = false;
 
         assertAllowed(NODE);
         assertRefusedForGood("only the lab", CLUSTER, REGION);
@@ -77,102 +77,102 @@ class DrillGatesTest {
 
     @Test
     void withQueuedWritesTheGatesOfASwitchDecide() {
-        search.isLab = false;
-        search.service = search.service.with(List.of(new WriteQueue("products", Duration.ofSeconds(30))));
+        shop.isLab = false;
+        shop.service = shop.service.with(List.of(new WriteQueue("products", Duration.ofSeconds(30))));
 
         assertRefusedForNow("blocks a switch", SWITCH, DNS);
     }
 
     @Test
     void eachClusterThatADrillTouchesMustAllowIt() {
-        search.allowed = Set.of(PRIMARY);
+        shop.allowed = Set.of(PRIMARY);
         assertAllowed(NODE);
         assertRefusedForGood("drills are off for standby", CLUSTER, REGION, SWITCH, DNS);
 
-        search.runsOn(STANDBY, new ServicePhase.Stable());
+        shop.runsOn(STANDBY, new ServicePhase.Stable());
         assertRefusedForGood("drills are off for standby", ALL);
     }
 
     @Test
     void anotherDrillMustHaveEndedAndBeUndone() {
-        search.log.store(running("own"));
-        search.log.store(running("other"));
+        shop.log.store(running("own"));
+        shop.log.store(running("other"));
         assertRefusedForNow("has not ended", ALL);
 
-        search.log.store(running("other").withStatus(DrillRun.Status.FAILED).withUndo("stop"));
+        shop.log.store(running("other").withStatus(DrillRun.Status.FAILED).withUndo("stop"));
         assertRefusedForNow("evenkeel drill undo", ALL);
 
-        search.log.store(running("other").withStatus(DrillRun.Status.FAILED));
+        shop.log.store(running("other").withStatus(DrillRun.Status.FAILED));
         assertAllowed(ALL);
     }
 
     private DrillRun running(String id) {
-        return new DrillRun(id, "weekly", TestService.ANN, search.service.id(), new DrillRun.Target(SWITCH, PRIMARY),
-                DrillRun.Status.RUNNING, null, search.now, null);
+        return new DrillRun(id, "weekly", TestService.ANN, shop.service.id(), new DrillRun.Target(SWITCH, PRIMARY),
+                DrillRun.Status.RUNNING, null, shop.now, null);
     }
 
     @Test
     void oldDataStopsEveryDrill() {
-        search.now = search.now.plusSeconds(11);
+        shop.now = shop.now.plusSeconds(11);
 
         assertRefusedForNow("no recent data", ALL);
     }
 
     @Test
     void noDrillStartsWhileNothingDecides() {
-        search.hasDecidedUpTo(search.now.minusSeconds(11));
+        shop.hasDecidedUpTo(shop.now.minusSeconds(11));
 
         assertRefusedForNow("has not decided anything since", ALL);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"search", "standby", "primary/d3"})
+    @ValueSource(strings = {"shop", "standby", "primary/d3"})
     void aHoldOnAnyPartOfTheServiceStopsEveryDrill(String subject) {
-        search.hold("another");
+        shop.hold("another");
         assertAllowed(SWITCH);
 
-        search.hold(subject);
+        shop.hold(subject);
         assertRefusedForNow("has set a hold", ALL);
     }
 
     @Test
     void anAlertStopsEveryDrill() {
-        search.fire(AlertName.NODE_DOWN);
+        shop.fire(AlertName.NODE_DOWN);
 
         assertRefusedForNow("an alert fires", ALL);
     }
 
     @Test
     void bothClustersAndAllTheirNodesMustBeHealthy() {
-        search.set(node(STANDBY, "m1"), NodeState.SUSPECT);
+        shop.set(node(STANDBY, "m1"), NodeState.SUSPECT);
         assertRefusedForNow("standby is HEALTHY, with 5 of 6 nodes up", ALL);
 
-        search.set(PRIMARY, ClusterState.DEGRADED);
+        shop.set(PRIMARY, ClusterState.DEGRADED);
         assertRefusedForNow("primary is DEGRADED", ALL);
     }
 
     @Test
     void aSwitchInFlightStopsEveryDrill() {
-        search.runsOn(PRIMARY, new ServicePhase.Switching(STANDBY));
+        shop.runsOn(PRIMARY, new ServicePhase.Switching(STANDBY));
 
         assertRefusedForNow("is being moved", ALL);
     }
 
     @Test
     void theConditionsOfTheDrillMustHold() {
-        search.before = new Drill.Before("standby", 3, Duration.ZERO);
+        shop.before = new Drill.Before("standby", 3, Duration.ZERO);
         assertRefusedForNow("before.active is standby", ALL);
 
-        search.before = new Drill.Before("primary", 4, Duration.ZERO);
+        shop.before = new Drill.Before("primary", 4, Duration.ZERO);
         assertRefusedForNow("before.dataNodes is 4, but primary has 3", ALL);
 
-        search.before = new Drill.Before("primary", 3, Duration.ZERO);
+        shop.before = new Drill.Before("primary", 3, Duration.ZERO);
         assertAllowed(ALL);
     }
 
     @Test
     void nothingIsBrokenInDryRun() {
-        search.armed = false;
+        shop.armed = false;
 
         assertRefusedForNow("would not replace it", NODE);
         assertRefusedForNow("could not fail over", CLUSTER, REGION);
@@ -181,7 +181,7 @@ class DrillGatesTest {
     @Test
     void aNodeThatIsRetiringIsNoTarget() {
         List.of("d1", "d2", "d3")
-                .forEach(name -> search.set(node(PRIMARY, name).withPhase(NodeTarget.Phase.RETIRING), NodeState.UP));
+                .forEach(name -> shop.set(node(PRIMARY, name).withPhase(NodeTarget.Phase.RETIRING), NodeState.UP));
 
         assertRefusedForGood("primary has no data node", NODE);
     }
@@ -196,7 +196,7 @@ class DrillGatesTest {
 
     @Test
     void aNodeWithALastCopyIsNoTarget() {
-        search.hasLastCopiesOn("d1", "d2");
+        shop.hasLastCopiesOn("d1", "d2");
         assertThat(check(NODE))
                 .isEqualTo(new Clearance.Allowed(new DrillRun.Target(NODE, PRIMARY, "d3", "i-primary-d3", "10.0.0.1")));
 
@@ -206,7 +206,7 @@ class DrillGatesTest {
 
     @Test
     void noNodeIsATargetWithoutRecentFactsAboutShards() {
-        search.pass(Duration.ofHours(1));
+        shop.pass(Duration.ofHours(1));
 
         assertRefusedForNow("has not read where the copies", NODE);
     }

@@ -54,7 +54,7 @@ class DrillRunnerIT {
     private static final String BEFORE_FAULT = "the clients are served";
     private static final String AFTER_FAULT = "the fault command has exited";
 
-    private final TestService search = new TestService();
+    private final TestService shop = new TestService();
     /** What happens when the drill prints the name of a stage. */
     private final Map<String, Runnable> events = new HashMap<>();
     private final List<Map<String, ?>> documents = new ArrayList<>();
@@ -71,7 +71,7 @@ class DrillRunnerIT {
         commands = Files.createFile(directory.resolve("commands"));
         cluster = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", this::answer);
         cluster.start();
-        search.url = URI.create("http://127.0.0.1:" + cluster.getAddress().getPort());
+        shop.url = URI.create("http://127.0.0.1:" + cluster.getAddress().getPort());
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -92,7 +92,7 @@ class DrillRunnerIT {
 
     private Report run() throws InterruptedException {
         String note = " $NODE_NAME >>'" + commands + "'; ";
-        var gates = search.gates(
+        var gates = shop.gates(
                 new DrillFault.Shell(DrillRun.Scope.NODE, "echo fault" + note + fault, "echo undo" + note + undo));
         var allowed = (DrillGates.Clearance.Allowed) gates.check(Subject.parse("d1"), null);
         Consumer<String> out = line -> events.getOrDefault(line.replaceFirst("^ *[0-9.]+ s +", ""), () -> {}).run();
@@ -111,17 +111,17 @@ class DrillRunnerIT {
     }
 
     private DrillRun stored() {
-        return search.log.view().drills().getFirst();
+        return shop.log.view().drills().getFirst();
     }
 
     private void nodeFailsAndReturns() {
-        events.put(AFTER_FAULT, () -> search.set(node(PRIMARY, "d1"), NodeState.DOWN));
-        events.put("detected", () -> search.set(node(PRIMARY, "d1"), NodeState.UP));
+        events.put(AFTER_FAULT, () -> shop.set(node(PRIMARY, "d1"), NodeState.DOWN));
+        events.put("detected", () -> shop.set(node(PRIMARY, "d1"), NodeState.UP));
     }
 
     @Test
     void aDrillThatPassesUndoesItsFaultOnce() throws Exception {
-        search.lasts = Optional.of(Duration.ZERO);
+        shop.lasts = Optional.of(Duration.ZERO);
         nodeFailsAndReturns();
 
         assertEnds(PASSED, "");
@@ -130,7 +130,7 @@ class DrillRunnerIT {
 
     @Test
     void thePlainClientIsRestartedAfterTheRecoveryAndItsWritesAreReadBack() throws Exception {
-        search.lasts = Optional.of(Duration.ZERO);
+        shop.lasts = Optional.of(Duration.ZERO);
         nodeFailsAndReturns();
 
         var report = run();
@@ -142,7 +142,7 @@ class DrillRunnerIT {
     @Test
     void beforeTheFaultADrillWaitsForRecentData() throws Exception {
         patience = Duration.ofMinutes(1);
-        search.lasts = Optional.of(Duration.ZERO);
+        shop.lasts = Optional.of(Duration.ZERO);
         nodeFailsAndReturns();
         lagUntilTheThirdLook(new AtomicInteger());
 
@@ -152,7 +152,7 @@ class DrillRunnerIT {
 
     @Test
     void afterTheUndoADrillWaitsForRecentData() throws Exception {
-        search.lasts = Optional.of(Duration.ZERO);
+        shop.lasts = Optional.of(Duration.ZERO);
         nodeFailsAndReturns();
         var looks = new AtomicInteger();
         events.put("the fault is undone", () -> lagUntilTheThirdLook(looks));
@@ -165,19 +165,19 @@ class DrillRunnerIT {
         stopped = () -> {
             int look = looks.incrementAndGet();
             if (look == 1) {
-                search.now = search.now.plusSeconds(11);
+                shop.now = shop.now.plusSeconds(11);
             } else if (look == 3) {
-                search.pass(Duration.ZERO);
+                shop.pass(Duration.ZERO);
             }
             return false;
         };
     }
 
     static Stream<Arguments> aborts() {
-        return Stream.of(abort("has set a hold", search -> search.hold("search")),
-                abort("a real failure has begun", search -> search.fire(AlertName.NODE_DOWN)),
-                abort("is being moved", search -> search.runsOn(STANDBY, new ServicePhase.Stable())),
-                abort("no recent data", search -> search.now = search.now.plusSeconds(11)), abort("a bug", _ -> {
+        return Stream.of(abort("has set a hold", shop -> shop.hold("shop")),
+                abort("a real failure has begun", shop -> shop.fire(AlertName.NODE_DOWN)),
+                abort("is being moved", shop -> shop.runsOn(STANDBY, new ServicePhase.Stable())),
+                abort("no recent data", shop -> shop.now = shop.now.plusSeconds(11)), abort("a bug", _ -> {
                     throw new IllegalStateException("a bug");
                 }));
     }
@@ -189,7 +189,7 @@ class DrillRunnerIT {
     @ParameterizedTest(name = "{0}")
     @MethodSource("aborts")
     void anAbortUndoesTheFault(String reason, Consumer<TestService> event) throws Exception {
-        events.put(AFTER_FAULT, () -> event.accept(search));
+        events.put(AFTER_FAULT, () -> event.accept(shop));
 
         assertEnds(ABORTED, reason);
         assertUndone();
@@ -223,7 +223,7 @@ class DrillRunnerIT {
 
     @Test
     void anOutageOfAClientUndoesTheFault() throws Exception {
-        search.abort = new Drill.Abort(search.abort.after(), Duration.ZERO);
+        shop.abort = new Drill.Abort(shop.abort.after(), Duration.ZERO);
         events.put(AFTER_FAULT, () -> clusterStatus = 403);
 
         assertEnds(ABORTED, "was not served");
@@ -241,8 +241,8 @@ class DrillRunnerIT {
     @Test
     void theUndoDoesNotNeedKafka() throws Exception {
         events.put(AFTER_FAULT, () -> {
-            search.log.setReadable(false);
-            search.log.failWrites(new KafkaException("no broker"));
+            shop.log.setReadable(false);
+            shop.log.failWrites(new KafkaException("no broker"));
         });
 
         assertEnds(ABORTED, "no broker");
@@ -260,11 +260,11 @@ class DrillRunnerIT {
 
     @Test
     void aDrillThatAnotherProcessEndsDoesNotContinueAfterItsOwnUndo() throws Exception {
-        search.lasts = Optional.of(Duration.ZERO);
+        shop.lasts = Optional.of(Duration.ZERO);
         nodeFailsAndReturns();
         events.put(AFTER_FAULT, () -> {
-            search.set(node(PRIMARY, "d1"), NodeState.DOWN);
-            search.log.store(stored().withUndo(null).withStatus(ABORTED));
+            shop.set(node(PRIMARY, "d1"), NodeState.DOWN);
+            shop.log.store(stored().withUndo(null).withStatus(ABORTED));
         });
 
         assertEnds(ABORTED, "an operator has stopped");
@@ -273,7 +273,7 @@ class DrillRunnerIT {
 
     @Test
     void noFaultIsCausedUnlessKafkaHasItsUndo() throws Exception {
-        events.put(BEFORE_FAULT, () -> search.log.failWrites(new KafkaException("no broker")));
+        events.put(BEFORE_FAULT, () -> shop.log.failWrites(new KafkaException("no broker")));
 
         assertEnds(ABORTED, "no broker");
         assertThat(commands).content().doesNotContain("fault");
@@ -281,19 +281,19 @@ class DrillRunnerIT {
 
     @Test
     void aNodeThatIsSuspectForOneProbeOnlyDelaysTheFault() throws Exception {
-        assertOnlyDelaysTheFault(() -> search.set(node(PRIMARY, "d2"), NodeState.SUSPECT),
-                () -> search.set(node(PRIMARY, "d2"), NodeState.UP));
+        assertOnlyDelaysTheFault(() -> shop.set(node(PRIMARY, "d2"), NodeState.SUSPECT),
+                () -> shop.set(node(PRIMARY, "d2"), NodeState.UP));
     }
 
     @Test
     void aPauseOfThePipelineOnlyDelaysTheFault() throws Exception {
-        assertOnlyDelaysTheFault(() -> search.hasDecidedUpTo(search.now.minusSeconds(11)),
-                () -> search.hasDecidedUpTo(search.now));
+        assertOnlyDelaysTheFault(() -> shop.hasDecidedUpTo(shop.now.minusSeconds(11)),
+                () -> shop.hasDecidedUpTo(shop.now));
     }
 
     private void assertOnlyDelaysTheFault(Runnable begin, Runnable end) throws InterruptedException {
         patience = Duration.ofMinutes(1);
-        search.lasts = Optional.of(Duration.ZERO);
+        shop.lasts = Optional.of(Duration.ZERO);
         nodeFailsAndReturns();
         var reads = new AtomicInteger();
         events.put(BEFORE_FAULT, () -> {
@@ -311,7 +311,7 @@ class DrillRunnerIT {
 
     @Test
     void noFaultIsCausedIfTheGatesNoLongerPass() throws Exception {
-        events.put(BEFORE_FAULT, () -> search.hasLastCopiesOn("d1"));
+        events.put(BEFORE_FAULT, () -> shop.hasLastCopiesOn("d1"));
 
         assertEnds(REFUSED, "could not afford to lose d1");
         assertThat(commands).isEmptyFile();
@@ -319,7 +319,7 @@ class DrillRunnerIT {
 
     @Test
     void noFaultIsCausedAfterTheTimeLimit() throws Exception {
-        search.abort = new Drill.Abort(Duration.ZERO, search.abort.outage());
+        shop.abort = new Drill.Abort(Duration.ZERO, shop.abort.outage());
 
         assertEnds(ABORTED, "has taken longer than");
         assertThat(commands).isEmptyFile();

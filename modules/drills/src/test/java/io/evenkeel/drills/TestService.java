@@ -76,7 +76,7 @@ final class TestService implements Connection, PublishedPolicies {
             List.of(new Vantage("v1", "z1"), new Vantage("v2", "z2"), new Vantage("v3", "z3"));
 
     Instant now = Instant.parse("2026-11-22T10:00:00Z");
-    DecisionPolicy.Service service = new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY);
+    DecisionPolicy.Service service = new DecisionPolicy.Service(new ServiceId("shop"), PRIMARY, STANDBY);
     Set<ClusterId> allowed = Set.of(PRIMARY, STANDBY);
     boolean isLab = true;
     boolean armed = true;
@@ -106,7 +106,7 @@ final class TestService implements Connection, PublishedPolicies {
         var tls = SSLContexts.createDefault();
         var access = new ServiceAccess(new ServiceAccess.ClusterUrl("primary", url, tls),
                 new ServiceAccess.ClusterUrl("standby", url, tls), "127.0.0.1:1", Optional::empty,
-                new KafkaService("search", Map.of("bootstrap.servers", "unused:1")), "at", Optional.empty());
+                new KafkaService("shop", Map.of("bootstrap.servers", "unused:1")), "at", Optional.empty());
         var client = new DrillClient.Plan("plain", url, false, WriteKind.EXTERNAL, "drill", true);
         var site = new DrillEnvironment(service, access, List.of(client), Optional.empty(), Optional.empty(), allowed,
                 isLab, Duration.ZERO, _ -> Duration.ofSeconds(30),

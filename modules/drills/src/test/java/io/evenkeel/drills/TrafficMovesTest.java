@@ -27,14 +27,14 @@ import org.junit.jupiter.api.Test;
 /** The gates pass when the drill checks them, but no longer when its command arrives. */
 class TrafficMovesTest {
 
-    private final TestService search = new TestService();
-    private final DrillGates gates = search.gates(new DrillFault.PlannedSwitch());
+    private final TestService shop = new TestService();
+    private final DrillGates gates = shop.gates(new DrillFault.PlannedSwitch());
 
     @Test
     void aCommandIsRepeatedIfThePipelineHasFallenBehind() throws Exception {
         switchAfterRefusalsBy(GateName.INPUT_LAG, GateName.INPUT_LAG);
 
-        assertThat(search.log.operatorCommands()).hasSize(3);
+        assertThat(shop.log.operatorCommands()).hasSize(3);
     }
 
     @Test
@@ -46,23 +46,23 @@ class TrafficMovesTest {
     @Test
     void aCommandThatAnotherGateRefusesIsNotRepeated() {
         assertThatThrownBy(() -> switchAfterRefusalsBy(GateName.HOLD)).hasMessageContaining("was not executed: hold");
-        assertThat(search.log.operatorCommands()).hasSize(1);
+        assertThat(shop.log.operatorCommands()).hasSize(1);
     }
 
     @Test
     void afterSplitWritesAnAbortedDrillPrintsTheRewindBeforeTheFailback() {
-        search.service = new DecisionPolicy.Service(search.service.id(), PRIMARY, STANDBY,
+        shop.service = new DecisionPolicy.Service(shop.service.id(), PRIMARY, STANDBY,
                 DirectIndices.of(DirectIndex.replicated("orders", DecisionPolicy.MAX_LAG)));
-        search.runsOn(STANDBY, new ServicePhase.Stable());
-        search.fire(AlertName.WRITES_SPLIT);
-        var run = new DrillRun("1", "weekly", TestService.ANN, search.service.id(),
-                new DrillRun.Target(DrillRun.Scope.SWITCH, PRIMARY), DrillRun.Status.RUNNING, null, search.now, null);
+        shop.runsOn(STANDBY, new ServicePhase.Stable());
+        shop.fire(AlertName.WRITES_SPLIT);
+        var run = new DrillRun("1", "weekly", TestService.ANN, shop.service.id(),
+                new DrillRun.Target(DrillRun.Scope.SWITCH, PRIMARY), DrillRun.Status.RUNNING, null, shop.now, null);
 
-        var rest = new TrafficMoves(search.gates(new DrillFault.PlannedSwitch()), (_, _) -> {}, () -> {})
-                .describeRest(run, ServiceSnapshot.read(search.log.view(), search.service));
+        var rest = new TrafficMoves(shop.gates(new DrillFault.PlannedSwitch()), (_, _) -> {}, () -> {})
+                .describeRest(run, ServiceSnapshot.read(shop.log.view(), shop.service));
 
-        assertThat(String.join("\n", rest)).containsSubsequence("Restart the applications", "evenkeel rewind search",
-                "evenkeel rewind recover search", "evenkeel switch search --to primary");
+        assertThat(String.join("\n", rest)).containsSubsequence("Restart the applications", "evenkeel rewind shop",
+                "evenkeel rewind recover shop", "evenkeel switch shop --to primary");
     }
 
     private void switchAfterRefusalsBy(GateName... refusals) throws InterruptedException {
@@ -70,7 +70,7 @@ class TrafficMovesTest {
         Waiter waiter = (stage, obstacle) -> {
             if (stage.equals("switched to standby")) {
                 String incident = gates.draftSwitch(STANDBY).incident();
-                search.pass(Duration.ofSeconds(1));
+                shop.pass(Duration.ofSeconds(1));
                 if (remaining.isEmpty()) {
                     complete(incident);
                 } else {
@@ -83,12 +83,12 @@ class TrafficMovesTest {
     }
 
     private void refuse(String incident, GateName gate) {
-        search.log.publish(TOPICS.decisions(), new ActionVerdict(incident, "search", Action.FAIL_OVER, Verdict.REFUSE,
-                gate.toString(), List.of(GateAnswer.notYet(gate, "")), null, search.now, null, null, "r1", List.of()));
+        shop.log.publish(TOPICS.decisions(), new ActionVerdict(incident, "shop", Action.FAIL_OVER, Verdict.REFUSE,
+                gate.toString(), List.of(GateAnswer.notYet(gate, "")), null, shop.now, null, null, "r1", List.of()));
     }
 
     private void complete(String incident) {
-        search.log.publish(TOPICS.decisions(), new OperationProgress(incident, "search", Action.FAIL_OVER, "request",
-                OperationStep.CATCHING_UP, OperationProgress.Status.DONE, "", search.now, "r1"));
+        shop.log.publish(TOPICS.decisions(), new OperationProgress(incident, "shop", Action.FAIL_OVER, "request",
+                OperationStep.CATCHING_UP, OperationProgress.Status.DONE, "", shop.now, "r1"));
     }
 }

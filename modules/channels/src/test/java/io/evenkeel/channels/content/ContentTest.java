@@ -42,7 +42,7 @@ class ContentTest {
     @Test
     void anAcknowledgedIncidentHasNoAcknowledgeCommand() {
         assertThat(Content.of(Notifications.of(Kind.FIRING)).commands()).containsExactly(
-                "evenkeel release search --id 3f9a1c2b",
+                "evenkeel release shop --id 3f9a1c2b",
                 "evenkeel alerts acknowledge " + Notifications.INCIDENT + " --reason TEXT");
         assertThat(Content.of(Notifications.of(Kind.ACKNOWLEDGED)).commands())
                 .noneMatch(command -> command.contains("acknowledge"))
@@ -85,7 +85,7 @@ class ContentTest {
         var text = PlainText.of(Content.of(Notifications.with("i\r\nBcc: x", 1, "a\rb",
                 List.of(Notifications.alert("s", "t", List.of("one\ntwo\u2028three\u0007"))))));
         assertThat(text).contains("\none two three\n")
-                .contains("] a b (service search)\n")
+                .contains("] a b (service shop)\n")
                 .doesNotContain("\r")
                 .doesNotContain("\u2028");
     }

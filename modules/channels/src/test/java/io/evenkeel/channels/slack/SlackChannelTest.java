@@ -79,7 +79,7 @@ class SlackChannelTest implements HttpContract {
     void noTextAddsAMentionOrALink() throws Exception {
         var message = taken(Notifications.with("i<!channel>", 1, "<!channel> a & b",
                 List.of(Notifications.alert("s", "<@U123>", List.of("<https://evil|click>", "&lt;", "`x`")))));
-        assertThat(message.path("text").asText()).isEqualTo("[page] &lt;!channel&gt; a &amp; b (service search)");
+        assertThat(message.path("text").asText()).isEqualTo("[page] &lt;!channel&gt; a &amp; b (service shop)");
         assertThat(message.at("/blocks/0/text").toString()).contains("plain_text", "<!channel> a & b");
         assertThat(message.at("/blocks/1/text/text").asText()).isEqualTo("&lt;https://evil|click&gt;");
         assertThat(message.at("/blocks/6/text/text").asText()).contains("*&lt;@U123&gt;*", "&amp;lt;");

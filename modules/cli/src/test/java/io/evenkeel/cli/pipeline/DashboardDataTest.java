@@ -41,13 +41,13 @@ final class DashboardDataTest {
                 """
                         clusters:
                         %s
-                        services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
+                        services: [{name: shop, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
                         decision: {armed: true, replaceAfter: 0s, standbyHealthyFor: 0s, failOverAfter: 20s, facts: {use: off}}
                         """
                         .formatted(FakeAgent.clusterItem("primary", 1) + FakeAgent.clusterItem("standby", 1)));
         agent = pipeline.agent();
         List.of("primary", "standby").forEach(agent::findCluster);
-        pipeline.checkTraffic("search", "primary");
+        pipeline.checkTraffic("shop", "primary");
         pipeline.pass(Duration.ofSeconds(10));
     }
 
@@ -63,12 +63,12 @@ final class DashboardDataTest {
         var summary = summarize(running);
 
         assertThat(summary).isEqualTo(summarize(pipeline.lastMonth()));
-        assertThat(summary.availability().get("search")).hasSize(30)
+        assertThat(summary.availability().get("shop")).hasSize(30)
                 .last()
                 .returns(20L, LastMonth.Day::outageSeconds)
                 .returns(45L, LastMonth.Day::measuredSeconds);
         assertThat(summary.entries()).extracting(PastEntry::title, PastEntry::outageSeconds)
-                .contains(tuple("search is down", 20L), tuple("Evenkeel moved search to standby", 20L));
+                .contains(tuple("shop is down", 20L), tuple("Evenkeel moved shop to standby", 20L));
         assertThat(running.searches("primary", pipeline.now())).extracting(SearchMinute::failedPercent)
                 .containsExactly(100);
     }
@@ -83,7 +83,7 @@ final class DashboardDataTest {
         pipeline.pass(Duration.ofSeconds(10));
 
         assertThat(summarize(pipeline.lastMonth()).entries()).extracting(PastEntry::title)
-                .contains("primary/master-1 is down, then search is down");
+                .contains("primary/master-1 is down, then shop is down");
     }
 
     @Test
@@ -94,16 +94,15 @@ final class DashboardDataTest {
         assertThat(summarize(pipeline.lastMonth()).entries()).extracting(PastEntry::title, PastEntry::outageSeconds)
                 .containsExactly(tuple("standby is down", 0L));
         assertThat(readiness()).isEqualTo(ServiceRow.Readiness.BLOCKED);
-        assertThat(pipeline.call(1, "switch search --to standby --reason r --dry-run"))
+        assertThat(pipeline.call(1, "switch shop --to standby --reason r --dry-run"))
                 .containsPattern("standby +blocks");
     }
 
     @Test
     void aSwitchThatCannotStartShowsItsStepsOnlyInADryRun() {
-        assertThat(pipeline.call(1, "switch search --to primary --reason r"))
-                .contains("traffic already goes to primary")
+        assertThat(pipeline.call(1, "switch shop --to primary --reason r")).contains("traffic already goes to primary")
                 .doesNotContain("STEPS", "After the switch");
-        assertThat(pipeline.call(1, "switch search --to primary --reason r --dry-run")).contains("STEPS");
+        assertThat(pipeline.call(1, "switch shop --to primary --reason r --dry-run")).contains("STEPS");
     }
 
     @Test
@@ -112,7 +111,7 @@ final class DashboardDataTest {
         pipeline.pause();
         pipeline.pass(Duration.ofDays(1));
 
-        var days = summarize(pipeline.lastMonth()).availability().get("search");
+        var days = summarize(pipeline.lastMonth()).availability().get("shop");
         assertThat(days.get(28).measuredSeconds()).isBetween(600L, 660L);
         assertThat(days.get(29).measuredSeconds()).isZero();
     }
@@ -173,13 +172,13 @@ final class DashboardDataTest {
         pipeline.publish(InMemoryPipeline.TOPICS.overrides(),
                 OperatorOverride.afterLoss("the topics are new", pipeline.now()));
 
-        pipeline.end(pipeline.call(1, "status --failover search")
+        pipeline.end(pipeline.call(1, "status --failover shop")
                 .lines()
                 .filter(line -> line.contains("to pass armed"))
                 .findFirst()
                 .orElseThrow());
 
-        pipeline.call(0, "status --failover search");
+        pipeline.call(0, "status --failover shop");
     }
 
     private ServiceRow.Readiness readiness() {

@@ -38,7 +38,7 @@ final class WhyTest {
                         clusters:
                           - {id: primary, seeds: ["http://127.0.0.1:1"]}
                           - {id: standby, seeds: ["http://127.0.0.1:1"]}
-                        services: [{name: search, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
+                        services: [{name: shop, primary: primary, standby: standby, checkData: false, dns: {strategy: health-check, healthCheckId: h, checkRecords: false}}]
                         """);
         pipeline.pause();
     }
@@ -51,10 +51,10 @@ final class WhyTest {
             assertThat(pipeline.call(0, "why " + alert.key())).as(name.label()).startsWith(alert.title());
             assertThat(pipeline.call(0, "why " + name.label())).contains(alert.title());
             if (!alert.label(Labels.SERVICE).isEmpty()) {
-                assertThat(pipeline.call(0, "why search")).contains(alert.title());
+                assertThat(pipeline.call(0, "why shop")).contains(alert.title());
             }
         }
-        for (String command : List.of("alerts", "why search", "why ClusterFailed")) {
+        for (String command : List.of("alerts", "why shop", "why ClusterFailed")) {
             assertThat(pipeline.call(0, command)).contains("Evenkeel may be stopped, starting or overloaded");
         }
         var second = new Notification(SampleAlerts.INCIDENT + "+2", 1, Notification.Kind.FIRING, Alert.Severity.PAGE,
@@ -66,19 +66,19 @@ final class WhyTest {
         // The cluster was DEGRADED before it FAILED, so the alert began before the incident that was decided on.
         pipeline.publish(TOPICS.alerts(), SampleAlerts.failed());
         var gate = new GateAnswer(GateName.APPROVAL, GateAnswer.Answer.WAIT, "a person must approve it");
-        pipeline.publish(TOPICS.decisions(), new ActionVerdict("primary@1795342504000000", "search", Action.FAIL_OVER,
+        pipeline.publish(TOPICS.decisions(), new ActionVerdict("primary@1795342504000000", "shop", Action.FAIL_OVER,
                 Verdict.WAIT, "approval", List.of(gate), SampleAlerts.T0, 2, "r1"));
         assertThat(pipeline.call(0, "why " + SampleAlerts.INCIDENT)).contains("a person must approve it");
         assertThat(pipeline.call(0, "why primary@1795342504000000 --output html")).startsWith("<!doctype html>")
                 .contains("<h1>Incident of primary</h1>");
         assertThat(pipeline.call(2, "why primary@1 --output html")).contains(History.unknown("primary@1"));
         assertThat(pipeline.call(0, "approve " + SampleAlerts.INCIDENT + " --reason r"))
-                .contains("failover of search is approved");
+                .contains("failover of shop is approved");
 
         // An alert can outlast a failure. A command that names the first one must not approve the next.
-        pipeline.publish(TOPICS.decisions(), new ActionVerdict(SampleAlerts.INCIDENT, "search", Action.FAIL_OVER,
+        pipeline.publish(TOPICS.decisions(), new ActionVerdict(SampleAlerts.INCIDENT, "shop", Action.FAIL_OVER,
                 Verdict.CLOSED, "the first failure", List.of(gate), SampleAlerts.T0, 2, "r1"));
         assertThat(pipeline.call(2, "approve " + SampleAlerts.INCIDENT + " --reason r"))
-                .contains("nothing waits for approval of search: the first failure");
+                .contains("nothing waits for approval of shop: the first failure");
     }
 }

@@ -73,6 +73,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the alert rules make of typical failures, so that the golden files show what operators really read. */
@@ -84,14 +85,14 @@ public final class SampleAlerts {
     public static final String INCIDENT = "primary@1795342503250000";
 
     private static final WriterProblems PRODUCTS =
-            new WriterProblems(new ServiceId("search"), new ClusterId("standby"), "products");
+            new WriterProblems(new ServiceId("shop"), new ClusterId("standby"), "products");
     private static final IndexProblems BOTH_COPIES = new IndexProblems(PRODUCTS.service(), PRODUCTS.index());
     private static final ClusterId PRIMARY = new ClusterId("primary");
     private static final String DATA_2 = "primary/data-2@1795342503250000";
 
     private static final AlertPolicy POLICY =
             new AlertPolicy(
-                    List.of(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, new ClusterId("standby"),
+                    List.of(new DecisionPolicy.Service(new ServiceId("shop"), PRIMARY, new ClusterId("standby"),
                             DirectIndices.of(new DirectIndex("orders", "at", DecisionPolicy.MAX_LAG)))),
                     Set.of("pager"));
 
@@ -146,7 +147,7 @@ public final class SampleAlerts {
 
     private SampleAlerts failedOver() {
         var request = new ActionRequest(INCIDENT + "/1", INCIDENT,
-                new Command.FailOver(new ServiceId("search"), PRIMARY, new ClusterId("standby"), 2), T0,
+                new Command.FailOver(new ServiceId("shop"), PRIMARY, new ClusterId("standby"), 2), T0,
                 T0.plusSeconds(300), 2, "r1", "primary is FAILED");
         return on(new DecisionInput.OutcomeReported(new ActionOutcome(request, ActionOutcome.Status.SUCCEEDED, "run-1",
                 1, T0, T0, "Route 53 leads to standby now",
@@ -160,10 +161,10 @@ public final class SampleAlerts {
 
     private SampleAlerts held() {
         return cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", null)
-                .on(new AlertInput.Decided(new ActionVerdict(INCIDENT, "search", Action.FAIL_OVER, Verdict.WAIT, "hold",
+                .on(new AlertInput.Decided(new ActionVerdict(INCIDENT, "shop", Action.FAIL_OVER, Verdict.WAIT, "hold",
                         List.of(new GateAnswer(GateName.HOLD, GateAnswer.Answer.WAIT,
-                                "ann holds search until 20:37 UTC (index rebuild)", T0.plusSeconds(3600))
-                                .endedBy(new Remedy.Release(OperatorOverride.Kind.HOLD, new Subject.Named("search"),
+                                "ann holds shop until 20:37 UTC (index rebuild)", T0.plusSeconds(3600))
+                                .endedBy(new Remedy.Release(OperatorOverride.Kind.HOLD, new Subject.Named("shop"),
                                         "3f9a1c2b"))),
                         T0, 2, "r1")));
     }
@@ -172,7 +173,7 @@ public final class SampleAlerts {
     public static Alert failedAndFailedOver(Alert.Status status) {
         var sample = new SampleAlerts()
                 .cluster(ClusterState.FAILED, 0, "3 of 3 vantages cannot use it: CONNECT_REFUSED", null)
-                .decision(INCIDENT, "search", Action.FAIL_OVER, Verdict.ACT, "all 14 gates passed")
+                .decision(INCIDENT, "shop", Action.FAIL_OVER, Verdict.ACT, "all 14 gates passed")
                 .failedOver()
                 .onStandby()
                 .reached();
@@ -236,11 +237,11 @@ public final class SampleAlerts {
             case REPLACEMENT_INCOMPLETE -> sample.progress(DATA_2, "primary/data-2", Action.REPLACE_INSTANCE,
                     OperationStep.LAUNCHING, OperationProgress.Status.IN_PROGRESS, OperationStep.LAUNCHING.text());
             case FAILOVER_INCOMPLETE ->
-                sample.progress(INCIDENT, "search", Action.FAIL_OVER, OperationStep.AWAITING_CLIENTS,
+                sample.progress(INCIDENT, "shop", Action.FAIL_OVER, OperationStep.AWAITING_CLIENTS,
                         OperationProgress.Status.IN_PROGRESS, OperationStep.AWAITING_CLIENTS.text());
             case FAILOVER_NOT_READY ->
-                sample.on(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("search"), Duration.ZERO,
-                        null, null, false, List.of("AccessDenied"), List.of())));
+                sample.on(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("shop"), Duration.ZERO, null,
+                        null, false, List.of("AccessDenied"), List.of())));
             case ZONE_IMPAIRED -> sample.stop("zone/eu-1b@1795342503250000", StopCause.Kind.ZONE, "eu-1b",
                     "3 of 4 nodes are DOWN or UNREACHABLE in eu-1b");
             case CIRCUIT_BREAKER_TRIPPED -> sample.stop("circuit-breaker@1795342503250000",
@@ -254,7 +255,7 @@ public final class SampleAlerts {
             case DRILL_INTERRUPTED ->
                 sample.on(
                         new AlertInput.Drilled(
-                                new DrillRun("3f9a0c1e", "stop-node", Author.verified("ann"), new ServiceId("search"),
+                                new DrillRun("3f9a0c1e", "stop-node", Author.verified("ann"), new ServiceId("shop"),
                                         new DrillRun.Target(DrillRun.Scope.NODE, PRIMARY, "data-2", "i-0abc",
                                                 "10.0.1.2"),
                                         DrillRun.Status.RUNNING, "stop-node", T0, null)))
@@ -262,7 +263,7 @@ public final class SampleAlerts {
             case OVERRIDES_LOST ->
                 sample.report(RunProblems.overridesLost("Evenkeel's Kafka topics are new, or have lost their records"));
             case DIRECTION_UNKNOWN -> sample.report(RunProblems.unknownDirection(
-                    List.of("search: Route 53 leads to standby, but replication last copied into standby, which may"
+                    List.of("shop: Route 53 leads to standby, but replication last copied into standby, which may"
                             + " therefore lack writes that only primary has")));
             case RECORDS_LOST -> sample.report(RunProblems.recordsLost("evenkeel.overrides.v1"));
             case RECORDS_REFUSED -> sample.report(RunProblems.refusedRecords("host-1",
@@ -282,17 +283,17 @@ public final class SampleAlerts {
             case REPLICATION_STOPPED -> sample.replicated(ReplicationReading.State.STOPPED,
                     "orders: the source was restored or has lost writes", 0);
             case UNREPLICATED_WRITES -> sample.replicated(ReplicationReading.State.COPYING, null, 12);
-            case RETIRED_COPIES_GROWING -> sample.report(new ReplicationProblems(new ServiceId("search")).retiredCopies(
+            case RETIRED_COPIES_GROWING -> sample.report(new ReplicationProblems(new ServiceId("shop")).retiredCopies(
                     "standby keeps the copies of deleted indices forever, and uses 80 % of its shard limit"));
             case INDEX_READ_ONLY -> sample.onStandby().compared(null, List.of("orders"));
             case WRITES_BLOCKED -> sample.blocked();
             case FALLBACK_ALIAS_STUCK -> sample
                     .on(new AlertInput.Reported(
                             RunProblems.fallbackAlias(
-                                    new FallbackAliasReading(new ServiceId("search"), new ClusterId("standby"), false,
+                                    new FallbackAliasReading(new ServiceId("shop"), new ClusterId("standby"), false,
                                             "standby responds with 403. Check the credentials in clusters.admin"),
                                     true)));
-            case CLEANUP_OVERDUE -> sample.progress(INCIDENT, "search", Action.FAIL_OVER, OperationStep.UNBLOCKING,
+            case CLEANUP_OVERDUE -> sample.progress(INCIDENT, "shop", Action.FAIL_OVER, OperationStep.UNBLOCKING,
                     OperationProgress.Status.OVERDUE, "Elasticsearch refuses: primary responds with 401");
             case PIPELINE_STALLED -> sample.report(RunProblems.stalled("decision", "host-1",
                     List.of("evenkeel.decision-inputs.v1-0"), "is REBALANCING"));
@@ -300,7 +301,7 @@ public final class SampleAlerts {
             case WRITES_REJECTED -> sample.report(PRODUCTS.report(name,
                     "partition 3, offset 812: 400 document_parsing_exception: failed to parse field [price]"));
             case WRITES_STOPPED -> sample.report(PRODUCTS.report(name,
-                    "topic evenkeel.writes.search.products was created again. Set the epoch of the index to 2"
+                    "topic evenkeel.writes.shop.products was created again. Set the epoch of the index to 2"
                             + " in Evenkeel's configuration"));
             case RESTORE_NEEDED ->
                 sample.report(PRODUCTS.report(name, "the index does not exist, and the writer never creates one"));
@@ -324,7 +325,7 @@ public final class SampleAlerts {
 
     /** The further causes of alerts that have several. */
     public static List<Alert> otherCauses() {
-        var request = new ActionVerdict(INCIDENT, "search", Action.FAIL_OVER, Verdict.ACT, "all 14 gates passed",
+        var request = new ActionVerdict(INCIDENT, "shop", Action.FAIL_OVER, Verdict.ACT, "all 14 gates passed",
                 List.of(), "request-1", T0, null, 2L, "r1", List.of());
         var failing = new Delivery(INCIDENT, 1, "pager", "pager", Delivery.Outcome.FAILING, 9, null, "HTTP 503", T0);
         var refused = PRODUCTS.report(AlertName.WRITES_LAGGING, "the cluster does not respond: Connection refused");
@@ -360,13 +361,12 @@ public final class SampleAlerts {
 
     private SampleAlerts ordersDeleted() {
         var sides = List.of(new Side(PRIMARY, List.of(IndexData.missing("orders")), List.of()));
-        return on(new DecisionInput.DataCompared(
-                new DataComparison(new ServiceId("search"), Duration.ZERO, sides, null), now))
-                .pass(Duration.ofMinutes(1));
+        return on(new DecisionInput.DataCompared(new DataComparison(new ServiceId("shop"), Duration.ZERO, sides, null),
+                now)).pass(Duration.ofMinutes(1));
     }
 
     private SampleAlerts healthCheckFails() {
-        var service = new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, new ClusterId("standby"), null,
+        var service = new DecisionPolicy.Service(new ServiceId("shop"), PRIMARY, new ClusterId("standby"), null,
                 Placement.UNKNOWN, new MetricPolicy("us-west-2", MetricPolicy.PERIOD, true));
         policy = new AlertPolicy(List.of(service), POLICY.pagers());
         return cluster(ClusterState.HEALTHY, 3, "", null).pass(Duration.ofMinutes(3))
@@ -382,7 +382,7 @@ public final class SampleAlerts {
     }
 
     private SampleAlerts cutOff() {
-        var service = new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, new ClusterId("standby"), null,
+        var service = new DecisionPolicy.Service(new ServiceId("shop"), PRIMARY, new ClusterId("standby"), null,
                 new Placement("us-east-1", "us-west-2", "us-west-2"), null);
         policy = new AlertPolicy(List.of(service), POLICY.pagers());
         return on(new DecisionInput.VantageChanged(new VantageTransition(PRIMARY, new Vantage("east", "us-east-1a"),
@@ -392,10 +392,10 @@ public final class SampleAlerts {
     }
 
     private SampleAlerts blind() {
-        return on(new AlertInput.ServiceMoved(
-                new ServiceStatus(new ServiceId("search"), PRIMARY, new ServicePhase.Stable(), T0, 1,
-                        new Steering(Steering.Mode.BLIND, true, "Evenkeel cannot judge primary"), List.of(), null, null,
-                        null)));
+        return on(
+                new AlertInput.ServiceMoved(new ServiceStatus(new ServiceId("shop"), PRIMARY, new ServicePhase.Stable(),
+                        T0, 1, new Steering(Steering.Mode.BLIND, true, "Evenkeel cannot judge primary"), List.of(),
+                        null, null, null)));
     }
 
     private SampleAlerts report(ProblemReported problem) {
@@ -403,7 +403,7 @@ public final class SampleAlerts {
     }
 
     private SampleAlerts blocked() {
-        var move = new Command.FailOver(new ServiceId("search"), PRIMARY, new ClusterId("standby"), 2);
+        var move = new Command.FailOver(new ServiceId("shop"), PRIMARY, new ClusterId("standby"), 2);
         var request = new ActionRequest("request-1", INCIDENT,
                 new Command.ClusterTask(Command.ClusterTask.Kind.BLOCK_WRITES, move), T0, T0, 0, "r1",
                 "requested by ann");
@@ -433,24 +433,23 @@ public final class SampleAlerts {
                         followers));
         for (int i = 0; i < 3; i++) {
             on(new DecisionInput.HealthProgressed(new HealthProgress(0, now)));
-            on(new DecisionInput.DataCompared(new DataComparison(new ServiceId("search"), Duration.ZERO, sides, null),
+            on(new DecisionInput.DataCompared(new DataComparison(new ServiceId("shop"), Duration.ZERO, sides, null),
                     now)).pass(Duration.ZERO);
         }
         return this;
     }
 
     private SampleAlerts replicated(ReplicationReading.State replication, @Nullable String problem, long saved) {
-        var service = new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, new ClusterId("standby"),
+        var service = new DecisionPolicy.Service(new ServiceId("shop"), PRIMARY, new ClusterId("standby"),
                 DirectIndices.of(DirectIndex.replicated("orders", DecisionPolicy.MAX_LAG)));
         policy = new AlertPolicy(List.of(service), Set.of("pager"));
-        return onPrimary()
-                .on(new DecisionInput.ReplicationRead(
-                        SampleReadings.of(service.standby(), replication, problem, null, now).withUnreplicated(saved)))
-                .pass(Duration.ZERO);
+        var problems = Stream.ofNullable(problem).map(text -> new ReplicationReading.Problem(replication, null, text));
+        var reading = new ReplicationReading(service.id(), service.standby(), problems.toList(), saved, null, now);
+        return onPrimary().on(new DecisionInput.ReplicationRead(reading)).pass(Duration.ZERO);
     }
 
     private SampleAlerts withoutAlias() {
-        var reading = DefinitionReading.of(new ServiceId("search"),
+        var reading = DefinitionReading.of(new ServiceId("shop"),
                 List.of(new DefinitionDifference("orders", "orders: aliases.shop", "present", null, true)));
         on(new DecisionInput.DefinitionsRead(reading)).pass(Duration.ofMinutes(3));
         on(new DecisionInput.HealthProgressed(new HealthProgress(0, now)));
@@ -463,13 +462,13 @@ public final class SampleAlerts {
     }
 
     private SampleAlerts reached() {
-        return on(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("search"), Duration.ZERO, "standby",
+        return on(new DecisionInput.TrafficChecked(new TrafficCheck(new ServiceId("shop"), Duration.ZERO, "standby",
                 "standby", true, List.of(), List.of())));
     }
 
     private SampleAlerts onPrimary() {
         return on(new AlertInput.ServiceMoved(
-                new ServiceStatus(new ServiceId("search"), PRIMARY, new ServicePhase.Stable(), T0, 1).withReadiness(
+                new ServiceStatus(new ServiceId("shop"), PRIMARY, new ServicePhase.Stable(), T0, 1).withReadiness(
                         new Readiness(List.of(new Readiness.Block(GateName.CATCH_UP, "standby is behind")),
                                 List.of()))));
     }
@@ -477,7 +476,7 @@ public final class SampleAlerts {
     private SampleAlerts onStandby() {
         var blocks = List.of(new Readiness.Block(GateName.STANDBY, "primary is FAILED"));
         return onPrimary().on(new AlertInput.ServiceMoved(
-                new ServiceStatus(new ServiceId("search"), new ClusterId("standby"), new ServicePhase.Stable(), T0, 2)
+                new ServiceStatus(new ServiceId("shop"), new ClusterId("standby"), new ServicePhase.Stable(), T0, 2)
                         .withReadiness(new Readiness(blocks, blocks))));
     }
 }
