@@ -37,7 +37,7 @@ public record CompareReport(Verdict verdict, String primary, String standby, Lis
     private static final int SHOWN_IDS = 20;
 
     public CompareReport {
-        // Both lists have a stored script that the standby lacks. Only the second one says how to copy it.
+        // A pipeline or a stored script that the standby lacks can be in both lists. Only uncopied says how to copy it.
         var missing = uncopied.stream().filter(Definition::isMissing).map(Definition::path).toList();
         definitions = definitions.stream().filter(found -> !missing.contains(found.path())).toList();
     }

@@ -274,17 +274,24 @@ final class CompareClustersFaultIT {
                     "{'index_patterns': ['%1$s*'], 'composed_of': ['%1$s']}".formatted(shop));
         }
 
-        assertThat(differingDefinitions()).containsExactlyInAnyOrder(
-                tuple(shop + ": mappings.properties.sku.type", "keyword", "text", true),
-                tuple(shop + ": aliases." + shop + "-live", "present", null, true),
-                tuple(shop + ": mappings.properties.size", "{\"type\":\"long\"}", null, false),
-                tuple(shop + ": settings.max_result_window", "50000", "10000", false),
-                tuple(shop + ": settings.default_pipeline", shop, "_none", false),
-                tuple("pipelines." + shop, "present", null, false),
-                tuple("component_template." + shop + ".settings.analysis.analyzer.own.filter[0]", "lowercase", "stop",
-                        false));
-        call(PRIMARY, "PUT", "/" + shop + "/_settings", "{'default_pipeline': null}");
-        call(PRIMARY, "DELETE", "/_ingest/pipeline/" + shop, "");
+        try {
+            assertThat(differingDefinitions()).containsExactlyInAnyOrder(
+                    tuple(shop + ": mappings.properties.sku.type", "keyword", "text", true),
+                    tuple(shop + ": aliases." + shop + "-live", "present", null, true),
+                    tuple(shop + ": mappings.properties.size", "{\"type\":\"long\"}", null, false),
+                    tuple(shop + ": settings.max_result_window", "50000", "10000", false),
+                    tuple(shop + ": settings.default_pipeline", shop, "_none", false),
+                    tuple("component_template." + shop + ".settings.analysis.analyzer.own.filter[0]", "lowercase",
+                            "stop", false));
+            assertThat(report(1).uncopied()).extracting(UncopiedDefinitions.Definition::path)
+                    .containsExactly("pipelines." + shop);
+            assertThat(report(1, "--ignore-definition", "pipelines." + shop).definitions())
+                    .as("a pipeline that an index names cannot be ignored")
+                    .anyMatch(found -> found.path().equals("pipelines." + shop));
+        } finally {
+            call(PRIMARY, "PUT", "/" + shop + "/_settings", "{'default_pipeline': null}");
+            call(PRIMARY, "DELETE", "/_ingest/pipeline/" + shop, "");
+        }
     }
 
     /** Case 242. */
