@@ -1,5 +1,5 @@
 # Evenkeel and all its dependencies, for a trial: docker compose up, then docker compose kill elasticsearch-primary.
-# docs/start/compose.md has the steps. Needs 6 GiB of memory. Nothing is secured, so ports are published on 127.0.0.1 only.
+# docs/start/lab.md has the steps. Needs 6 GiB of memory. Nothing is secured, so ports are published on 127.0.0.1 only.
 # The dashboard: http://127.0.0.1:9467/ui/#token=only-for-trying-evenkeel
 name: evenkeel
 

@@ -49,7 +49,7 @@ part nightly pipeline-faults '20 kills of run, lost state, stalls, a broker rest
 part nightly three-brokers-more 'the other zones, a rolling restart, and slow commits' 'on_msk tagged three-brokers-more'
 part nightly kafka-3-9 'three-brokers and the broker restart on Kafka 3.9' 'BROKER_VERSION=3.9.1 on_msk alone tagged on-kafka-3-9'
 part nightly clients 'Java, Python and HAProxy under faults, and their latency' 'tagged clients && alone tagged fallback -Dtest.compiler='
-part nightly libraries 'each row of docs/start/libraries.md: healthy, with a dead primary, and while it boots' 'libraries'
+part nightly libraries 'each row of docs/start/applications.md: healthy, with a dead primary, and while it boots' 'libraries'
 part nightly applications 'Django, Wagtail, LangChain and Spring Data with replication' 'applications'
 part nightly elasticsearch-8 'replication, the queue and compare on a secured Elasticsearch 8, and between engines' 'elasticsearch_8'
 part nightly opensearch 'the same on OpenSearch, with ingest pipelines and data streams' 'opensearch'

@@ -231,6 +231,6 @@ operations:
   consume-targets: {action: receive, channel: {$ref: '#/channels/targets'}}
   publish-probe-result:
     action: send
-    description: docs/reference/publish-probes.md has the rules for agents.
+    description: docs/reference/topics.md has the rules for agents.
     channel: {$ref: '#/channels/probe-results'}
     messages: [{$ref: '#/channels/probe-results/messages/ProbeResult'}]

@@ -1,9 +1,9 @@
-"""The recipes of docs/start/libraries.md, so that the tests run the text that users copy."""
+"""The recipes of docs/start/applications.md, so that the tests run the text that users copy."""
 
 import re
 from pathlib import Path
 
-PAGE = (Path(__file__).parents[3] / "docs/start/libraries.md").read_text()
+PAGE = (Path(__file__).parents[3] / "docs/start/applications.md").read_text()
 
 
 def recipe(file):

@@ -1,4 +1,4 @@
-"""The recipes of docs/start/libraries.md, in real Gunicorn and Django."""
+"""The recipes of docs/start/applications.md, in real Gunicorn and Django."""
 
 import json
 import socket

@@ -1,1 +1,1 @@
-"""A Django app that makes django-elasticsearch-dsl use our client. See docs/start/libraries.md."""
+"""A Django app that makes django-elasticsearch-dsl use our client. See docs/start/applications.md."""

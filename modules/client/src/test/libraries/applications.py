@@ -1,4 +1,4 @@
-"""Applications for LibrariesClientIT, set up as docs/start/libraries.md says. The argument names one.
+"""Applications for LibrariesClientIT, set up as docs/start/applications.md says. The argument names one.
 
 For each line of input, such as "read", it makes all calls of that group. It prints "result", the name of the call and
 its value, and then "done". Node.js, Go and Spring do the same.

@@ -1,4 +1,4 @@
-"""The only file that differs from the guide of django-elasticsearch-dsl. It follows docs/start/libraries.md."""
+"""The only file that differs from the guide of django-elasticsearch-dsl. It follows docs/start/applications.md."""
 
 import os
 

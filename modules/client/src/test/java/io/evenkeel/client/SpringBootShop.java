@@ -43,7 +43,7 @@ final class SpringBootShop implements AutoCloseable {
     }
 
     private static String recipe(int bootVersion) throws Exception {
-        String page = Files.readString(TwoClusters.ROOT.resolve("docs/start/libraries.md"));
+        String page = Files.readString(TwoClusters.ROOT.resolve("docs/start/applications.md"));
         String code =
                 Pattern.compile("(?s)```java\n(.*?)```").matcher(page).results().findFirst().orElseThrow().group(1);
         return bootVersion == 3 ? code.replaceAll("import .*; // Boot 3.5: (.*)", "import $1;") : code;

@@ -128,7 +128,7 @@ class DocumentationTest {
 
     @Test
     void everyPromiseHasATest() {
-        var rows = text(ROOT.resolve("docs/understand/promises.md")).lines()
+        var rows = text(ROOT.resolve("docs/understand/architecture.md")).lines()
                 .filter(line -> line.startsWith("| ") && !line.matches("\\| (Promise|---).*"))
                 .map(line -> line.split("\\|", -1)[2])
                 .toList();
@@ -140,7 +140,7 @@ class DocumentationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/understand/promises.md", "SECURITY.md"})
+    @ValueSource(strings = {"docs/understand/architecture.md", "SECURITY.md"})
     void everyTestThatIsNamedExists(String page) throws IOException {
         try (var sources = Files.walk(ROOT.resolve("modules"))) {
             var tests = sources.filter(file -> file.toString().matches(".*(IT|Test)\\.java"))

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs the code blocks of docs/start/protect.md, in their order, against two secured clusters, and then those of
- * distributed.md, which moves that installation to its own Kafka. A second test runs those of docs/operate/maintain.md.
+ * distributed.md, which moves that installation to its own Kafka. A second test runs those of docs/operate/standalone.md.
  * It replaces the example addresses, and plays the part of systemd. It needs .ci/install.sh.
  */
 @Tag("long")

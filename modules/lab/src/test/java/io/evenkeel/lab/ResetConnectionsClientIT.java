@@ -194,7 +194,7 @@ final class ResetConnectionsClientIT {
                 new ChildCommand(name, List.of(command), environment, processes.directory(), processes.log(name)));
     }
 
-    /** Prints the figures for docs/operate/reset-connections.md. */
+    /** Prints the figures for docs/start/applications.md. */
     private static void awaitMoves(List<ChildProcess> clients) {
         var movedAt = Instant.now();
         var staying = new ArrayList<>(clients);

@@ -99,7 +99,7 @@ class TrafficCasesTest {
         create(inZone, name, type, value, _ -> {});
     }
 
-    /** A health check as docs/operate/route53.md describes it. */
+    /** A health check as docs/operate/aws.md describes it. */
     private String switchCheck() {
         return check("switch", HealthCheckType.CALCULATED);
     }

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The names of all gates, which are the safety checks before an action. docs/understand/gates.md explains each gate
+ * The names of all gates, which are the safety checks before an action. docs/understand/how-it-works.md explains each gate
  * under its label.
  */
 public enum GateName {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * wins.
  *
  * <p>
- * Every component that checks whether Evenkeel may act uses this class. docs/operate/stop.md explains the rules to
+ * Every component that checks whether Evenkeel may act uses this class. docs/operate/control.md explains the rules to
  * operators.
  */
 public record OverridesInForce(Collection<OperatorOverride> overrides, Instant now) {

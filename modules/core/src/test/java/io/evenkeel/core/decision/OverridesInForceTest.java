@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The safe override always wins (docs/operate/stop.md). */
+/** The safe override always wins (docs/operate/control.md). */
 class OverridesInForceTest {
 
     private static DecisionWorld world(boolean armed) {

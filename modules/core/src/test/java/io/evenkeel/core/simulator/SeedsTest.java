@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs the seeds that system properties choose, on all cores. Without properties, it runs one short seed.
- * docs/reference/simulator.md lists the properties.
+ * docs/understand/architecture.md lists the properties.
  */
 @Tag("seeds")
 class SeedsTest {

@@ -63,7 +63,7 @@ class NginxClientIT {
         oauth2Proxy = WebServer.start(Port.API, "127.0.0.1", 0, null,
                 _ -> Response.text(signedIn.isEmpty() ? 401 : 202, "").with(signedIn));
         String recipe =
-                Files.readString(Path.of("../../docs/operate/dashboard.md")).split("```nginx|```\n\nThe proxy", -1)[1]
+                Files.readString(Path.of("../../docs/operate/monitor.md")).split("```nginx|```\n\nThe proxy", -1)[1]
                         .replace(":4180", ":" + oauth2Proxy.port())
                         .replace(":9467", ":" + server.port())
                         .replace("SECRET", SECRET);

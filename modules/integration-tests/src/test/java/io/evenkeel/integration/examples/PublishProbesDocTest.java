@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** docs/reference/publish-probes.md contains the code that the tests run. */
+/** docs/reference/topics.md contains the code that the tests run. */
 class PublishProbesDocTest {
 
     private static final Path ROOT = Path.of("../..");
@@ -25,7 +25,7 @@ class PublishProbesDocTest {
             "json, docs/reference/examples/cluster-result.json"})
     void theCodeBlockEqualsTheFile(String language, String file) throws IOException {
         var blocks = Pattern.compile("^```" + language + "\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE)
-                .matcher(text("docs/reference/publish-probes.md"))
+                .matcher(text("docs/reference/topics.md"))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the installed kcat, and the example script of docs/reference/publish-probes.md, which uses it. */
+/** Runs the installed kcat, and the example script of docs/reference/topics.md, which uses it. */
 final class Kcat {
 
     private static final Path EXAMPLES = Path.of("../../docs/reference/examples");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the kcat example of docs/reference/publish-probes.md against {@code evenkeel run}. */
+/** Runs the kcat example of docs/reference/topics.md against {@code evenkeel run}. */
 @Tag("slow")
 final class KcatClientIT {
 

@@ -52,7 +52,7 @@ final class ManagedDomains implements AutoCloseable {
         }
 
         private String policy() throws IOException {
-            String line = Files.readAllLines(Path.of("../../docs/start/managed.md"))
+            String line = Files.readAllLines(Path.of("../../docs/operate/clusters.md"))
                     .stream()
                     .filter(each -> each.startsWith("| " + row))
                     .findFirst()

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the Java example of docs/reference/publish-probes.md against {@code evenkeel run}, and reads its metrics. */
+/** Runs the Java example of docs/reference/topics.md against {@code evenkeel run}, and reads its metrics. */
 @Tag("slow")
 @Tag("on-apicurio")
 @ExtendWith(SharedPipeline.Resolver.class)

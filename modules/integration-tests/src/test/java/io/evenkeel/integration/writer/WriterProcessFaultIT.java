@@ -273,7 +273,7 @@ final class WriterProcessFaultIT {
 
     /** Runs the commands below this heading. */
     private void follow(String heading) throws Exception {
-        String page = Files.readString(Path.of("../../docs/operate/writes.md"));
+        String page = Files.readString(Path.of("../../docs/operate/queue.md"));
         String block = page.substring(page.indexOf("## " + heading)).split("```sh\n", 2)[1].split("\n```", 2)[0]
                 .replace("backups --index products", "backups --index products-000001")
                 .replaceAll("products|backups", index.name);

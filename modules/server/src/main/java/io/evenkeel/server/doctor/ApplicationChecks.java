@@ -82,7 +82,7 @@ record ApplicationChecks(EvenkeelConfig config, Duration timeout) {
                         service.id() + ": an application that signs its requests for " + primary
                                 + " cannot follow a failover to " + standby + ", which rejects those signatures",
                         "use Evenkeel's Python client with a Region per cluster, or a user with the same password in "
-                                + "both domains. See docs/start/managed.md"));
+                                + "both domains. See docs/operate/clusters.md"));
             }
         }
         return findings;

@@ -80,7 +80,7 @@ record ChangeChecks(EvenkeelConfig config, KafkaAccess kafka) {
                             + "' --once");
         } catch (ClusterException failed) {
             return Finding.warning(describeGap(service, passive + " has synced " + entry)
-                    + ". Its copies cannot be checked: " + failed.getMessage(), "see docs/operate/maintain.md");
+                    + ". Its copies cannot be checked: " + failed.getMessage(), "see docs/operate/standalone.md");
         }
     }
 

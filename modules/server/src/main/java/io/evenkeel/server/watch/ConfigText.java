@@ -126,7 +126,7 @@ public final class ConfigText {
                     primary: primary
                     standby: standby
                     checkData: false  # CHANGE: replace it with indices, see docs/operate/standby.md
-                    # CHANGE: docs/operate/route53.md helps you to choose the strategy
+                    # CHANGE: docs/operate/aws.md helps you to choose the strategy
                     dns: {strategy: health-check, healthCheckId: ID, hostedZoneId: ID, recordName: NAME}
                 """;
     }

@@ -87,7 +87,7 @@ public final class AliasSwap {
         Rewriter.requireWritable(clients, copy.index());
         live = InspectedCopy.read(clients, copy).inspection();
         require(!live.index().name().equals(copy.index().name()),
-                copy.id() + " is an index, and only an alias can be swapped. See Reindex in docs/operate/writes.md");
+                copy.id() + " is an index, and only an alias can be swapped. See Reindex in docs/operate/queue.md");
         next = new IndexClient(clients.cluster(copy.cluster()), index, false);
         nextState = new TargetIndex(next).read()
                 .filter(found -> found.name().equals(index))

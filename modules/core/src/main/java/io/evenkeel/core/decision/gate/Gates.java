@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lists and evaluates the gates of each action. A gate is a safety check that must pass before Evenkeel acts (see
- * docs/understand/gates.md).
+ * docs/understand/how-it-works.md).
  *
  * <p>
  * The gates are evaluated in a fixed order. The first gate that does not pass decides the verdict, and the published

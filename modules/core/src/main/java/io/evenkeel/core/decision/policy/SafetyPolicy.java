@@ -8,7 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Safety limits on automatic actions. docs/understand/gates.md lists them with their gates.
+ * Safety limits on automatic actions. docs/understand/how-it-works.md lists them with their gates.
  *
  * @param replaceCoolDown the pause between two replacements in a cluster, unless an operator resumes it; may be zero
  * @param approval the actions that an operator must approve each time
