@@ -65,31 +65,47 @@
     <!-- Otherwise the JDK's HTTP server keeps many answers back for 40 ms. -->
     <test.servers>-Dsun.net.httpserver.nodelay=true</test.servers>
 
-    <!-- Brokers from 4.3.0 on lose transaction markers (decision 0083). The embedded broker shares these jars. -->
+    <!--
+      Brokers from 4.3.0 on lose transaction markers, and the embedded broker shares these jars with the clients.
+      Before you raise this version, run the reproduction in deploy/kafka-faults, and .ci/full pipeline-faults.
+    -->
     <kafka.version>4.2.2</kafka.version>
     <scala.version>2.13.18</scala.version>
+    <!-- The public schemas. Confluent's serializers are not on Maven Central, so events has its own. -->
     <avro.version>1.12.2</avro.version>
     <awssdk.version>2.59.7</awssdk.version>
+    <!-- Authenticates to Amazon MSK with IAM. -->
     <aws-msk-iam-auth.version>2.4.0</aws-msk-iam-auth.version>
+    <!-- The server in tests and in the lab. lab-plugin is compiled against it. -->
     <elasticsearch.version>9.5.4</elasticsearch.version>
+    <!-- The client that applications use. Its low-level REST client also works with OpenSearch. -->
     <elasticsearch-java.version>9.2.9</elasticsearch-java.version>
     <httpclient5.version>5.6.4</httpclient5.version>
+    <!-- Probes need thousands of connections on one thread. Complete HTTP clients report false failures there. -->
     <httpcore5.version>5.4.3</httpcore5.version>
     <jackson.version>2.23.0</jackson.version>
     <jackson3.version>3.1.5</jackson3.version>
     <parsson.version>1.1.8</parsson.version>
     <opentelemetry.version>1.62.0</opentelemetry.version>
     <zstd.version>1.5.7-14</zstd.version>
+    <!-- Verifies the JWT of a trusted proxy in front of the dashboard. -->
     <nimbus.version>10.5</nimbus.version>
+    <!-- Renders the runbooks in the dashboard, which must work without the internet. -->
     <commonmark.version>0.33.0</commonmark.version>
+    <!-- Serves every port. The JDK's server has few limits, and they apply to the whole process. -->
     <jetty.version>12.1.16</jetty.version>
+    <!-- Unlike the Prometheus client alone, it also exports the metrics of Kafka's clients. -->
     <micrometer.version>1.17.2</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.8</logback.version>
+    <!-- Its node tree has line numbers, so all errors of a file are reported at once. Binders stop at the first. -->
     <snakeyaml.version>2.7</snakeyaml.version>
+    <!-- Matches the regular expressions of users in linear time. -->
     <re2j.version>1.8</re2j.version>
+    <!-- Queries a given name server, and encodes the responses of the simulated one. -->
     <dnsjava.version>3.7.1</dnsjava.version>
+    <!-- The annotations that NullAway checks. It has no code that runs. -->
     <jspecify.version>1.0.0</jspecify.version>
     <caffeine.version>3.2.0</caffeine.version>
     <errorprone.version>2.52.0</errorprone.version>
@@ -97,8 +113,11 @@
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <!-- Fuzzes the decoders and the configuration reader. -->
     <jazzer.version>0.30.0</jazzer.version>
+    <!-- Checks the rules of the architecture that Maven cannot enforce. -->
     <archunit.version>1.5.0</archunit.version>
+    <!-- Runs the broker of the tests in a container, if a container engine is running. -->
     <testcontainers.version>2.0.5</testcontainers.version>
   </properties>
 
@@ -175,7 +194,10 @@
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>${dnsjava.version}</version></dependency>
 
-      <!-- The clients of Elasticsearch and Kafka ask for older versions, which have security advisories. -->
+      <!--
+        The clients of Elasticsearch and Kafka ask for older versions, which have security advisories.
+        These overrides do not reach applications that use evenkeel-client, which manage their own versions.
+      -->
       <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson3.version}</version></dependency>
       <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson3.version}</version></dependency>
       <dependency><groupId>org.eclipse.parsson</groupId><artifactId>parsson</artifactId><version>${parsson.version}</version></dependency>
