@@ -150,6 +150,7 @@
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-elasticsearch</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-writer</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-replication</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-channels</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-admin</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-cli</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-integration-tests</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -11,6 +11,9 @@
   <artifactId>evenkeel-channels</artifactId>
   <name>Evenkeel channels</name>
   <description>Consumers of notifications: pager, chat, webhook and SNS, with receipts</description>
+  <properties>
+    <test.jar.skip>false</test.jar.skip>
+  </properties>
   <dependencies>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-core</artifactId></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-events</artifactId></dependency>

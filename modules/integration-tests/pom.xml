@@ -20,6 +20,7 @@
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-elasticsearch</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-writer</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-replication</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-channels</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-cli</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

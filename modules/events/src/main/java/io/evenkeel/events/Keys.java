@@ -85,11 +85,6 @@ public final class Keys {
         return outcomeKey.substring(outcomeKey.indexOf('/') + 1);
     }
 
-    /** Returns the policy revision (the hash of the policy) from a key of {@code policies}. */
-    public static String revisionOf(String policyKey) {
-        return policyKey.split("/", 2)[0];
-    }
-
     /**
      * Returns the string whose hash selects an event's partition. That is the cluster ID for events about nodes and
      * vantage points, and the request's serial key for action outcomes. For all other events it is the record key.

@@ -4,7 +4,6 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +24,7 @@ public record TrafficCheck(ServiceId service, Duration age, @Nullable String rec
     public TrafficCheck {
         problems = List.copyOf(problems);
         notChecked = List.copyOf(notChecked);
-        // The stored state of an earlier version lacks this list.
-        failingHealthChecks = List.copyOf(Objects.requireNonNullElse(failingHealthChecks, List.of()));
+        failingHealthChecks = List.copyOf(failingHealthChecks);
     }
 
     public TrafficCheck(ServiceId service, Duration age, @Nullable String record, @Nullable String name,

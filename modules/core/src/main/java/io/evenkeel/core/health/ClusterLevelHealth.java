@@ -44,7 +44,7 @@ public record ClusterLevelHealth(ClusterId cluster, List<Vantage> vantages, Clus
 
     public ClusterLevelHealth {
         vantages = List.copyOf(vantages);
-        downVoters = downVoters == null ? List.of() : List.copyOf(downVoters);
+        downVoters = List.copyOf(downVoters);
         tallies = Collections.unmodifiableSortedMap(new TreeMap<>(tallies));
     }
 

@@ -35,12 +35,6 @@ public record ClusterTally(ClusterCounts counts, Instant streakSince, @Nullable 
         @Nullable Instant stuckSince, boolean answered, @Nullable String provenEndpoint, AuthProblem authProblem,
         boolean replaced, SearchWindow searches, @Nullable Exclusion exclusion, Evidence newest) {
 
-    public ClusterTally {
-        // State stored by an earlier version lacks these fields.
-        authProblem = Objects.requireNonNullElse(authProblem, AuthProblem.NONE);
-        searches = Objects.requireNonNullElse(searches, SearchWindow.EMPTY);
-    }
-
     /**
      * Why the newest probe result of a vantage point does not count.
      *

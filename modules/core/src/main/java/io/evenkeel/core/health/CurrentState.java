@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record CurrentState(NodeState state, Instant since, long version, Cause cause, List<String> downVoters) {
     public CurrentState {
-        downVoters = downVoters == null ? List.of() : List.copyOf(downVoters);
+        downVoters = List.copyOf(downVoters);
     }
 
     CurrentState after(NodeTransition transition) {

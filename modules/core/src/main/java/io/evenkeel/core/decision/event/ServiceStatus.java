@@ -5,7 +5,6 @@ import io.evenkeel.core.cluster.ServiceId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +29,7 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
     public static final Duration MAX_AGE = Duration.ofSeconds(25);
 
     public ServiceStatus {
-        steering = Objects.requireNonNullElse(steering, Steering.ACTIVE);
-        fallbackAliases = List.copyOf(Objects.requireNonNullElse(fallbackAliases, List.of()));
+        fallbackAliases = List.copyOf(fallbackAliases);
     }
 
     public ServiceStatus(ServiceId service, ClusterId active, ServicePhase phase, Instant since, long version) {

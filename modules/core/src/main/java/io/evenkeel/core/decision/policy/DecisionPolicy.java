@@ -59,12 +59,10 @@ public record DecisionPolicy(String revision, boolean armed, Duration replaceAft
             @Nullable FailoverPolicy failover, @Nullable String dns) {
 
         public Service {
-            placement = Objects.requireNonNullElse(placement, Placement.UNKNOWN);
             if (primary.equals(standby)) {
                 throw new IllegalArgumentException("service " + id + ": standby must be another cluster than primary");
             }
-            // A policy that an earlier version of Evenkeel has published has no queues.
-            queues = List.copyOf(Objects.requireNonNullElse(queues, List.of()));
+            queues = List.copyOf(queues);
         }
 
         public Service(ServiceId id, ClusterId primary, ClusterId standby, @Nullable DirectIndices direct,

@@ -29,10 +29,6 @@ public record DirectIndices(List<DirectIndex> entries) {
         return entries.stream().map(DirectIndex::name).toList();
     }
 
-    public Duration longestLag() {
-        return Collections.max(lags());
-    }
-
     /**
      * Returns the interval at which each vantage point compares the clusters: a quarter of the shortest {@code maxLag},
      * limited to between 2 s and 30 s.
