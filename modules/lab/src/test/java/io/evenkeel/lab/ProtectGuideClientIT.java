@@ -39,8 +39,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs the code blocks of docs/start/protect.md, in their order, against two secured clusters, and then those of
- * distributed.md, which moves that installation to its own Kafka. A second test runs those of docs/operate/standalone.md.
- * It replaces the example addresses, and plays the part of systemd. It needs .ci/install.sh.
+ * distributed.md, which moves that installation to its own Kafka. A second test runs those of the last section of
+ * docs/operate/standalone.md. It replaces the example addresses, and plays the part of systemd. It needs
+ * .ci/install.sh.
  */
 @Tag("long")
 @Tag("protect")
@@ -165,13 +166,13 @@ final class ProtectGuideClientIT {
         }
     }
 
-    /** Cases 260 and 262. The guide supplies the installation, with a DNS name that exists beforehand. */
+    /** The guide supplies the installation, with a DNS name that exists beforehand. */
     @ParameterizedTest
     @EnumSource(value = Engine.class, names = {"ELASTICSEARCH_8", "OPENSEARCH_2_SECURED"})
     void theRoutineChangesKeepTheServiceProtected(Engine engine) throws IOException {
         startWhatTheReaderHas(engine);
         String ofOtherEngine = engine.isOpenSearch() ? "/_security/user" : "/_plugins/";
-        var blocks = readBlocks("../operate/maintain.md").stream()
+        var blocks = readBlocksFrom("../operate/standalone.md", "## Change or remove an installation").stream()
                 .map(block -> block.group(2))
                 .filter(text -> !text.contains(ofOtherEngine))
                 .toList();
@@ -249,6 +250,13 @@ final class ProtectGuideClientIT {
 
     private static List<MatchResult> readBlocks(String page) throws IOException {
         return BLOCK.matcher(Files.readString(PAGES.resolve(page))).results().toList();
+    }
+
+    /** Returns the code blocks from the heading to the end of the page. */
+    private static List<MatchResult> readBlocksFrom(String page, String heading) throws IOException {
+        String text = Files.readString(PAGES.resolve(page));
+        assertThat(text).contains(heading);
+        return BLOCK.matcher(text.substring(text.indexOf(heading))).results().toList();
     }
 
     private void moveToThreeHosts() throws IOException {
