@@ -22,7 +22,7 @@
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-heading-anchor</artifactId><version>${commonmark.version}</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency>
-      <!-- PageFiles names this version too. -->
+      <!-- Templates that escape text and need no build step. PageFiles names this version too. -->
       <groupId>org.webjars.npm</groupId><artifactId>lit-html</artifactId><version>3.3.1</version><scope>runtime</scope>
       <!-- Only types for TypeScript, with a version range. -->
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>

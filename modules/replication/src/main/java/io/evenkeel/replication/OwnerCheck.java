@@ -12,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prevents {@code evenkeel replicate} from changing indices that the pipeline replicates (decision 0105). The command
- * does not know which cluster has the traffic, so it could otherwise change the active cluster. Not thread-safe.
+ * Prevents {@code evenkeel replicate} from changing indices that the pipeline replicates. The command does not know
+ * which cluster has the traffic, so it could otherwise change the active cluster. Not thread-safe.
  */
 final class OwnerCheck {
 

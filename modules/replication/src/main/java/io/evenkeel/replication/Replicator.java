@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the selected indices of a target cluster in sync with a source cluster. This is the entry point for both
- * {@code evenkeel replicate} and the pipeline. Decision 0097 describes the design.
+ * {@code evenkeel replicate} and the pipeline. The protocol is described in docs/understand/replication.md.
  *
  * <p>
  * One thread polls the cluster state and the shard statistics of both clusters. At each poll, {@link IndexRules}

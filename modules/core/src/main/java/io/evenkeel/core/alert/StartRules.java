@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * An observed failure of a node, a cluster or an index is never deferred, and neither is an alert that is already open.
  * A deferred alert fires when the start ends, unless its problem has ended by then. The starting process itself pages
- * if it does not finish. Decision 0126 describes the design.
+ * if it does not finish. Longer timers are no alternative: they would delay every page, and a slower host would still
+ * exceed them.
  */
 final class StartRules {
     private static final String REPORTED_AT = "start/reported";

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>
- * {@link Tolerance} defines the 1 %. Decisions 0112 and 0122 explain the table.
+ * {@link Tolerance} defines the 1 %. The reasons for the table are in docs/understand/design.md.
  */
 public enum Strictness {
     /**

@@ -14,9 +14,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rules for a service whose traffic is controlled by a CloudWatch metric (decision 0059). The value 1 selects the
- * primary, and 0 selects the standby. The rules infer from the metric where the traffic goes, and decide which value a
- * {@code run} process publishes next. In both tables, the first matching line wins.
+ * Rules for a service whose traffic is controlled by a CloudWatch metric, as docs/operate/regions.md describes. The
+ * value 1 selects the primary, and 0 selects the standby. The rules infer from the metric where the traffic goes, and
+ * decide which value a {@code run} process publishes next. In both tables, the first matching line wins.
  *
  * <p>
  * The first table derives the {@link Traffic} from the cluster that the state of the service names as active. A value

@@ -16,8 +16,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what one channel and its backups send next. The rule is the same for every type of channel (decision 0123).
- * The queue does no I/O, reads no clock, and is not thread-safe.
+ * Decides what one channel and its backups send next. The rule is the same for every type of channel. The queue does no
+ * I/O, reads no clock, and is not thread-safe.
  *
  * <ul>
  * <li>The notifications of an incident stay in order. Incidents with a page go first, then the oldest.

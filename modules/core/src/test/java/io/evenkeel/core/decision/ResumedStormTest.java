@@ -11,7 +11,7 @@ import io.evenkeel.core.health.event.NodeState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the resumption after a storm allows (docs/decisions/0021). */
+/** Resuming a storm allows the replacement of the nodes that were failing then, and of no node that fails later. */
 class ResumedStormTest {
 
     private final DecisionWorld world = new DecisionWorld(true).node("d3", NodeState.UP);

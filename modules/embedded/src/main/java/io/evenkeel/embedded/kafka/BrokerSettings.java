@@ -72,9 +72,10 @@ public record BrokerSettings(int id, int port, List<Integer> controllerPorts, Li
                 // it checks only every 10 s.
                 Map.entry("transaction.abort.timed.out.transaction.cleanup.interval.ms", "500"),
                 // A new transaction waits for the end of the producer's previous one. A starved broker needs longer
-                // than the default of 100 ms, and would reject the write (decision 0120).
+                // than the default of 100 ms, and would reject the write.
                 Map.entry("add.partitions.to.txn.retry.backoff.max.ms", "3000"),
-                // With the default of 5 MiB, a restarted broker can return old offsets (decision 0083).
+                // With the default of 5 MiB, a restarted broker can return old offsets. The loader checks its
+                // leadership after each buffer, so a small one ends an obsolete load before the next one begins.
                 Map.entry("offsets.load.buffer.size", "65536"),
                 // The default of 128 MiB is too much for a small heap.
                 Map.entry("log.cleaner.dedupe.buffer.size", "2097152"));

@@ -33,8 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes overrides and operator commands as JSON. All other events are Avro, which needs a schema registry,
- * but an operator must be able to intervene as long as Kafka works (docs/decisions/0045). Readers ignore unknown
- * fields.
+ * but an operator must be able to intervene as long as Kafka works. Readers ignore unknown fields.
  */
 public final class OperatorJson {
 

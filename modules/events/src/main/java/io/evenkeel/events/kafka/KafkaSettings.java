@@ -27,13 +27,14 @@ public record KafkaSettings(Map<String, String> common) {
     /**
      * The limit of requests in flight for a transactional producer. A slow broker rejects the first batch of a
      * transaction while it still completes the previous transaction. It then rejects each batch behind that one with an
-     * {@code OutOfOrderSequenceException}, and the producer backs off for each of them (decision 0120).
+     * {@code OutOfOrderSequenceException}, and the producer backs off for each of them. Other producers do not have
+     * this problem, and need the throughput.
      */
     public static final String TRANSACTIONAL_MAX_IN_FLIGHT = "1";
     /**
      * Long timeouts for the clients of a single broker on their own host. The usual timeouts are short, so that another
      * broker or process takes over quickly. Here there is none, and a timeout only means that the host is starved. Each
-     * reconnect, rebalance or aborted transaction would then take more of the CPU that is missing (decision 0120).
+     * reconnect, rebalance or aborted transaction would then take more of the CPU that is missing.
      */
     public static final Map<String, String> SAME_HOST_TIMEOUTS =
             Map.of("socket.connection.setup.timeout.ms", "10000", "socket.connection.setup.timeout.max.ms", "30000",

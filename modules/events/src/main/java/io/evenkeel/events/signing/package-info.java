@@ -1,6 +1,6 @@
 /**
  * Signs records on the topics that all agents may write to, verifies who published them, and decides whether to accept
- * them. See decision 0079.
+ * them. Kafka does not record who wrote a record, so without signatures one agent could vote as every vantage point.
  */
 @NullMarked
 package io.evenkeel.events.signing;

@@ -15,7 +15,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Case 246 and decision 0120: a transaction begins while the broker still completes the previous one. */
+/** A transaction begins while the broker still completes the previous one. */
 @Tag("long")
 @Tag("components")
 final class SlowBrokerFaultIT {

@@ -87,7 +87,7 @@ final class BrokerRestartFaultIT {
         bench.close();
     }
 
-    /** A broker that needs long to load its offsets can return old ones (decision 0083). */
+    /** A broker that needs long to load its offsets can return old ones. See deploy/kafka-faults/README.md. */
     @Test
     void aDeadPrimaryFailsOverAfterABrokerWithManyOffsetCommitsHasReturned() throws Exception {
         commitOffsets(120_000);

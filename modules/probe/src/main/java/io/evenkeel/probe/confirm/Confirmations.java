@@ -24,8 +24,9 @@ import org.slf4j.LoggerFactory;
  * <p>
  * The extra probes run after 0, 250 and 500 ms if the connection was refused or reset, and otherwise after 1, 2 and 3
  * s. They stop at the first success. A target is also probed when its idle connection is dropped, because that may be
- * the first sign that the node is dead. See {@link ConfirmationSchedule}, and docs/decisions/0039 for the reasons.
- * Thread-safe.
+ * the first sign that the node is dead: the kernel closes the connections of a dead process immediately. The drop
+ * itself is no failure, because load balancers and proxies close idle connections too. See
+ * {@link ConfirmationSchedule}. Thread-safe.
  */
 public final class Confirmations implements AutoCloseable {
 

@@ -66,7 +66,8 @@ final class Connector {
 
     /**
      * Limits concurrent TLS handshakes. Each one starts with milliseconds of computation, so thousands of simultaneous
-     * handshakes would all time out.
+     * handshakes would all time out. Only that computation needs a permit, so targets that hang do not delay healthy
+     * ones.
      */
     static final Semaphore HANDSHAKES = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
 

@@ -10,7 +10,8 @@ import org.apache.hc.core5.reactor.IOSession;
 
 /**
  * A pool of idle HTTP connections per server (scheme, host and port), which notifies a listener as soon as a server
- * drops one. Thread-safe.
+ * drops one. HttpCore's own pool cannot open a new connection while an idle one exists, and can lose a slot when a
+ * request is cancelled. Thread-safe.
  */
 final class IdleConnections implements AutoCloseable {
 

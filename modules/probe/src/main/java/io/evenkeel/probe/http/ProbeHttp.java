@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The HTTP client for probes. It sends GET requests with a single deadline that covers name resolution, connecting, TLS
- * and reading the whole body. It follows no redirects and uses no proxies.
+ * and reading the whole body. It follows no redirects and uses no proxies. It is built on HttpCore, because the HTTP
+ * clients of the JDK and of Apache report false failures with thousands of targets.
  *
  * <p>
  * Credentials and the client certificate are sent only to URLs in their {@link CredentialScope}. A failure of the

@@ -13,8 +13,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Limits how much work one replication runs concurrently, which bounds its memory and the load on both clusters. Each
- * {@link Lane} has a fixed number of slots, which are granted in order of arrival (decision 0116). This class also
- * signals shutdown to running work. Thread-safe.
+ * {@link Lane} has a fixed number of slots, which are granted in order of arrival. This class also signals shutdown to
+ * running work. Thread-safe.
  */
 public final class ConcurrencyLimits {
 

@@ -29,8 +29,7 @@ import java.util.stream.Gatherers;
  *
  * <p>
  * Each read names that node as its preference. OpenSearch rejects such reads when weighted zone routing is on. A read
- * then asks for {@code _primary} instead, and the response must prove that it came from the expected node. See decision
- * 0114.
+ * then asks for {@code _primary} instead, and the response must prove that it came from the expected node.
  */
 public record PrimaryShard(ReplicatedCluster cluster, IndexMetadata index, int number, ShardStats stats)
         implements Searchable {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Closes and opens the copy of one index, either together with its source, or temporarily to change a static setting.
- * Decision 0115 describes the design. Only one thread at a time may use an instance.
+ * Only one thread at a time may use an instance.
  *
  * <p>
  * A closed copy serves no searches, so a temporary close takes these steps:

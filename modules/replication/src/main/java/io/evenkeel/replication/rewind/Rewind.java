@@ -45,8 +45,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prepares a cluster that has accepted writes to follow the other cluster, much like {@code pg_rewind}. Decision 0098
- * describes the design.
+ * Prepares a cluster that has accepted writes to follow the other cluster, much like {@code pg_rewind}. The protocol is
+ * described in docs/understand/replication.md.
  *
  * <p>
  * A rewind saves the writes that only the target has, and stores new positions. Regular replication then undoes those

@@ -51,8 +51,8 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
 
     /**
      * Returns whether a registry entry is inside the selection. Anyone who can write the registry can make an entry
-     * name any index (decision 0109). So the index itself must be selected too, either in one of the clusters or at the
-     * previous poll. If both clusters have deleted the index, a pattern must match its name.
+     * name any index. So the index itself must be selected too, either in one of the clusters or at the previous poll.
+     * If both clusters have deleted the index, a pattern must match its name.
      */
     boolean isSelected(String name, FollowedIndex link) {
         boolean isGone = !source.indices().containsKey(name) && !target.indices().containsKey(name);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Each poll records that the source had nothing above a certain sequence number at a certain time. Once the target has
  * applied everything up to that number, it is complete as of that time. The result is conservative: the target can be
- * more current than reported, but not less (decision 0108). Thread-safe.
+ * more current than reported, but not less. Thread-safe.
  */
 public final class LagTracker {
 

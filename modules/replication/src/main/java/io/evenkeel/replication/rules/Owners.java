@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /**
  * The services whose writers have replicated into a cluster, stored as one document in that cluster.
- * {@code evenkeel replicate} reads it to avoid the indices of the pipeline (decision 0105).
+ * {@code evenkeel replicate} reads it to avoid the indices of the pipeline.
  *
  * @param patterns the patterns of the replicated indices, by service name
  */

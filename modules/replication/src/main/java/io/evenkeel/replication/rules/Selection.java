@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * The set of indices to replicate. It is also a security boundary: replication changes nothing outside the selection,
- * whatever the stored state says (decision 0109).
+ * whatever the stored state says.
  *
  * @param expressions names or patterns of indices or aliases, each with its exclusions. See {@link IndexPattern}
  * @param queued the names or aliases of the indices that are written through the queue

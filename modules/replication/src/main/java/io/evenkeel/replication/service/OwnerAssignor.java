@@ -23,8 +23,8 @@ import org.apache.kafka.common.Configurable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distributes the replicated services over the writers (decision 0117). It assigns no partitions. Instead, the service
- * names travel in the user data of the subscriptions and assignments. Kafka instantiates this class by name.
+ * Distributes the replicated services over the writers. It assigns no partitions. Instead, the service names travel in
+ * the user data of the subscriptions and assignments. Kafka instantiates this class by name.
  *
  * <p>
  * A service is assigned to a writer that can reach both of its clusters. It moves away from such an owner only to a

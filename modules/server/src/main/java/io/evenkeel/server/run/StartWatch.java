@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Follows the start of a {@code run} or {@code standalone} process. It reports the progress, and pages once if the
  * start does not finish in time. It sends that page directly, because the ALERT application may be what has not
- * started. Decision 0126 describes the design. Thread-safe.
+ * started. Thread-safe.
  */
 public final class StartWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StartWatch.class);

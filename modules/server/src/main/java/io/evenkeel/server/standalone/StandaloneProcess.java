@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The process of {@code evenkeel standalone}. It runs the work of {@code run}, {@code agent}, {@code writer} and
  * {@code serve} as threads of one process. They communicate only through the embedded broker, as they would through any
- * other Kafka. Decision 0118 describes the design.
+ * other Kafka, so the rules about order, fencing and recovery need no second implementation.
  */
 public final class StandaloneProcess {
 

@@ -29,18 +29,20 @@ public record StreamsSettings(String applicationId, String stateDirectory, int r
      * The transaction timeout, which is how long the open transaction of a killed process blocks consumers of the
      * partitions it wrote to. The broker adds up to
      * {@code transaction.abort.timed.out.transaction.cleanup.interval.ms}. A longer transaction is aborted, and its
-     * tasks must restore their state. So this is also the slowest commit that the pipeline survives.
+     * tasks must restore their state. So this is also the slowest commit that the pipeline survives: with a shorter
+     * timeout, slow brokers abort healthy transactions, and each restore slows them further.
      */
     private static final String TRANSACTION_TIMEOUT_MS = "10000";
     /**
      * The consumer heartbeat interval. It is short, because another process takes over from a dead one after the
-     * session timeout, plus or minus one heartbeat interval.
+     * session timeout, plus or minus one heartbeat interval. The newer group protocols of Kafka are not used, because
+     * there the broker sets these times for all groups.
      */
     private static final String HEARTBEAT_INTERVAL_MS = "300";
 
     /**
      * The fastest level of gzip. Other teams read what this producer publishes, and gzip is the only codec that all
-     * common clients include (decision 0134).
+     * common clients include.
      */
     private static final Map<String, String> COMPRESSION =
             Map.of(StreamsConfig.producerPrefix(ProducerConfig.COMPRESSION_TYPE_CONFIG), "gzip",
@@ -49,8 +51,9 @@ public record StreamsSettings(String applicationId, String stateDirectory, int r
     /**
      * Settings that save disk writes in a broker that fsyncs each request, as the one of {@code standalone} does. A
      * transaction then sends all its records in one request. With the cache of the stores, each of the 12 tasks would
-     * send its own at the commit. Lingering delays no consumer, because records are invisible until the commit
-     * (decision 0131).
+     * send its own at the commit. Lingering delays no consumer, because records are invisible until the commit. These
+     * settings do not suit a large fleet, where each probe result would write its position to the changelog. A much
+     * longer commit interval would make the gate {@code input-lag} defer failovers.
      */
     private static final Map<String, String> FEW_REQUESTS =
             Map.of(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, "0", StreamsConfig.COMMIT_INTERVAL_MS_CONFIG,
@@ -84,7 +87,8 @@ public record StreamsSettings(String applicationId, String stateDirectory, int r
     /** Defaults that an operator may override. */
     private static Map<String, Object> defaults() {
         return Map.of(StreamsConfig.producerPrefix(ProducerConfig.LINGER_MS_CONFIG), "0",
-                // Outputs that other processes wait for are committed earlier; see EarlyCommits.
+                // Outputs that other processes wait for are committed earlier; see EarlyCommits. A shorter interval
+                // would only use more CPU while nothing fails.
                 StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, "500",
                 // Keep polls short, because a commit that EarlyCommits has scheduled waits for the poll to end. New
                 // records end a poll immediately.

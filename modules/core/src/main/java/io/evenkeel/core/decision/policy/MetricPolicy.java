@@ -3,8 +3,8 @@ package io.evenkeel.core.decision.policy;
 import java.time.Duration;
 
 /**
- * The settings of the CloudWatch metric that moves the traffic of a service with the strategy {@code cloudwatch-alarm}
- * (decision 0059). All its times are derived from the period of the alarm.
+ * The settings of the CloudWatch metric that moves the traffic of a service with the strategy {@code cloudwatch-alarm}.
+ * All its times are derived from the period of the alarm.
  *
  * @param region the Region of the metric and its alarm
  * @param period the period of the alarm. Route 53 needs at least 60 s, and only the lab uses less

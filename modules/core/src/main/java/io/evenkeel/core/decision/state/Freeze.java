@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param calmSince since when few enough nodes have been failing; null while too many fail
  * @param resumed whether an operator has resumed the freeze, so that it no longer blocks anything
  * @param nodes for a resumed storm, the names of the nodes that were failing then and have not recovered. They no
- *     longer block each other's replacement (docs/decisions/0021)
+ *     longer block each other's replacement, because otherwise each would wait for the others to be UP
  */
 public record Freeze(Kind kind, String subject, Instant since, NodeCount worst, @Nullable Instant calmSince,
         boolean resumed, SortedSet<String> nodes) {

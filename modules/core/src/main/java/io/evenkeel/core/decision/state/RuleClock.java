@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * it never goes back, not even after a restart.
  *
  * <p>
- * It also tracks the time of each partition of HEALTH, whose leader may be a different broker (decision 0081). It
- * detects two kinds of anomaly:
+ * It also tracks the time of each partition of HEALTH, whose leader may be a different broker. It detects two kinds of
+ * anomaly:
  * <ul>
  * <li>A <em>gap</em>: a clock jumps ahead by more than a tick. The skipped time does not count toward any wait before
  * an action.
