@@ -23,7 +23,6 @@ exclude_docs: |
   *.tfstate*
   *.tfvars
 not_in_nav: |
-  /docs/decisions/0*.md
   /schemas/
   /deploy/
 

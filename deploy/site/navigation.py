@@ -12,10 +12,3 @@ def on_config(config):
         rows = re.findall(r"^\| \[(.+?)\]\((.+?)\)", section, re.MULTILINE)
         pages = [{title: posixpath.normpath(f"docs/{link}")} for title, link in rows]
         config.nav.append({section.partition("\n")[0]: pages})
-
-
-def on_page_markdown(markdown, page, **_):
-    """Decision records describe the past, so a search should not lead an operator to them."""
-    if page.file.src_uri.startswith("docs/decisions/0"):
-        page.meta["search"] = {"exclude": True}
-    return markdown

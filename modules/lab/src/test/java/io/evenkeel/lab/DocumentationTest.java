@@ -1,7 +1,6 @@
 package io.evenkeel.lab;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.cli.Evenkeel;
@@ -85,11 +84,9 @@ class DocumentationTest {
     }
 
     static List<Path> pagesForUsers() throws IOException {
-        return Stream.concat(pages().stream().filter(page -> !requireNonNull(page.getParent()).endsWith("decisions")),
-                Stream.of("core/src/test/resources/nights.txt",
-                        "channels/src/test/resources/golden/text/every-name.txt")
-                        .map(file -> ROOT.resolve("modules").resolve(file)))
-                .toList();
+        var messages = Stream.of("core/src/test/resources/nights.txt",
+                "channels/src/test/resources/golden/text/every-name.txt");
+        return Stream.concat(pages().stream(), messages.map(ROOT.resolve("modules")::resolve)).toList();
     }
 
     private static boolean isAccepted(String command) {
@@ -129,6 +126,9 @@ class DocumentationTest {
     @Test
     void everyPromiseHasATest() {
         var rows = text(ROOT.resolve("docs/understand/architecture.md")).lines()
+                .dropWhile(line -> !line.equals("## Promises"))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("## "))
                 .filter(line -> line.startsWith("| ") && !line.matches("\\| (Promise|---).*"))
                 .map(line -> line.split("\\|", -1)[2])
                 .toList();
