@@ -44,8 +44,9 @@ final class SpringBootShop implements AutoCloseable {
 
     private static String recipe(int bootVersion) throws Exception {
         String page = Files.readString(TwoClusters.ROOT.resolve("docs/start/applications.md"));
+        String section = page.substring(page.indexOf("### Spring Boot"));
         String code =
-                Pattern.compile("(?s)```java\n(.*?)```").matcher(page).results().findFirst().orElseThrow().group(1);
+                Pattern.compile("(?s)```java\n(.*?)```").matcher(section).results().findFirst().orElseThrow().group(1);
         return bootVersion == 3 ? code.replaceAll("import .*; // Boot 3.5: (.*)", "import $1;") : code;
     }
 

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /**
  * Two real OpenSearch nodes with the rules that we believe Amazon's Multi-AZ with Standby has, each behind
- * {@code domain.py}. The access policy of both domains is the table in managed.md.
+ * {@code domain.py}. The access policy of both domains is the table in docs/operate/clusters.md.
  */
 final class ManagedDomains implements AutoCloseable {
 
