@@ -6,29 +6,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** docs/reference/topics.md contains the code that the tests run. */
+/** docs/reference/topics.md points to the examples that the tests run. */
 class PublishProbesDocTest {
 
-    private static final Path ROOT = Path.of("../..");
-
-    private static String text(String file) throws IOException {
-        return Files.readString(ROOT.resolve(file), UTF_8);
-    }
+    private static final Path PAGE = Path.of("../../docs/reference/topics.md");
 
     @ParameterizedTest
-    @CsvSource({"java, modules/integration-tests/src/test/java/io/evenkeel/integration/examples/ProbePublisher.java",
-            "python, docs/reference/examples/publish_probe.py", "json, docs/reference/examples/probe-result.json",
-            "json, docs/reference/examples/cluster-result.json"})
-    void theCodeBlockEqualsTheFile(String language, String file) throws IOException {
-        var blocks = Pattern.compile("^```" + language + "\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE)
-                .matcher(text("docs/reference/topics.md"))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
-        assertThat(blocks).contains(text(file));
+    @ValueSource(strings = {"publish_probe.py", "probe-result.json", "cluster-result.json"})
+    void thePageLinksToTheFile(String file) throws IOException {
+        assertThat(Files.readString(PAGE, UTF_8)).contains("](examples/" + file + ")");
+    }
+
+    @Test
+    void thePageNamesTheJavaExample() throws IOException {
+        assertThat(Files.readString(PAGE, UTF_8)).contains("`" + ProbePublisher.class.getSimpleName() + "`");
     }
 }
