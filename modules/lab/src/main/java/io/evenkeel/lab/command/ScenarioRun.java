@@ -1,5 +1,6 @@
 package io.evenkeel.lab.command;
 
+import io.evenkeel.core.text.Counts;
 import io.evenkeel.drills.stage.StageFailure;
 import io.evenkeel.drills.stage.StageRunner;
 import io.evenkeel.events.json.Json;
@@ -43,7 +44,8 @@ final class ScenarioRun {
     private final Consumer<String> err;
 
     /** @param failure empty if it passed */
-    private record Played(Scenario scenario, List<StageRunner.Reached> stages, List<String> summary, String failure) {}
+    private record Played(Scenario scenario, List<StageRunner.Reached> stages, List<String> summary,
+            List<String> skipped, String failure) {}
 
     ScenarioRun(CommandSpec spec, LabFlags flags, boolean json) {
         this.spec = spec;
@@ -97,15 +99,18 @@ final class ScenarioRun {
             if (anotherFollows) {
                 scenario.playFailback(stage);
             }
-            out.accept(scenario.title() + ": passed");
-            return new Played(scenario, stage.reached(), stage.summary(), "");
+            out.accept(scenario.title() + ": passed"
+                    + (stage.skipped().isEmpty()
+                            ? ""
+                            : ", but skipped " + Counts.exact(stage.skipped().size(), "check")));
+            return new Played(scenario, stage.reached(), stage.summary(), stage.skipped(), "");
         } catch (RuntimeException failed) {
             stage.summary().forEach(out);
             String failure = describe(failed) + lab.diagnose();
             err.accept(scenario.title() + ": FAILED: " + failure);
             lab.keepLogs();
             LOG.atError().setMessage("scenario failed").setCause(failed).log();
-            return new Played(scenario, stage.reached(), stage.summary(), failure);
+            return new Played(scenario, stage.reached(), stage.summary(), stage.skipped(), failure);
         }
     }
 
@@ -135,6 +140,7 @@ final class ScenarioRun {
         report.put("scenario", played.scenario().title());
         report.put("passed", played.failure().isEmpty());
         report.put("reason", played.failure());
+        report.put("skipped", played.skipped());
         report.put("stages", stages);
         report.put("summary", played.summary());
         return report;

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Resets the connections of the primary during a scenario, and checks that a plain client then follows the traffic. It
- * does nothing if the lab cannot reset connections.
+ * Resets the connections of the primary during a scenario, and checks that a plain client then follows the traffic. If
+ * the lab cannot reset connections, the scenario reports these checks as skipped.
  */
 final class ResetChecks implements AutoCloseable {
 
@@ -54,7 +54,7 @@ final class ResetChecks implements AutoCloseable {
         try {
             return Optional.of(new PrimaryResets(stage.lab(), stage.lab().addresses().dns(), TTL));
         } catch (IOException impossible) {
-            stage.print("The primary keeps its connections, so no plain client is judged: " + impossible.getMessage());
+            stage.skip("a plain client follows the traffic after a reset", String.valueOf(impossible.getMessage()));
             return Optional.empty();
         }
     }

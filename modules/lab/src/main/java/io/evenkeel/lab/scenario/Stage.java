@@ -12,6 +12,7 @@ import io.evenkeel.testkit.receiver.LabPager;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -34,6 +35,7 @@ public final class Stage {
     private int paged;
     private int chatted;
     private List<String> summary = List.of();
+    private final List<String> skipped = new ArrayList<>();
 
     public Stage(Lab lab, Consumer<String> out) {
         this.lab = lab;
@@ -181,6 +183,17 @@ public final class Stage {
     /** What the scenario has measured, as lines for a terminal. Most scenarios have none. */
     public List<String> summary() {
         return summary;
+    }
+
+    /** Records that this host cannot run a check of the scenario. */
+    void skip(String check, String reason) {
+        skipped.add(check + ": " + reason);
+        print("SKIPPED: " + skipped.getLast());
+    }
+
+    /** The checks that did not run, each with its reason. */
+    public List<String> skipped() {
+        return List.copyOf(skipped);
     }
 
     /** Prints a detail of the last stage. */

@@ -181,13 +181,18 @@ final class LabFaultIT {
             assertThat(code).as(lab.out() + lab.err()).isZero();
             var reports = new ObjectMapper().readTree(lab.out());
             var played = new ArrayList<String>();
+            var skipped = new ArrayList<String>();
             for (var report : reports.isArray() ? reports : List.of(reports)) {
                 played.add(report.path("scenario").asText());
                 hasPassed(report);
+                report.required("skipped").forEach(check -> skipped.add(check.asText()));
             }
             assertThat(played).isEqualTo(plan.scenarios);
             assertThat(lab.processes()).isEmpty();
             assertThat(lab.directories()).isEmpty();
+            if (!skipped.isEmpty()) {
+                throw new SkippedCheckException(skipped);
+            }
         }
     }
 
