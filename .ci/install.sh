@@ -22,6 +22,7 @@ maven() {
 need mvn maven
 need setpriv util-linux
 need kcat kcat
+need shellcheck shellcheck
 # .ci/run does not wait for what only the full tests need.
 is_full() { [ -n "${EVENKEEL_FULL_TESTS:-}" ]; }
 # OpenSearch 2 does not run on JDK 25.

@@ -1,6 +1,8 @@
 # Sourced by .ci/run, .ci/release-check and .ci/full: all parts of the tests, and when each one runs.
 # "set -e" has no effect inside a part, so its commands are joined with &&.
 
+. "$(dirname "${BASH_SOURCE[0]}")/lint.sh"
+
 names=()
 declare -A tiers purposes commands
 part() { # tier, name, what it covers, command
@@ -10,6 +12,7 @@ part() { # tier, name, what it covers, command
 
 # Each change. The first part builds the jars that all later parts test.
 part change verify 'the build with lint, the tests of mvn verify, and the slow unit tests' 'verify'
+part change lint 'the linters and type checkers on new shell, Python, JavaScript and Lua files' 'lint'
 part change workflow-audit 'zizmor on the workflows of GitHub' 'audit_workflows'
 part change asyncapi "schemas/asyncapi.yaml, with AsyncAPI's own parser" 'asyncapi'
 part change seeds 'the rules against the simulations that find each broken part, and 24 short ones' 'simulate_tagged seeds -Dhours=0.5'
@@ -35,6 +38,7 @@ part release protect 'evenkeel prepare, docs/start/protect.md and the move to th
 part release standalone 'one process with kills, a cut network, and a damaged or empty data directory; needs root' 'tagged standalone'
 part release three-brokers 'Kafka as on MSK: a zone or the registry is lost while the primary dies' 'on_msk tagged three-brokers'
 part release terraform 'the Terraform modules on moto' '.ci/terraform.sh check'
+part release upgrade 'from each released version to this code and back, during an incident' 'upgrade'
 # Last, because it builds the files of a release twice to check that they are reproducible.
 part release packages 'the archive and the Debian package; needs root' 'deploy/verify.sh packages'
 
@@ -60,7 +64,6 @@ part nightly lab-gray 'partial failures, a broken /health, and the loss of one o
 part nightly lab-drills 'drills that break nodes or move traffic, and resets of the official clients; needs root' 'node_client && with_resets tagged lab-drills'
 part nightly lab-engines 'a replacement and a failover on Elasticsearch 8, and OpenSearch 2 and 3' 'tagged lab-engines'
 part nightly lab-clients 'applications under load, and the dashboard in a browser' 'with_resets tagged lab-clients'
-part nightly upgrade 'from the last tag to this code and back, during an incident' 'upgrade'
 part nightly soak 'at least six rounds of random faults under load. SOAK_FOR=15m and SOAK_SEED choose them' 'soak'
 part nightly terraform-failover 'the Terraform modules in the lab' '.ci/terraform.sh failover'
 part nightly terraform-boot 'the hosts of examples/complete in containers; needs root' '.ci/terraform.sh boot'
@@ -77,7 +80,7 @@ run_part() { step "$1" eval "${commands[$1]}"; }
 # The file "built" keeps ./evenkeel from building again.
 build() { maven "$@" && touch modules/cli/target/dist/built; }
 verify_arguments=()
-verify() { build clean verify -Plint -Dexcluded.unit.groups=long,seeds "${verify_arguments[@]}"; }
+verify() { build clean verify -Plint "$(lint_new_java_tests)" -Dexcluded.unit.groups=long,seeds "${verify_arguments[@]}"; }
 
 # Runs the integration tests that match an expression of JUnit tags, one module after the other.
 tagged() { # expression, Maven arguments...
@@ -93,7 +96,7 @@ alone() { "$@" -Dslow.forks=1; }
 # For tests that only calculate: one runs on each core.
 in_parallel() { "$@" -Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.default=concurrent; }
 
-# Lets ss reset connections, if sudo needs no password. Otherwise the scenarios run without resets.
+# Lets ss reset connections, if sudo needs no password. Otherwise the scenarios skip the checks that need resets.
 with_resets() {
   local bin=$HOME/.cache/evenkeel/resets
   [ "$(id -u)" != 0 ] || { "$@"; return; }
@@ -216,9 +219,11 @@ fuzz() {
 }
 
 upgrade() {
-  local directory
-  directory=$(.ci/baseline --check) || return
-  tagged upgrade "-Dbaseline.lib=$directory/modules/cli/target/dist/lib"
+  local baseline directory
+  for baseline in modules/server/src/test/resources/baseline/*; do
+    directory=$(.ci/baseline "${baseline##*/}") &&
+      alone tagged upgrade "-Dbaseline.lib=$directory/modules/cli/target/dist/lib" || return
+  done
 }
 
 soak() {
