@@ -42,8 +42,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Each row of docs/start/applications.md, on two real clusters. They are secured Elasticsearch 8, or the whole OpenSearch
- * that {@code -Dengine.zip} names. {@code .ci/full libraries} installs the libraries, and runs both.
+ * Each row of docs/start/applications.md, on two real clusters. They are secured Elasticsearch 8, or the whole
+ * OpenSearch that {@code -Dengine.zip} names. {@code .ci/full libraries} installs the libraries, and runs both.
  */
 @Tag("long")
 @Tag("libraries")

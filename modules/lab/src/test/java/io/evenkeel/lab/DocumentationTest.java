@@ -89,7 +89,7 @@ class DocumentationTest {
         return Stream.concat(pages().stream(), messages.map(ROOT.resolve("modules")::resolve)).toList();
     }
 
-    private static boolean isAccepted(String command) {
+    static boolean isAccepted(String command) {
         try {
             var words = PrintedCommands.words(command).toArray(String[]::new);
             var commands = command.matches("(lab|bench)\\b.*")

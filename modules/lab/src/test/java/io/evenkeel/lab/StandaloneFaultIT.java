@@ -1,5 +1,6 @@
 package io.evenkeel.lab;
 
+import static io.evenkeel.lab.StandaloneSite.countWrites;
 import static io.evenkeel.lab.StandaloneSite.ids;
 import static io.evenkeel.lab.StandaloneSite.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,8 +12,6 @@ import io.evenkeel.admin.status.OverrideRow;
 import io.evenkeel.admin.status.ServiceRow;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.events.json.Json;
-import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.testkit.process.Firewall;
@@ -333,11 +332,5 @@ final class StandaloneFaultIT {
         site.start();
 
         site.awaitLine("cannot read from Route 53");
-    }
-
-    private static long countWrites(ElasticsearchNode node) {
-        return Json.tree(Indices.call(node.url(), "GET", "/shop/_stats/indexing", ""))
-                .at("/_all/primaries/indexing/index_total")
-                .asLong();
     }
 }

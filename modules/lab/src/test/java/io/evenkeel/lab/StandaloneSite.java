@@ -17,6 +17,7 @@ import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.testkit.process.LabProcesses;
+import io.evenkeel.testkit.receiver.LabPager;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -30,13 +31,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
+import org.assertj.core.api.Assertions;
 import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.route53.Route53Client;
 
 /**
  * Two clusters, a simulated AWS, a pager and one {@code evenkeel standalone} that a test can kill. The service
- * {@code shop} replicates the index {@code shop}. Commands run in this JVM.
+ * {@code shop} replicates the index {@code shop}. Commands of this version run in this JVM.
  */
 final class StandaloneSite implements AutoCloseable {
 
@@ -53,8 +56,11 @@ final class StandaloneSite implements AutoCloseable {
     final ElasticsearchNode primary = installation.primary();
     final ElasticsearchNode standby = installation.standby();
 
+    /** The jars of another version of Evenkeel, which then runs the process and the commands. */
+    private @Nullable Path jars;
     private ChildProcess process;
     private int starts;
+    private int commands;
 
     StandaloneSite() throws IOException {
         this("shop");
@@ -62,10 +68,25 @@ final class StandaloneSite implements AutoCloseable {
 
     /** @param indices the pattern of the replicated indices, which must select {@code shop} */
     StandaloneSite(String indices) throws IOException {
+        this(indices, null);
+    }
+
+    /** @param jars as for {@link #use} */
+    StandaloneSite(String indices, @Nullable Path jars) throws IOException {
+        use(jars);
         processes.keepLogs();
         installation.addService("shop", "shop", indices);
         installation.configure(FAST, "failOverAfter: 6s, standbyHealthyFor: 5s, failOverCoolDown: 0s");
         succeed("prepare --yes");
+    }
+
+    /** Chooses the version for later starts and commands: the directory of its jars, or null for this version. */
+    void use(@Nullable Path jars) {
+        this.jars = jars;
+    }
+
+    private List<String> evenkeel() {
+        return jars == null ? OwnCommandLine.words() : OwnCommandLine.wordsWith(jars);
     }
 
     /** Starts the process. It does not wait until the process is ready. */
@@ -76,7 +97,7 @@ final class StandaloneSite implements AutoCloseable {
 
     /** @param wrapper a command that runs its further arguments */
     ChildProcess launch(List<String> wrapper) {
-        var words = Stream.of(wrapper, OwnCommandLine.words(), List.of("standalone")).flatMap(List::stream).toList();
+        var words = Stream.of(wrapper, evenkeel(), List.of("standalone")).flatMap(List::stream).toList();
         // The product's own log configuration records each action, which the one for tests would hide.
         return installation.launch("standalone-" + ++starts, words,
                 Map.of("JDK_JAVA_OPTIONS", "-Dlogback.configurationFile=logback.xml"));
@@ -99,6 +120,11 @@ final class StandaloneSite implements AutoCloseable {
 
     /** @param line separated by spaces, without {@code evenkeel} */
     CommandResult run(String line) {
+        if (jars != null) {
+            var words = Stream.concat(evenkeel().stream(), Stream.of(line.split(" ", -1))).toList();
+            var command = installation.launch("command-" + ++commands, words, Map.of());
+            return new CommandResult(command.onExit().join(), Assertions.contentOf(command.log().toFile()));
+        }
         var output = new StringWriter();
         var writer = new PrintWriter(output, true);
         String[] words = (line + " --config " + installation.file()).split(" ", -1);
@@ -147,6 +173,14 @@ final class StandaloneSite implements AutoCloseable {
                 .filter(wanted)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    List<LabPager.Page> pages() {
+        return installation.pager().pages();
+    }
+
+    Path file() {
+        return installation.file();
     }
 
     /** Waits until the pager has received a page with this text. */
@@ -198,6 +232,13 @@ final class StandaloneSite implements AutoCloseable {
         Indices.call(node.url(), "POST", "/shop/_refresh", "");
         return Set.copyOf(Json.tree(Indices.call(node.url(), "GET", "/shop/_search?size=10000&_source=false", ""))
                 .findValuesAsText("_id"));
+    }
+
+    /** The number of documents that were written to the index {@code shop} since the node has started. */
+    static long countWrites(ElasticsearchNode node) {
+        return Json.tree(Indices.call(node.url(), "GET", "/shop/_stats/indexing", ""))
+                .at("/_all/primaries/indexing/index_total")
+                .asLong();
     }
 
     @Override

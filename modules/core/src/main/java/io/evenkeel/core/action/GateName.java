@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The names of all gates, which are the safety checks before an action. docs/understand/how-it-works.md explains each gate
- * under its label.
+ * The names of all gates, which are the safety checks before an action. docs/understand/how-it-works.md explains each
+ * gate under its label.
  */
 public enum GateName {
     RULE_ERROR("Evenkeel must have had no internal error for this cluster"),

@@ -16,6 +16,13 @@ public final class OwnCommandLine {
         return words(Evenkeel.class, "-XX:TieredStopAtLevel=1");
     }
 
+    /** The same for another version of Evenkeel, whose jars are in this directory. */
+    public static List<String> wordsWith(Path jars) {
+        var words = words();
+        words.set(words.indexOf("-cp") + 1, jars.toAbsolutePath() + "/*");
+        return words;
+    }
+
     /** The same for a process that runs for long: with the optimizing compiler, as in the launcher. */
     public static List<String> serverWords() {
         return words(Evenkeel.class, "-XX:+TieredCompilation");

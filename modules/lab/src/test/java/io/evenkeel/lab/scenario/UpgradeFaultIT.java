@@ -13,10 +13,10 @@ import io.evenkeel.lab.LabPlan;
 import io.evenkeel.lab.command.OwnCommandLine;
 import io.evenkeel.testkit.aws.HeldCalls;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.process.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.assertj.core.api.Assertions;
@@ -34,17 +34,18 @@ final class UpgradeFaultIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
-    private final List<String> present = commandWith("../cli/target/dist/lib");
-    private final List<String> baseline = commandWith(System.getProperty("baseline.lib", ""));
+    private final List<String> present = OwnCommandLine.wordsWith(Path.of("../cli/target/dist/lib"));
+    private final List<String> baseline = OwnCommandLine.wordsWith(Path.of(System.getProperty("baseline.lib", "")));
     @AutoClose
     private Lab lab;
     private Stage stage;
 
     @Test
     void noActionPageOrWriteIsLostOrRepeated() throws Exception {
-
         lab = TestLab.start(baseline);
         stage = new Stage(lab, System.out::println);
+        new ReplicationScenario(stage).fill(1_000);
+        var copy = describeCopy();
         try (var products = new ProductClient(lab)) {
             var writes = new SteadyWrites(products, 5);
             try (writes) {
@@ -56,6 +57,7 @@ final class UpgradeFaultIT {
             writes.awaitApplied(stage);
         }
 
+        assertThat(describeCopy()).as("nothing was copied again").isEqualTo(copy);
         assertThat(lab.aws().journal().calls()).filteredOn(TestLab::isFailover).hasSize(1);
         assertThat(stage.calls("SetInstanceHealth")).isZero();
         assertThat(stage.all(ActionVerdict.class, verdict -> verdict.actsOnFault(Action.FAIL_OVER))).hasSize(1);
@@ -63,6 +65,12 @@ final class UpgradeFaultIT {
         assertEachNotificationWasDeliveredOnce();
         await().atMost(LIMIT)
                 .untilAsserted(() -> assertThat(lab.command(List.of("doctor"))).returns(0, CommandResult::exitCode));
+    }
+
+    /** The UUID of the standby's copy, and the number of documents that were written to it. */
+    private String describeCopy() {
+        return Indices.call(lab.standby().url(), "GET",
+                "/_cat/indices/" + LabPlan.REPLICATED_INDEX + "?h=uuid,pri.indexing.index_total", "");
     }
 
     /** The hold keeps the failover waiting, so that the next version must take it over. */
@@ -134,11 +142,5 @@ final class UpgradeFaultIT {
                     .doesNotHaveDuplicates()
                     .containsAll(sent);
         });
-    }
-
-    private static List<String> commandWith(String jars) {
-        var words = new ArrayList<>(OwnCommandLine.words());
-        words.set(words.indexOf("-cp") + 1, Path.of(jars).toAbsolutePath() + "/*");
-        return words;
     }
 }

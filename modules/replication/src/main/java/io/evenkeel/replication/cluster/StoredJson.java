@@ -57,7 +57,7 @@ public final class StoredJson {
 
     private StoredJson() {}
 
-    static byte[] write(Object value) {
+    public static byte[] write(Object value) {
         if (!TYPES.containsValue(value.getClass())) {
             throw new IllegalArgumentException(value.getClass() + " must be listed in StoredJson.TYPES");
         }
@@ -74,7 +74,7 @@ public final class StoredJson {
      * @param source null if the response had no {@code _source}
      * @param document the id, index and cluster of the document, for the error message
      */
-    static <T> T read(byte @Nullable [] source, Class<T> type, String document) throws ReplicationException {
+    public static <T> T read(byte @Nullable [] source, Class<T> type, String document) throws ReplicationException {
         try {
             return JSON.readValue(source, type);
         } catch (IOException | IllegalArgumentException unreadable) {

@@ -36,16 +36,17 @@ import org.apache.avro.SchemaCompatibility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * This version and the baseline must read each other's records and state. {@code .ci/baseline} writes the files in
- * {@code src/test/resources/baseline}. Do not edit them.
+ * This version and each released one must read each other's records and state. {@code .ci/baseline} writes the
+ * description of a release from its own commit. Do not edit it.
  */
 final class BaselineTest {
 
     /**
      * Stored cases and optional members that only one of the two versions knows, and that neither writes, such as
-     * {@code NodeState.DRAINING}. Empty this list when the baseline moves: the next version may then write them.
+     * {@code NodeState.DRAINING}.
      */
     private static final Set<String> UNWRITTEN = Set.of();
     private static final String ADVICE = "see 'Change a stored format' in CONTRIBUTING.md";
@@ -60,10 +61,18 @@ final class BaselineTest {
         }
     }
 
-    @Test
-    void eachSchemaReadsThatOfTheBaselineAndIsReadByIt() throws IOException {
+    /** The directory of each released version. */
+    static List<Path> baselines() throws IOException {
+        try (var directories = Files.list(Path.of("src/test/resources/baseline"))) {
+            return directories.sorted().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("baselines")
+    void eachSchemaReadsThatOfTheBaselineAndIsReadByIt(Path release) throws IOException {
         var present = schemas();
-        Map<String, String> baseline = baseline("schemas");
+        Map<String, String> baseline = read(release, "schemas");
 
         assertThat(present.keySet()).as(ADVICE).containsAll(baseline.keySet());
         baseline.forEach((name, before) -> {
@@ -73,14 +82,16 @@ final class BaselineTest {
         });
     }
 
-    @Test
-    void bothVersionsReadTheStoredStateOfTheOther() throws Exception {
-        assertThat(StoredTypes.conflicts(baseline("stored-types"), storedTypes(), UNWRITTEN)).as(ADVICE).isEmpty();
+    @ParameterizedTest
+    @MethodSource("baselines")
+    void bothVersionsReadTheStoredStateOfTheOther(Path release) throws Exception {
+        assertThat(StoredTypes.conflicts(read(release, "stored-types"), storedTypes(), UNWRITTEN)).as(ADVICE).isEmpty();
     }
 
-    @Test
-    void topicsKeepTheirNamesPartitionsAndTypes() throws IOException {
-        assertThat(topics()).as(ADVICE).containsAllEntriesOf(baseline("topics"));
+    @ParameterizedTest
+    @MethodSource("baselines")
+    void topicsKeepTheirNamesPartitionsAndTypes(Path release) throws IOException {
+        assertThat(topics()).as(ADVICE).containsAllEntriesOf(read(release, "topics"));
     }
 
     @Test
@@ -160,9 +171,8 @@ final class BaselineTest {
                 .getIncompatibilities();
     }
 
-    private static <T> Map<String, T> baseline(String name) throws IOException {
-        return new ObjectMapper().readValue(Path.of("src/test/resources/baseline", name + ".json").toFile(),
-                new TypeReference<>() {
-                });
+    private static <T> Map<String, T> read(Path release, String name) throws IOException {
+        return new ObjectMapper().readValue(release.resolve(name + ".json").toFile(), new TypeReference<>() {
+        });
     }
 }

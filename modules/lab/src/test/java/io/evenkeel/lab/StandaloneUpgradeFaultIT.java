@@ -1,0 +1,120 @@
+package io.evenkeel.lab;
+
+import static io.evenkeel.lab.StandaloneSite.LIMIT;
+import static io.evenkeel.lab.StandaloneSite.countWrites;
+import static io.evenkeel.lab.StandaloneSite.ids;
+import static io.evenkeel.lab.StandaloneSite.patiently;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.admin.status.AlertRow;
+import io.evenkeel.admin.status.OverrideRow;
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.receiver.LabPager;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A released {@code evenkeel standalone} fills its data directory and the clusters. This version continues with them
+ * during an outage, and then the released one takes over again. {@code .ci/full upgrade} builds the released version.
+ */
+@Tag("long")
+@Tag("upgrade")
+final class StandaloneUpgradeFaultIT {
+
+    private final Path released = Path.of(System.getProperty("baseline.lib", ""));
+    @AutoClose
+    private StandaloneSite site;
+
+    @Test
+    void overridesIncidentsCopiesAndSavedWritesSurvive() throws IOException {
+        site = new StandaloneSite("shop", released);
+        site.start();
+        site.awaitAlert(AlertName.RECORDS_LOST, _ -> true);
+        site.succeed("arm shop failover --reason protect");
+        failOverWithAnUnreplicatedWrite();
+        site.succeed("hold shop --reason upgrade");
+        site.standby.kill9();
+        var outage = awaitOutageOfTheStandby();
+        patiently().until(() -> pagesOf(outage).size() == 1);
+        var overrides = site.status().overrides();
+        assertThat(overrides).map(OverrideRow::kind)
+                .containsExactlyInAnyOrder(OperatorOverride.Kind.ARM, OperatorOverride.Kind.HOLD);
+        long copied = countWrites(site.primary);
+        StoredSample.write(site, Path.of("target/sample"));
+
+        restartWith(null);
+
+        assertThat(awaitOutageOfTheStandby().since()).isEqualTo(outage.since());
+        assertOverridesAre(overrides);
+        patiently().during(Duration.ofSeconds(15)).until(() -> pagesOf(outage).size() == 1);
+        restart(site.standby);
+        site.succeed("rewind recover shop --apply --create");
+        patiently().until(() -> ids(site.primary).contains("unreplicated"));
+        assertThat(Indices.call(site.standby.url(), "GET", "/shop/_source/unreplicated", "")).isEqualTo("{\"n\":1}");
+        assertThat(countWrites(site.primary)).as("only the recovered write was copied").isEqualTo(copied + 1);
+
+        restartWith(released);
+
+        Indices.call(site.standby.url(), "PUT", "/shop/_doc/after-rollback", "{}");
+        patiently().until(() -> ids(site.primary).contains("after-rollback"));
+        assertThat(countWrites(site.primary)).as("only the new write was copied").isEqualTo(copied + 2);
+        assertOverridesAre(overrides);
+        assertThat(pagesOf(outage)).hasSize(1);
+        assertThat(site.aws.journal().calls("UpdateHealthCheck")).hasSize(1);
+    }
+
+    /** Ends when the primary is rewound, and has saved the write. */
+    private void failOverWithAnUnreplicatedWrite() {
+        for (int id = 0; id < 20; id++) {
+            Indices.call(site.primary.url(), "PUT", "/shop/_doc/" + id, "{}");
+        }
+        patiently().until(() -> ids(site.standby).equals(ids(site.primary)));
+        site.awaitProtected("primary");
+        site.process().pause();
+        Indices.call(site.primary.url(), "PUT", "/shop/_doc/unreplicated", "{\"n\":1}");
+        site.primary.kill9();
+        site.process().resume();
+        var page = site.awaitAlert(AlertName.CLUSTER_FAILED, alert -> alert.command().startsWith("evenkeel approve"));
+        site.succeed("approve " + page.incident() + " shop --reason dead");
+        patiently().until(() -> site.routed().equals(site.standby));
+        restart(site.primary);
+        site.awaitAlert(AlertName.UNREPLICATED_WRITES, _ -> true);
+        site.awaitProtected("standby");
+    }
+
+    /** A hold ends later by the time for which the process was down. */
+    private void assertOverridesAre(List<OverrideRow> stored) {
+        assertThat(site.awaitStatus(_ -> true).overrides())
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("until")
+                .isEqualTo(stored);
+    }
+
+    private static void restart(ElasticsearchNode node) {
+        node.start();
+        StandaloneInstallation.awaitStarted(node);
+    }
+
+    private void restartWith(@Nullable Path jars) {
+        site.process().stop(LIMIT);
+        site.use(jars);
+        site.start();
+    }
+
+    private AlertRow awaitOutageOfTheStandby() {
+        return site.awaitAlert(AlertName.CLUSTER_FAILED, alert -> "standby".equals(alert.cluster()));
+    }
+
+    /** The pages that have woken the person on call since this alert began. */
+    private List<LabPager.Page> pagesOf(AlertRow alert) {
+        return site.pages().stream().filter(page -> page.rang() && page.receivedAt().isAfter(alert.since())).toList();
+    }
+}

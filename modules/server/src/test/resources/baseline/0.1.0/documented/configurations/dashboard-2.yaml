@@ -1,0 +1,18 @@
+kafka: {bootstrapServers: 'kafka-1:9092,kafka-2:9092,kafka-3:9092'}
+schemaRegistry: {url: 'http://registry:8081', autoRegister: true}
+vantages:
+- {name: us-east-1a, zone: us-east-1a}
+- {name: us-east-1b, zone: us-east-1b}
+- {name: us-east-1c, zone: us-east-1c}
+clusters:
+- id: primary
+  seeds: ['https://es-1.example.com:9200']
+  autoScalingGroups: [search-data]
+- id: standby
+  seeds: ['https://es-standby.example.com:9200']
+api:
+  proxy:
+    secret: {file: /etc/evenkeel/proxy.secret}
+    groups:
+      act: [sre]
+      read: [developers]
