@@ -10,7 +10,6 @@ import io.evenkeel.admin.status.AlertRow;
 import io.evenkeel.admin.status.OverrideRow;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.operator.OperatorOverride;
-import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.receiver.LabPager;
 import java.io.IOException;
@@ -56,7 +55,7 @@ final class StandaloneUpgradeFaultIT {
         assertThat(awaitOutageOfTheStandby().since()).isEqualTo(outage.since());
         assertOverridesAre(overrides);
         patiently().during(Duration.ofSeconds(15)).until(() -> pagesOf(outage).size() == 1);
-        restart(site.standby);
+        site.standby.start();
         site.succeed("rewind recover shop --apply --create");
         patiently().until(() -> ids(site.primary).contains("unreplicated"));
         assertThat(Indices.call(site.standby.url(), "GET", "/shop/_source/unreplicated", "")).isEqualTo("{\"n\":1}");
@@ -86,7 +85,7 @@ final class StandaloneUpgradeFaultIT {
         var page = site.awaitAlert(AlertName.CLUSTER_FAILED, alert -> alert.command().startsWith("evenkeel approve"));
         site.succeed("approve " + page.incident() + " shop --reason dead");
         patiently().until(() -> site.routed().equals(site.standby));
-        restart(site.primary);
+        site.primary.start();
         site.awaitAlert(AlertName.UNREPLICATED_WRITES, _ -> true);
         site.awaitProtected("standby");
     }
@@ -96,11 +95,6 @@ final class StandaloneUpgradeFaultIT {
         assertThat(site.awaitStatus(_ -> true).overrides())
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("until")
                 .isEqualTo(stored);
-    }
-
-    private static void restart(ElasticsearchNode node) {
-        node.start();
-        StandaloneInstallation.awaitStarted(node);
     }
 
     private void restartWith(@Nullable Path jars) {
