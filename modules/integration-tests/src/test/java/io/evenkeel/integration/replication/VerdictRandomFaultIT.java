@@ -2,15 +2,13 @@ package io.evenkeel.integration.replication;
 
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
-import static io.evenkeel.integration.replication.WritingApplication.ITEMS;
-import static io.evenkeel.integration.replication.WritingApplication.LIVE;
-import static io.evenkeel.integration.replication.WritingApplication.LOG;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.replication.testing.FaultyProxy;
+import io.evenkeel.replication.testing.ClientJudge;
+import io.evenkeel.replication.testing.Operation;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
@@ -20,11 +18,13 @@ import io.evenkeel.testkit.process.LabException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -35,12 +35,19 @@ import org.junit.jupiter.api.Test;
 /**
  * Breaks real servers in a random order while an application writes, and checks each verdict against the application's
  * own ledger. "Ready" must mean that the standby has the data, and a standby that clearly has the data must become
- * ready. Each run has another seed, and {@code -Dseed=N} repeats the order.
+ * ready. Each run has another seed, and {@code -Dseed=N} repeats the order. {@link VerdictOperationsFaultIT} changes
+ * indices and aliases instead.
  */
 @Tag("long")
 @Tag("verdict")
 final class VerdictRandomFaultIT extends ShopServiceFixture {
 
+    /** An alias whose index is rebuilt. */
+    private static final String LIVE = "@.live";
+    /** An index without an alias, like that of the current day. */
+    private static final String LOG = "@-log";
+    /** An index that gets no writes. */
+    private static final String ITEMS = "@-items";
     private static final int DOCUMENTS = 1_500;
     /** Long enough for a lag to exceed {@code maxLag}, and for a wrong refusal to last too long. */
     private static final Duration LONG = Duration.ofSeconds(45);
@@ -59,11 +66,10 @@ final class VerdictRandomFaultIT extends ShopServiceFixture {
     private final ElasticsearchNode master = primary.getFirst();
     private final ElasticsearchNode dataNode = primary.getLast();
     private final ElasticsearchNode standby = clusters.node(STANDBY);
-    @AutoClose
-    private final FaultyProxy toStandby = new FaultyProxy(standby.url());
     private final Shop own = new Shop(dataNode.url(), standby.url(), clusters.processes());
-    @AutoClose
-    private final WritingApplication application = new WritingApplication(own);
+    private final ClientJudge judge = new ClientJudge(VerdictWatch.MAX_LAG, VerdictWatch.NOTICED_WITHIN,
+            Set.of(LIVE, LOG, ITEMS)::contains, InstantSource.system());
+    private final WritingApplication application = new WritingApplication(own, judge);
     @AutoClose
     private VerdictWatch verdicts;
     private ChildProcess writer;
@@ -95,38 +101,36 @@ final class VerdictRandomFaultIT extends ShopServiceFixture {
 
     @Test
     void eachVerdictAgreesWithTheLedger() throws Exception {
-        Stream.of(ITEMS, LOG, "@-v0").forEach(index -> own.create(index, 2, ""));
-        application.fill("@-v0", DOCUMENTS);
-        application.replace(LIVE, DOCUMENTS, () -> own.call(PRIMARY, "PUT", "/@-v0/_alias/" + LIVE, ""));
-        application.replace(ITEMS, DOCUMENTS, () -> application.fill(ITEMS, DOCUMENTS));
-        own.target = toStandby.url();
+        clusters.processes().keepLogs();
+        application.apply(new Operation.Create(LOG));
+        List.of(ITEMS, "@-v0").forEach(this::build);
+        swapTo("@-v0");
         service = new ShopService(own, clusters, broker.bootstrapServers(), registry.url());
         service.editIndices(ENTRIES.getFirst());
         writer = service.startWriter();
         service.awaitCaughtUp(STANDBY);
-        application.start();
-        verdicts = new VerdictWatch(own, service, application);
+        application.keepWriting(LOG, LIVE);
+        verdicts = new VerdictWatch(own, service, application, judge);
         verdicts.watchUntilReady();
 
-        var steps = new TreeMap<String, Step>(
-                Map.of("lost master under writes", () -> loseMaster(true), "lost master without writes",
-                        () -> loseMaster(false), "tripped circuit breaker", this::tripCircuitBreaker,
-                        "restored data directory", this::restoreDataDirectory, "rebuild under the same name",
-                        this::rebuildUnderTheSameName, "rebuild behind an alias", this::rebuildBehindTheAlias,
-                        "alias to an excluded index", this::swapToAnExcludedIndex, "lagging index without an alias",
-                        this::delayTheLog, "edited patterns", this::editPatterns, "killed writer", this::killWriter));
+        var steps = new TreeMap<String, Step>(Map.of("lost master under writes", () -> loseMaster(true),
+                "lost master without writes", () -> loseMaster(false), "tripped circuit breaker",
+                this::tripCircuitBreaker, "restored data directory", this::restoreDataDirectory,
+                "alias to an excluded index", this::swapToAnExcludedIndex, "lagging index without an alias",
+                this::delayTheLog, "edited patterns", this::editPatterns, "killed writer", this::killWriter));
         var order = new ArrayList<>(steps.keySet());
         Collections.shuffle(order, new Random(seed));
         for (String name : order) {
-            verdicts.begin(name);
+            judge.begin(name);
             requireNonNull(steps.get(name)).run();
             verdicts.watchUntilReady();
         }
 
-        assertThat(verdicts.violations()).as("seed %d, %s", seed, order).isEmpty();
+        System.out.printf("seed %d%n%s%n", seed, judge.history());
+        assertThat(judge.violations()).as("seed %d%n%s", seed, judge.history()).isEmpty();
     }
 
-    /** Cases 209 and 229. Only OpenSearch accepts the writes. */
+    /** Only OpenSearch accepts the writes. */
     private void loseMaster(boolean keepsWriting) {
         application.pause(!keepsWriting);
         master.kill9();
@@ -150,7 +154,7 @@ final class VerdictRandomFaultIT extends ShopServiceFixture {
         }
     }
 
-    /** Case 235. The writer is restarted too, so that its successor must keep the evidence. */
+    /** The writer is restarted too, so that its successor must keep the evidence. */
     private void tripCircuitBreaker() {
         limitMemory("'1mb'");
         verdicts.note(PRIMARY, ClusterState.OVERLOADED);
@@ -166,7 +170,7 @@ final class VerdictRandomFaultIT extends ShopServiceFixture {
                 "{'persistent': {'indices.breaker.total.limit': " + limit + "}}");
     }
 
-    /** Case 230. The primary dies while the standby is away. */
+    /** The primary dies while the standby is away. */
     private void restoreDataDirectory() throws Exception {
         var data = standby.dataDirectory();
         var snapshot = data.resolveSibling("volume-snapshot");
@@ -190,39 +194,6 @@ final class VerdictRandomFaultIT extends ShopServiceFixture {
         assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
     }
 
-    /** Makes replication slower than the application for one index. */
-    private void delay(String index) {
-        toStandby.fault = (path, _) -> path.startsWith(own.expand("/" + index + "/_bulk")) ? 429 : 0;
-    }
-
-    private void endDelay() {
-        toStandby.fault = FaultyProxy.NONE;
-    }
-
-    /** Case 232. */
-    private void rebuildUnderTheSameName() {
-        delay(ITEMS);
-        application.replace(ITEMS, DOCUMENTS, () -> {
-            own.call(PRIMARY, "DELETE", "/" + ITEMS, "");
-            own.create(ITEMS, 2, "");
-            application.fill(ITEMS, DOCUMENTS);
-        });
-        verdicts.watch(Duration.ofSeconds(15));
-        endDelay();
-    }
-
-    /** Case 236. */
-    private void rebuildBehindTheAlias() {
-        String next = "@-v" + ++version;
-        delay(next);
-        build(next);
-        verdicts.watch(LONG);
-        endDelay();
-        swapTo(next);
-        verdicts.watch(Duration.ofSeconds(10));
-    }
-
-    /** Case 233. */
     private void swapToAnExcludedIndex() {
         build("@-tmp-1");
         swapTo("@-tmp-1");
@@ -230,26 +201,25 @@ final class VerdictRandomFaultIT extends ShopServiceFixture {
         String next = "@-v" + ++version;
         build(next);
         swapTo(next);
+        application.apply(new Operation.Delete("@-tmp-1"));
     }
 
     private void build(String index) {
-        own.create(index, 2, "");
-        application.fill(index, DOCUMENTS);
+        application.apply(new Operation.Create(index));
+        application.apply(new Operation.Write(index, 0, DOCUMENTS, 1));
     }
 
     private void swapTo(String index) {
-        application.replace(LIVE, DOCUMENTS, () -> own.call(PRIMARY, "POST", "/_aliases",
-                "{'actions': [{'remove': {'index': '@-*', 'alias': '%1$s'}}, {'add': {'index': '%2$s', 'alias': '%1$s'}}]}"
-                        .formatted(LIVE, index)));
+        application.apply(new Operation.Point(LIVE, Set.of(index)));
     }
 
     private void delayTheLog() {
-        delay(LOG);
+        application.apply(new Operation.Stall(LOG));
         verdicts.watch(LONG.minusSeconds(10));
-        endDelay();
+        application.apply(new Operation.Repair());
     }
 
-    /** Case 237. Splits, narrows and reorders the entries, and then widens them again. */
+    /** Splits, narrows and reorders the entries, and then widens them again. */
     private void editPatterns() throws IOException {
         String path =
                 "/" + ITEMS + "/_stats/indexing?filter_path=indices.*.uuid,indices.*.primaries.indexing.index_total";

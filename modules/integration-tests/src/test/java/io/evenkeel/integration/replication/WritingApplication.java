@@ -2,78 +2,95 @@ package io.evenkeel.integration.replication;
 
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
-import static java.util.Objects.requireNonNull;
 
+import io.evenkeel.events.json.Json;
+import io.evenkeel.replication.testing.ClientJudge;
+import io.evenkeel.replication.testing.FaultyProxy;
+import io.evenkeel.replication.testing.Operation;
 import io.evenkeel.replication.testing.Shop;
+import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.process.LabException;
-import java.time.Instant;
-import java.util.HashMap;
+import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * An application that keeps writing to the primary, and a ledger of the writes that were acknowledged. It finds out
- * what the standby lacks by searching it under the names that clients use, and shares no code with Evenkeel.
- * Thread-safe.
+ * An application that changes the primary, tells a {@link ClientJudge} what was acknowledged, and searches the standby.
+ * It also puts proxies between replication and the clusters, for the faults among the operations. Thread-safe.
  */
 final class WritingApplication implements AutoCloseable {
 
-    /** An alias whose index is rebuilt. */
-    static final String LIVE = "@.live";
-    /** An index without an alias, like that of the current day. */
-    static final String LOG = "@-log";
-    /** An index that is rebuilt under its own name, and gets no other writes. */
-    static final String ITEMS = "@-items";
-
-    /**
-     * What a search of one name does not find in the standby.
-     *
-     * @param missing when each of those documents was acknowledged
-     * @param documents how many the search should find
-     * @param replacedAt when the name began to lead to its present index
-     */
-    record Lack(String name, List<Instant> missing, int documents, Instant replacedAt) {
-
-        /** For how many seconds the application made the missing writes. */
-        long seconds() {
-            return missing.stream().map(Instant::getEpochSecond).distinct().count();
-        }
-
-        long countBefore(Instant time) {
-            return missing.stream().filter(time::isAfter).count();
-        }
-    }
-
     private final Shop shop;
-    private final Map<String, Map<String, Instant>> ledger =
-            Map.of(LIVE, new ConcurrentHashMap<>(), LOG, new ConcurrentHashMap<>(), ITEMS, new ConcurrentHashMap<>());
+    private final ClientJudge judge;
+    private final FaultyProxy toPrimary;
+    private final FaultyProxy toStandby;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-    private final Map<String, Instant> replacedAt = new ConcurrentHashMap<>();
     private volatile boolean isPaused;
-    private int next;
+    private int nextId = 1_000_000;
 
-    WritingApplication(Shop shop) {
+    WritingApplication(Shop shop, ClientJudge judge) throws IOException {
         this.shop = shop;
+        this.judge = judge;
+        toPrimary = new FaultyProxy(shop.url(PRIMARY));
+        toStandby = new FaultyProxy(shop.url(STANDBY));
+        shop.source = toPrimary.url();
+        shop.target = toStandby.url();
     }
 
-    void start() {
-        var _ = thread.scheduleWithFixedDelay(this::write, 0, 200, TimeUnit.MILLISECONDS);
+    synchronized void apply(Operation operation) {
+        switch (operation) {
+            case Operation.Create(var index) -> shop.create(index, 2, "");
+            case Operation.Delete(var index) -> shop.call(PRIMARY, "DELETE", "/" + index, "");
+            case Operation.SetOpen(var index, var isOpen) ->
+                shop.call(PRIMARY, "POST", "/" + index + (isOpen ? "/_open" : "/_close") + "?wait_for_active_shards=1", "");
+            case Operation.Point(var alias, var indices) -> point(alias, indices);
+            case Operation.Write(var index, var first, var count, var price) ->
+                shop.write(index, IntStream.range(first, first + count), price);
+            case Operation.DeleteAll(var index) ->
+                shop.delete(index, judge.ledger().ids(index).stream().mapToInt(Integer::intValue));
+            case Operation.Stall(var index) -> toStandby.fault = reject(index, "_bulk");
+            case Operation.FailReads(var index) -> toPrimary.fault = reject(index, "_search");
+            case Operation.Repair _ -> List.of(toPrimary, toStandby).forEach(proxy -> proxy.fault = FaultyProxy.NONE);
+        }
+        judge.record(operation);
     }
 
-    private synchronized void write() {
-        for (String name : isPaused ? List.<String>of() : List.of(LIVE, LOG)) {
-            String id = "write-" + next++;
-            try {
-                shop.call(PRIMARY, "PUT", "/" + name + "/_doc/" + id + "?timeout=200ms", "{'price': 1}");
-                of(name).put(id, Instant.now());
-            } catch (LabException _) {
-                // The write was not acknowledged, so no cluster needs to have it.
-            }
+    private void point(String alias, Set<String> indices) {
+        String action = "{'%s': {'index': '%s', 'alias': '%s'}}";
+        var removed = judge.ledger().indicesOf(alias).stream().filter(index -> !indices.contains(index));
+        var actions = Stream.concat(removed.map(index -> action.formatted("remove", index, alias)),
+                indices.stream().map(index -> action.formatted("add", index, alias)));
+        shop.call(PRIMARY, "POST", "/_aliases", "{'actions': " + actions.toList() + "}");
+    }
+
+    private FaultyProxy.Fault reject(String index, String api) {
+        return (path, _) -> path.startsWith(shop.expand("/" + index + "/" + api)) ? 429 : 0;
+    }
+
+    /** Adds five documents per second to the index, and to the one behind the alias. */
+    void keepWriting(String index, String alias) {
+        var _ = thread.scheduleWithFixedDelay(() -> write(index, alias), 0, 200, TimeUnit.MILLISECONDS);
+    }
+
+    private synchronized void write(String index, String alias) {
+        if (!isPaused) {
+            Stream.concat(Stream.of(index), judge.ledger().indicesOf(alias).stream()).forEach(this::write);
+        }
+    }
+
+    private void write(String index) {
+        int id = nextId++;
+        try {
+            shop.call(PRIMARY, "PUT", "/" + index + "/_doc/" + id + "?timeout=200ms", "{'price': 1}");
+            judge.record(new Operation.Write(index, id, 1, 1));
+        } catch (LabException _) {
+            // The write was not acknowledged, so no cluster needs to have it.
         }
     }
 
@@ -81,40 +98,29 @@ final class WritingApplication implements AutoCloseable {
         isPaused = pauses;
     }
 
-    /** Writes the documents of the application's database into an index. */
-    void fill(String index, int documents) {
-        shop.write(index, IntStream.range(0, documents), 1);
-    }
-
-    /** Runs a change after which a name leads to exactly the documents of {@link #fill}. */
-    synchronized void replace(String name, int documents, Runnable change) {
-        change.run();
-        of(name).clear();
-        replacedAt.put(name, Instant.now());
-        IntStream.range(0, documents).forEach(id -> of(name).put(String.valueOf(id), Instant.now()));
-    }
-
-    private Map<String, Instant> of(String name) {
-        return requireNonNull(ledger.get(name));
-    }
-
-    List<Lack> findLacks() {
-        return ledger.keySet().stream().map(this::findLack).toList();
-    }
-
-    private Lack findLack(String name) {
-        var expected = new HashMap<>(of(name));
-        int documents = expected.size();
+    /** Searches as a client does, so without a refresh. */
+    ClientJudge.Hits searchStandby(String name) {
         try {
-            expected.keySet().removeAll(shop.documents(STANDBY, name).keySet());
-        } catch (LabException _) {
-            // A search that fails finds nothing.
+            var response = Indices.send(shop.url(STANDBY), "GET", shop.expand("/" + name
+                    + "/_search?size=10000&allow_partial_search_results=false&filter_path=error,hits.hits._id,hits.hits._source"),
+                    "");
+            if (response.statusCode() != 200) {
+                return new ClientJudge.Hits(Set.of(), response.statusCode() + " " + response.body());
+            }
+            return new ClientJudge.Hits(Json.tree(response.body())
+                    .at("/hits/hits")
+                    .valueStream()
+                    .map(hit -> hit.path("_id").asText() + "=" + hit.at("/_source/price").asText())
+                    .collect(Collectors.toSet()), null);
+        } catch (LabException failed) {
+            return new ClientJudge.Hits(Set.of(), failed + ", caused by " + failed.getCause());
         }
-        return new Lack(name, List.copyOf(expected.values()), documents, replacedAt.getOrDefault(name, Instant.EPOCH));
     }
 
     @Override
     public void close() {
         thread.shutdownNow();
+        toPrimary.close();
+        toStandby.close();
     }
 }
