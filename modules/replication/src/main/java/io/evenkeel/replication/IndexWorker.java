@@ -15,6 +15,7 @@ import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.OldAliases;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
 import java.time.Duration;
@@ -54,6 +55,8 @@ final class IndexWorker {
     private @Nullable IndexCopy copy;
     private boolean wasRunning;
     private boolean wasCopying;
+    /** Whether an alias of the target still needs this copy. See {@link OldAliases}. */
+    private boolean isKept;
     private Set<String> aliases = Set.of();
     private Instant aliasesSince;
     /** When the source index was first seen closed; null while it is open. */
@@ -126,6 +129,10 @@ final class IndexWorker {
         } else if (step instanceof Step.FinishRetiring(var retired) && retired.deleted() == null) {
             copy = null;
         }
+    }
+
+    void setKept(boolean next) {
+        isKept = next;
     }
 
     IndexStatus status(Step step) {
@@ -247,6 +254,10 @@ final class IndexWorker {
         if (!step.target().isOpen()) {
             return Optional.empty();
         }
+        if (isKept) {
+            return Optional.of(FailureCode.INDEX_CLOSED
+                    .because("it is closed in the source. Its copy is open, because an alias still leads to it"));
+        }
         var blocker = settings.permit().findCloseBlocker();
         if (blocker.isPresent()) {
             return Optional.of(FailureCode.INDEX_CLOSED
@@ -337,6 +348,8 @@ final class IndexWorker {
         } else if (!main.isRunning()) {
             main.forgetFailures();
         }
-        current.startSearches(step);
+        if (!isKept) {
+            current.startSearches(step);
+        }
     }
 }

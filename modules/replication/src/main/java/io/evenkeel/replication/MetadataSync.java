@@ -79,9 +79,8 @@ final class MetadataSync {
      * @param isSourceWhole whether each shard that is being copied has an active primary in the source
      * @param isUrgent whether to skip the minimum interval between two template syncs
      */
-    boolean run(IndexRules rules, AliasRules aliases, Map<String, IndexStatus> statuses, boolean isSourceWhole,
-            boolean isUrgent) {
-        var decisions = aliases.decide();
+    boolean run(IndexRules rules, AliasRules aliases, List<AliasRules.Decision> decisions,
+            Map<String, IndexStatus> statuses, boolean isSourceWhole, boolean isUrgent) {
         blockedAliases = describeBlocked(decisions, aliases, statuses);
         boolean isDone = moveAliases(rules, decisions);
         // Do not expire retired copies if the source has lost data or has unavailable shards, because an operator may

@@ -14,12 +14,15 @@ import io.evenkeel.replication.cluster.Counters;
 import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.definition.CopyReopener;
+import io.evenkeel.replication.definition.PendingAliases;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.definition.RetiredCopies;
 import io.evenkeel.replication.rules.AliasRules;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.OldAliases;
+import io.evenkeel.replication.rules.PendingAlias;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.replication.rules.Selection;
@@ -95,9 +98,10 @@ public final class Replicator implements AutoCloseable {
      *
      * @param inSource the active primary shards of the indices that are being copied, by index UUID and shard number
      * @param failedBySource the shards for which the source fails replication's reads, by index name
+     * @param pendingAliases the aliases that wait for a copy to catch up
      */
     public record Poll(Instant at, IndexRules rules, Map<String, Map<Integer, ShardStats>> inSource,
-            Map<String, Set<Integer>> failedBySource, List<IndexStatus> indices) {}
+            Map<String, Set<Integer>> failedBySource, List<IndexStatus> indices, List<PendingAlias> pendingAliases) {}
 
     private final Clusters clusters;
     private final Settings settings;
@@ -105,6 +109,8 @@ public final class Replicator implements AutoCloseable {
     private final CatalogReader catalogs;
     private final MetadataSync metadataSync;
     private final OwnerCheck owners;
+    private final OldAliases oldAliases = new OldAliases();
+    private final PendingAliases pendingAliases;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Map<String, IndexWorker> workers = new TreeMap<>();
@@ -126,6 +132,7 @@ public final class Replicator implements AutoCloseable {
         clusters = new Clusters(source, target, settings.pace().parallel(), clock);
         catalogs = new CatalogReader(clusters, settings.selection(), Set.of());
         owners = new OwnerCheck(clusters);
+        pendingAliases = new PendingAliases(clusters.source());
         metadataSync = new MetadataSync(clusters, settings, events);
     }
 
@@ -295,22 +302,26 @@ public final class Replicator implements AutoCloseable {
         boolean isSourceWhole = followed.stream()
                 .map(Step.Follow::source)
                 .allMatch(index -> inSource.getOrDefault(index.uuid(), Map.of()).size() == index.shards());
-        act(rules, name -> ready.getOrDefault(name, false), isSourceWhole, now);
-        lastPoll = new Poll(now, rules, inSource, each((_, worker) -> worker.findFailedBySource()), status.indices());
+        var decisions = act(rules, name -> ready.getOrDefault(name, false), isSourceWhole, now);
+        lastPoll = new Poll(now, rules, inSource, each((_, worker) -> worker.findFailedBySource()), status.indices(),
+                settings.isByHand() ? List.of() : pendingAliases.update(rules, decisions, inSource));
         if (isFirstPoll && !settings.resync().isEmpty() && names.stream().noneMatch(name -> mayResync(name, rules))) {
             events.accept("Nothing to resync: no selected index matches " + String.join(", ", settings.resync()));
         }
         isFirstPoll = false;
     }
 
-    private void act(IndexRules rules, Predicate<String> isReady, boolean isSourceWhole, Instant now)
-            throws ClusterException {
+    /** Returns what it has decided about the aliases. */
+    private List<AliasRules.Decision> act(IndexRules rules, Predicate<String> isReady, boolean isSourceWhole,
+            Instant now) throws ClusterException {
+        var kept = oldAliases.update(rules, settings.permit()::aliasGrace, settings.permit().isSwitching(), now);
         var steps = new TreeMap<String, Step>();
         var statuses = new TreeMap<String, IndexStatus>();
         boolean isSettled = true;
         for (var each : workers.entrySet()) {
             var worker = each.getValue();
-            var step = rules.next(each.getKey(), isReady);
+            var step = kept.postpone(each.getKey(), rules.next(each.getKey(), isReady));
+            worker.setKept(kept.copies().contains(each.getKey()));
             var own = worker.status(step);
             isSettled &= worker.isSettled(step, own) && worker.isReady(own) == isReady.test(each.getKey());
             statuses.put(each.getKey(), own);
@@ -321,8 +332,9 @@ public final class Replicator implements AutoCloseable {
             });
             worker.work(step, own, rules);
         }
-        var aliases = new AliasRules(rules.source(), rules.target(), steps, isReady);
-        isSettled &= metadataSync.run(rules, aliases, statuses, isSourceWhole, isSettled && !hasSettled);
+        var aliases = new AliasRules(rules.source(), rules.target(), steps, isReady, kept.aliases());
+        var decisions = aliases.decide();
+        isSettled &= metadataSync.run(rules, aliases, decisions, statuses, isSourceWhole, isSettled && !hasSettled);
         hasSettled |= isSettled;
         // Key the statuses by display name, which for the backing indices of a data stream is the name of that stream.
         var byLabel = new TreeMap<String, IndexStatus>();
@@ -330,6 +342,7 @@ public final class Replicator implements AutoCloseable {
                 .withDifferences(metadataSync.describeOutdated(worker.pipelines(requireNonNull(steps.get(name)))))));
         status = new ReplicationStatus(now, List.copyOf(byLabel.values()), findRetired(rules), metadataSync.problems(),
                 findWarnings(rules), null, isSettled);
+        return decisions;
     }
 
     private List<String> findRetired(IndexRules rules) {

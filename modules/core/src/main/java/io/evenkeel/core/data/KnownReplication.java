@@ -85,7 +85,9 @@ public record KnownReplication(ReplicationReading reading, Instant at, @Nullable
 
     /** Returns whether any documents are known to be missing, however few. */
     public boolean lacksDocuments() {
-        return flaws().stream().anyMatch(flaw -> flaw.missing() > 0);
+        var data = reading.data();
+        return data != null
+                && (!data.shortfalls().isEmpty() || data.flaws().stream().anyMatch(flaw -> flaw.missing() > 0));
     }
 
     private List<ReplicatedData.Flaw> flaws() {

@@ -6,6 +6,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicatedData.Lag;
+import io.evenkeel.core.facts.ReplicatedData.Shortfall;
 import io.evenkeel.core.facts.ReplicationReading.Problem;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.core.text.Times;
@@ -36,6 +37,7 @@ record ReplicationFacts(Service service, KnownReplication known) {
         }
         var facts = new ArrayList<DataFact>();
         data.flaws().forEach(flaw -> facts.add(toFact(flaw)));
+        data.shortfalls().forEach(shortfall -> facts.add(toFact(shortfall)));
         var writes = new ArrayList<DataFact.Lag>();
         for (var lag : data.lags()) {
             var excused = excuses.forShards(lag.activity());
@@ -62,7 +64,7 @@ record ReplicationFacts(Service service, KnownReplication known) {
     }
 
     private DataFact.Lag toFact(Lag lag, Duration behind) {
-        var maxLag = maxLag(lag.entry());
+        var maxLag = DirectIndex.maxLagOf(service.replicated(), lag.entry());
         String detail = copy(Objects.requireNonNullElse(lag.name(), lag.entry())) + " is " + describe(behind, maxLag);
         if (behind.compareTo(maxLag) > 0) {
             detail += (lag.uncopied() == 0
@@ -111,6 +113,13 @@ record ReplicationFacts(Service service, KnownReplication known) {
         };
     }
 
+    private DataFact toFact(Shortfall shortfall) {
+        var fact = new DataFact.Missing(shortfall.expected() - shortfall.found(), shortfall.expected(),
+                "a search of " + copy(shortfall.name()) + " finds " + Counts.exact(shortfall.found()) + " of "
+                        + Counts.exact(shortfall.expected(), "document") + why(shortfall.name()));
+        return !shortfall.hasAlias() && isOnlyForAliases(shortfall.name()) ? asUnused(fact) : fact;
+    }
+
     private Optional<DataFact> toFact(Problem problem) {
         return switch (problem.state()) {
             case REWINDING -> Optional.of(
@@ -135,6 +144,7 @@ record ReplicationFacts(Service service, KnownReplication known) {
         }
         var lines = new ArrayList<String>();
         data.flaws().forEach(flaw -> lines.add(toFact(flaw).detail()));
+        data.shortfalls().forEach(shortfall -> lines.add(toFact(shortfall).detail()));
         var completeUpTo = oldest(Lag::writesAsOf).orElse(null);
         for (var lag : data.lags()) {
             if (isUnused(lag) && completeUpTo != null && lag.writesAsOf().isBefore(completeUpTo)) {
@@ -184,9 +194,10 @@ record ReplicationFacts(Service service, KnownReplication known) {
 
     private boolean isUnused(Flaw flaw) {
         String index = flaw.index();
-        if (flaw.hasAlias() || index == null) {
-            return false;
-        }
+        return !flaw.hasAlias() && index != null && isOnlyForAliases(index);
+    }
+
+    private boolean isOnlyForAliases(String index) {
         for (var entry : service.replicated()) {
             if (entry.covers(index)) {
                 return usesOnlyAliases(entry);
@@ -205,17 +216,6 @@ record ReplicationFacts(Service service, KnownReplication known) {
         return data != null && data.lags()
                 .stream()
                 .anyMatch(lag -> lag.entry().equals(entry) && lag.name() != null && lag.hasAlias());
-    }
-
-    /**
-     * Returns the limit of an entry. If the report is from before the entries were edited, the shortest one applies.
-     */
-    private Duration maxLag(String entry) {
-        var found = findEntry(entry);
-        if (found.isPresent()) {
-            return found.get().maxLag();
-        }
-        return Collections.min(service.replicated().stream().map(DirectIndex::maxLag).toList());
     }
 
     private Optional<DirectIndex> findEntry(String inclusion) {

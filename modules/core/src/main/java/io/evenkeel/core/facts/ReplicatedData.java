@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  * @param progressAt when an initial sync or a rewind last made progress; null if none is running
  * @param sync the progress of that sync or rewind; null if none is running, or if its rate is not measured yet
  * @param indices the indices that are furthest behind, for display; null if the writer has not listed them
+ * @param shortfalls the names under which clients would find too few documents; only the worst few
  */
 public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws, @Nullable Instant progressAt,
-        @Nullable SyncProgress sync, @Nullable CopiedIndices indices) {
+        @Nullable SyncProgress sync, @Nullable CopiedIndices indices, @Nullable List<Shortfall> shortfalls) {
 
     /**
      * The lag of a group of shards, or of an alias that points to other indices than in the source.
@@ -165,8 +166,28 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
             this(cause, index, 0, 0);
         }
 
+        /** Returns whether the copy lacks so much that no move may go to it. */
+        public boolean lacksTooMuch() {
+            return cause.voidsLag() || cause == Cause.CLOSED || cause == Cause.READ_BLOCKED
+                    || !Tolerance.accepts(missing, documents);
+        }
+
         public Flaw withAlias(boolean next) {
             return new Flaw(cause, index, missing, documents, next);
+        }
+    }
+
+    /**
+     * An index or an alias that finds too few documents in this cluster, whatever has led to that.
+     *
+     * @param found 0 also if a search of the name fails
+     * @param expected how many documents the name has had in the source for at least {@code maxLag}
+     * @param hasAlias whether the name is an alias, or a copy that has one
+     */
+    public record Shortfall(String name, long found, long expected, boolean hasAlias) {
+
+        public Shortfall {
+            requireNonNull(name);
         }
     }
 
@@ -174,11 +195,17 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
         requireNonNull(checkedAt);
         lags = List.copyOf(lags);
         flaws = List.copyOf(flaws);
+        shortfalls = shortfalls == null ? List.of() : List.copyOf(shortfalls);
+    }
+
+    @Override
+    public List<Shortfall> shortfalls() {
+        return requireNonNull(shortfalls);
     }
 
     /** Creates a report without the parts that are only for display. */
     public ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws, @Nullable Instant progressAt) {
-        this(checkedAt, lags, flaws, progressAt, null, null);
+        this(checkedAt, lags, flaws, progressAt, null, null, List.of());
     }
 
     /** Returns the report for a cluster that cannot take over, however recent its data is. */
@@ -198,27 +225,31 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
     }
 
     public ReplicatedData withProgressAt(@Nullable Instant time) {
-        return new ReplicatedData(checkedAt, lags, flaws, time, sync, indices);
+        return new ReplicatedData(checkedAt, lags, flaws, time, sync, indices, shortfalls);
     }
 
     public ReplicatedData withSync(@Nullable SyncProgress next) {
-        return new ReplicatedData(checkedAt, lags, flaws, progressAt, next, indices);
+        return new ReplicatedData(checkedAt, lags, flaws, progressAt, next, indices, shortfalls);
     }
 
     public ReplicatedData withIndices(@Nullable CopiedIndices next) {
-        return new ReplicatedData(checkedAt, lags, flaws, progressAt, sync, next);
+        return new ReplicatedData(checkedAt, lags, flaws, progressAt, sync, next, shortfalls);
+    }
+
+    public ReplicatedData withShortfalls(List<Shortfall> next) {
+        return new ReplicatedData(checkedAt, lags, flaws, progressAt, sync, indices, next);
     }
 
     public ReplicatedData with(Flaw flaw) {
         var others = flaws.stream().filter(each -> !each.equals(flaw));
         return new ReplicatedData(checkedAt, lags, Stream.concat(others, Stream.of(flaw)).toList(), progressAt, sync,
-                indices);
+                indices, shortfalls);
     }
 
     /** Converts the report to a clock that is ahead by this offset. */
     public ReplicatedData plus(Duration offset) {
         return new ReplicatedData(checkedAt.plus(offset), lags.stream().map(lag -> lag.plus(offset)).toList(), flaws,
                 progressAt == null ? null : progressAt.plus(offset), sync,
-                indices == null ? null : indices.plus(offset));
+                indices == null ? null : indices.plus(offset), shortfalls);
     }
 }

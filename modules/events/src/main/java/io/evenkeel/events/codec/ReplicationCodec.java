@@ -10,6 +10,7 @@ import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.time.Gaps;
 import io.evenkeel.events.avro.CopiedIndex;
 import io.evenkeel.events.avro.CopyFlaw;
+import io.evenkeel.events.avro.NameShortfall;
 import io.evenkeel.events.avro.ReplicationLag;
 import io.evenkeel.events.avro.ReplicationProblem;
 import io.evenkeel.events.avro.WritePause;
@@ -42,7 +43,11 @@ final class ReplicationCodec {
                         ? null
                         : new io.evenkeel.events.avro.SyncProgress(sync.percent(), sync.documentsPerSecond(),
                                 sync.remainingSeconds()),
-                data.indices() == null ? null : encode(data.indices()));
+                data.indices() == null ? null : encode(data.indices()),
+                data.shortfalls()
+                        .stream()
+                        .map(each -> new NameShortfall(each.name(), each.found(), each.expected(), each.hasAlias()))
+                        .toList());
     }
 
     private static io.evenkeel.events.avro.CopiedIndices encode(CopiedIndices indices) {
@@ -92,7 +97,13 @@ final class ReplicationCodec {
                 sync == null
                         ? null
                         : new SyncProgress(sync.getPercent(), sync.getDocumentsPerSecond(), sync.getRemainingSeconds()),
-                avro.getIndices() == null ? null : decode(avro.getIndices()));
+                avro.getIndices() == null ? null : decode(avro.getIndices()),
+                avro.getShortfalls().stream().map(ReplicationCodec::decode).toList());
+    }
+
+    private static ReplicatedData.Shortfall decode(NameShortfall avro) {
+        return new ReplicatedData.Shortfall(AvroValues.cut(avro.getName()), avro.getFound(), avro.getExpected(),
+                avro.getHasAlias());
     }
 
     private static CopiedIndices decode(io.evenkeel.events.avro.CopiedIndices avro) {

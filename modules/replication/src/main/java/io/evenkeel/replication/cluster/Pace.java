@@ -20,4 +20,9 @@ public record Pace(int parallel, Duration pollInterval) {
     public static final Duration LONGEST_POLL = Duration.ofSeconds(10);
 
     public static final Pace DEFAULT = new Pace(4, Duration.ofSeconds(1));
+
+    /** Returns the time after a poll within which the next one ends, unless the source is slow or down. */
+    public Duration nextPollWithin() {
+        return pollInterval.plusSeconds(3);
+    }
 }

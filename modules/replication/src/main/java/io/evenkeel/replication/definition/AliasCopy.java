@@ -5,14 +5,17 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.events.json.Json;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.AliasRules;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FailureCode.Effect;
+import io.evenkeel.replication.rules.PendingAlias;
 import io.evenkeel.replication.rules.Registry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -76,6 +79,21 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
             }
         }
         return new Result(isDone, problems);
+    }
+
+    /**
+     * Moves an alias without the source, to copies that have caught up.
+     *
+     * @param removed the other copies that have the alias
+     */
+    public void finish(PendingAlias pending, Set<String> removed) throws ClusterException {
+        var point = new AliasRules.Point(pending.alias(), pending.indices().keySet(), removed);
+        var definitions = new HashMap<String, JsonNode>();
+        pending.indices()
+                .forEach((name, index) -> definitions.put(name,
+                        JsonNodeFactory.instance.objectNode().set(pending.alias(), Json.tree(index.definition()))));
+        rememberSoleAlias(point, clusters.store().update(stored -> stored.withMovingAlias(point)));
+        var _ = point(point, definitions, clusters.target().readAliases(point.indices()));
     }
 
     private void rememberSoleAlias(AliasRules.Point point, Registry registry) throws ClusterException {

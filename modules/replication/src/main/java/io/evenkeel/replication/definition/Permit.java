@@ -3,6 +3,7 @@ package io.evenkeel.replication.definition;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -27,6 +28,12 @@ public interface Permit {
     /** Returns whether an expired copy may be deleted now. */
     boolean allowsExpiry();
 
+    /** Returns for how long an alias keeps an old copy of this pattern from being retired, closed or emptied. */
+    Duration aliasGrace(String pattern);
+
+    /** Returns whether traffic is about to move, so that the target must not keep an alias that the source lacks. */
+    boolean isSwitching();
+
     /** Starts to stop searches from falling back to the target, before the copy of this index is closed temporarily. */
     Withdrawal withdrawFallback(String index);
 
@@ -48,6 +55,16 @@ public interface Permit {
         @Override
         public boolean allowsExpiry() {
             return true;
+        }
+
+        @Override
+        public Duration aliasGrace(String pattern) {
+            return Duration.ZERO;
+        }
+
+        @Override
+        public boolean isSwitching() {
+            return false;
         }
 
         @Override

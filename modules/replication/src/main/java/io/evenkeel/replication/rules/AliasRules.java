@@ -20,8 +20,10 @@ import java.util.stream.Stream;
  *
  * @param steps the next step of each selected index, by name
  * @param isReady whether the copy of an index may receive its aliases
+ * @param kept see {@link OldAliases.Kept#aliases}
  */
-public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps, Predicate<String> isReady) {
+public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps, Predicate<String> isReady,
+        Set<String> kept) {
 
     /** What to do with one alias. */
     public sealed interface Decision {}
@@ -91,6 +93,9 @@ public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps
     }
 
     private Decision decide(String alias, Set<String> inSource, Set<String> inTarget) {
+        if (kept.contains(alias)) {
+            return new Wait(alias, Set.of());
+        }
         var wanted = select(inSource, steps::containsKey);
         if (wanted.isEmpty() && !inSource.isEmpty() && Collections.disjoint(inSource, inTarget)) {
             return new Unselected(alias, Collections.min(inSource));

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,20 @@ public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retir
                         .map(copy -> hasReturned && copy.name().equals(name) ? copy.awaitingSuccessor(true) : copy)
                         .toList(),
                 definitions, closures);
+    }
+
+    /** Records that an alias is about to move, so that a rewind does not take the move for an unreplicated change. */
+    public Registry withMovingAlias(AliasRules.Point point) {
+        var changed = new TreeMap<>(links);
+        changed.replaceAll((name, link) -> {
+            if (!point.indices().contains(name) && !point.removed().contains(name)) {
+                return link;
+            }
+            var moving = new TreeSet<>(link.movingAliases());
+            moving.add(point.alias());
+            return link.withAliases(link.aliases(), moving);
+        });
+        return new Registry(changed, retired, definitions, closures);
     }
 
     /** Adds a retired copy, unless another process has changed its entry or has already retired it. */

@@ -48,9 +48,12 @@ public record ReplicationReport(Instant at, List<String> selection, List<Problem
      * @param sharedAliases an alias of several indices that each unsettled source index has taken over, by its UUID
      * @param verified the indices of a cluster that a planned switch has left, by name. Empty once replication has
      *     reversed
+     * @param names what each index and alias has had in the source
+     * @param pendingAliases the aliases that wait for a copy to catch up
      */
     public record Memory(Set<String> closedInBoth, @Nullable String sourceSeqNos, Map<String, Flaw> differing,
-            Set<String> settled, Map<String, Set<String>> sharedAliases, Map<String, Fingerprint> verified) {
+            Set<String> settled, Map<String, Set<String>> sharedAliases, Map<String, Fingerprint> verified,
+            @Nullable Map<String, NameCounts> names, @Nullable List<PendingAlias> pendingAliases) {
 
         public static final Memory NONE = ofVerified(Map.of());
 
@@ -60,10 +63,22 @@ public record ReplicationReport(Instant at, List<String> selection, List<Problem
             settled = Set.copyOf(settled);
             sharedAliases = Map.copyOf(sharedAliases);
             verified = Map.copyOf(verified);
+            names = names == null ? Map.of() : Map.copyOf(names);
+            pendingAliases = pendingAliases == null ? List.of() : List.copyOf(pendingAliases);
+        }
+
+        @Override
+        public Map<String, NameCounts> names() {
+            return requireNonNull(names);
+        }
+
+        @Override
+        public List<PendingAlias> pendingAliases() {
+            return requireNonNull(pendingAliases);
         }
 
         public static Memory ofVerified(Map<String, Fingerprint> verified) {
-            return new Memory(Set.of(), null, Map.of(), Set.of(), Map.of(), verified);
+            return new Memory(Set.of(), null, Map.of(), Set.of(), Map.of(), verified, Map.of(), List.of());
         }
     }
 

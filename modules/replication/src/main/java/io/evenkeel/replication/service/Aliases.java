@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Compares the aliases of both clusters at one poll, to find out what clients would reach in the target. No I/O. */
 final class Aliases {
@@ -39,22 +38,28 @@ final class Aliases {
     private final Catalog target;
     private final Map<String, Set<String>> inTarget;
 
-    Aliases(SourceView view) {
+    /** @param copies a later check of the target, which shows an alias that has moved since the poll */
+    Aliases(SourceView view, Map<String, TargetCheck.Copy> copies) {
         this.view = view;
         source = view.rules().source();
-        target = view.rules().target();
+        var polled = view.rules().target();
+        var indices = new HashMap<>(polled.indices());
+        for (var copy : copies.values()) {
+            if (copy.index() != null) {
+                indices.put(copy.index().name(), copy.index());
+            }
+        }
+        target = new Catalog(polled.clusterUuid(), polled.stateUuid(), polled.version(), indices);
         inTarget = target.aliases();
     }
 
     /**
      * Returns whether clients that use only aliases depend on the copy of this index. They do not while its alias still
      * points to another index in the target, because {@link #findStale} covers that.
-     *
-     * @param copy a later check of the copy; null if there is none
      */
-    boolean leadTo(String name, TargetCheck.@Nullable Copy copy) {
+    boolean leadTo(String name) {
         var original = source.indices().get(name);
-        var own = copy == null || copy.index() == null ? target.indices().get(name) : copy.index();
+        var own = target.indices().get(name);
         return (own != null && !own.aliases().isEmpty()) || (original != null
                 && original.aliases().stream().anyMatch(alias -> resolveInTarget(alias).isEmpty()));
     }

@@ -18,9 +18,11 @@ import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.SyncMeter;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.definition.AliasCopy;
 import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode.Effect;
+import io.evenkeel.replication.rules.PendingAlias;
 import io.evenkeel.replication.rules.ReplicationReport;
 import io.evenkeel.replication.rules.Selection;
 import java.time.Duration;
@@ -73,6 +75,7 @@ final class Direction implements AutoCloseable {
     /** Tracks what the target would lack in a failover. Null until the first report, and during a reversal. */
     private @Nullable TargetInventory inventory;
     private @Nullable SourceView source;
+    private List<PendingAlias> pendingAliases = List.of();
     private @Nullable ReplicatedData data;
     private @Nullable String checkFailure;
     private Deadline nextCheck = Deadline.after(Duration.ZERO);
@@ -199,7 +202,7 @@ final class Direction implements AutoCloseable {
     }
 
     private void store(ReplicationReport report) throws ClusterException {
-        var whole = inventory == null ? report.about(service.selection().expressions()) : inventory.complete(report);
+        var whole = inventory == null ? report.about(service.selection().expressions()) : inventory.complete(report, pendingAliases);
         clusters.store().writeReport(service.id(), permit.announce(whole));
         reportedAt = report.at();
     }
@@ -315,19 +318,25 @@ final class Direction implements AutoCloseable {
     private @Nullable ReplicatedData checkData(ReplicationReport earlier) throws InterruptedException {
         if (inventory == null) {
             data = earlier.data();
-            inventory = new TargetInventory(service.service().replicated(), earlier);
+            inventory = new TargetInventory(service.service().replicated(), earlier, service.pace());
+            pendingAliases = earlier.memory().pendingAliases();
         }
         if (nextCheck.hasPassed()) {
             var poll = replicator == null ? null : replicator.lastPoll().orElse(null);
             if (poll != null && (source == null || !poll.at().equals(source.at()))) {
                 source = SourceView.read(clusters.source(), poll, inventory.replacements());
+                pendingAliases = poll.pendingAliases();
             }
             for (String copy : List.copyOf(compared.keySet())) {
                 inventory.noteComparison(copy, requireNonNull(compared.remove(copy)));
             }
             var began = clock.instant();
             try {
-                data = inventory.update(source, target.read(), began);
+                var copies = target.read();
+                data = inventory.update(source, copies, began);
+                if (repair(copies, inventory.suspects())) {
+                    data = inventory.update(source, target.read(), began);
+                }
                 checkFailure = null;
             } catch (ClusterException failed) {
                 checkFailure = failed.getMessage();
@@ -336,6 +345,20 @@ final class Direction implements AutoCloseable {
                     .min(List.of(LONGEST_REST, Duration.between(began, clock.instant()).multipliedBy(REST_PER_CHECK))));
         }
         return data;
+    }
+
+    /**
+     * Lets names find what the copies already have, and returns whether it has changed the target. While the source
+     * responds, the replicator moves the aliases. Once the traffic moves, only applications may do that.
+     */
+    private boolean repair(Map<String, TargetCheck.Copy> copies, Set<String> suspects) throws ClusterException {
+        boolean isSourceSilent =
+                source == null || clock.instant().isAfter(source.at().plus(service.pace().nextPollWithin()));
+        if (isSourceSilent && permit.isTrafficOnSource()
+                && new AliasCompletion(new AliasCopy(clusters, this::log)).finish(pendingAliases, copies)) {
+            return true;
+        }
+        return target.refresh(copies, suspects);
     }
 
     private void forgetInventory() {

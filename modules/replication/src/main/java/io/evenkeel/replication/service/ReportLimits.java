@@ -6,6 +6,7 @@ import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicatedData.Activity;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicatedData.Lag;
+import io.evenkeel.core.facts.ReplicatedData.Shortfall;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ReplicationReading.Problem;
 import io.evenkeel.core.facts.Tolerance;
@@ -106,6 +107,20 @@ final class ReportLimits {
         return kept;
     }
 
+    /** Returns the few names that lack the most documents, among those with an alias and among those without. */
+    static List<Shortfall> findWorstShortfalls(List<Shortfall> shortfalls, Function<String, String> entryOf) {
+        var counts = new HashMap<List<?>, Integer>();
+        var kept = new ArrayList<Shortfall>();
+        var worstFirst = Comparator.comparingLong((Shortfall each) -> each.found() - each.expected());
+        for (var each : shortfalls.stream().sorted(worstFirst).toList()) {
+            var group = List.of(each.hasAlias(), each.hasAlias() ? "" : entryOf.apply(each.name()));
+            if (counts.merge(group, 1, Integer::sum) <= INDICES_NAMED) {
+                kept.add(each);
+            }
+        }
+        return kept;
+    }
+
     /**
      * Returns the first few problems of each state, and those of the whole service and of each index that the data
      * names.
@@ -116,6 +131,7 @@ final class ReportLimits {
         if (data != null) {
             data.lags().forEach(lag -> named.add(lag.name()));
             data.flaws().forEach(flaw -> named.add(flaw.index()));
+            data.shortfalls().forEach(shortfall -> named.add(shortfall.name()));
         }
         var seen = new HashSet<List<?>>();
         var counts = new EnumMap<ReplicationReading.State, Integer>(ReplicationReading.State.class);

@@ -3,7 +3,9 @@ package io.evenkeel.replication.service;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.event.RewindPermit;
+import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicationReading;
@@ -77,6 +79,23 @@ final class ServicePermit implements Permit {
     @Override
     public boolean allowsExpiry() {
         return rewind().expiryBlocker() == null;
+    }
+
+    @Override
+    public Duration aliasGrace(String pattern) {
+        return DirectIndex.maxLagOf(service.service().replicated(), pattern);
+    }
+
+    @Override
+    public boolean isSwitching() {
+        var status = current.get().orElse(null);
+        return status != null && status.phase() instanceof ServicePhase.Switching;
+    }
+
+    /** Returns whether a recent routing state shows that the traffic is on the source, and is not about to move. */
+    boolean isTrafficOnSource() {
+        var status = current.get().orElse(null);
+        return status != null && status.active().equals(active) && status.phase() instanceof ServicePhase.Stable;
     }
 
     /**

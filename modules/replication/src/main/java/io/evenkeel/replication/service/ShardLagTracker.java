@@ -20,11 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShardLagTracker {
 
-    /**
-     * The longest time between two polls that still counts as one pause of the source shard. If the polls are further
-     * apart, the shard may have accepted writes between them.
-     */
-    private static final Duration LONGEST_BETWEEN_POLLS = Duration.ofSeconds(15);
     private static final int PAUSES_KEPT = 10;
 
     private final LagTracker writes = new LagTracker();
@@ -123,7 +118,7 @@ final class ShardLagTracker {
      */
     void notePause(boolean isPaused, Instant at) {
         var from = pausedAt;
-        if (isPaused && from != null && at.isAfter(from) && !at.isAfter(from.plus(LONGEST_BETWEEN_POLLS))) {
+        if (isPaused && from != null && at.isAfter(from) && !at.isAfter(from.plus(SourceView.LONGEST_BETWEEN_POLLS))) {
             lags = lags.stream().map(lag -> withPause(lag, from, at)).toList();
         }
         pausedAt = isPaused ? at : null;

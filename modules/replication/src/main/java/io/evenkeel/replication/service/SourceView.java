@@ -11,6 +11,7 @@ import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * @param rules the catalogs of both clusters and the registry, as that poll has read them
  */
 record SourceView(Instant at, Map<String, Index> indices, IndexRules rules) {
+
+    /** If two polls are further apart than this, nothing is known about the time between them. */
+    static final Duration LONGEST_BETWEEN_POLLS = Duration.ofSeconds(15);
 
     /**
      * One selected index of the source.

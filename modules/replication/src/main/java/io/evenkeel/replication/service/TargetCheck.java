@@ -5,12 +5,14 @@ import static java.util.Objects.requireNonNull;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.PrimaryShard;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.StateStore.Stored;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Fingerprint;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
@@ -18,6 +20,7 @@ import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.shard.CopyDamage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
@@ -42,9 +45,18 @@ final class TargetCheck {
      * @param link the registry entry. It has no {@code targetUuid} if replication is about to create or resync the copy
      * @param index null if the copy does not exist yet, or if another program has deleted or replaced it
      * @param positions by shard number. A shard has no position until its copying begins
+     * @param searchable the documents in the statistics of the primary shards; null if a shard has none
      */
     record Copy(FollowedIndex link, @Nullable IndexMetadata index, Map<Integer, Position> positions,
-            Optional<Flaw> flaw) {
+            Optional<Flaw> flaw, @Nullable Long searchable) {
+
+        Copy(FollowedIndex link, @Nullable IndexMetadata index, Map<Integer, Position> positions, Optional<Flaw> flaw) {
+            this(link, index, positions, flaw, null);
+        }
+
+        boolean isStoppedBy(FailureCode code) {
+            return positions.values().stream().anyMatch(position -> position.isStoppedBy(code));
+        }
 
         boolean isClosed() {
             return index != null && !index.isOpen();
@@ -74,11 +86,16 @@ final class TargetCheck {
     /** A cached count of lost documents, which is valid until the position or the shard changes. */
     private record Count(Stored<Position> position, long maxSeqNo, long lost) {}
 
+    /** More frequent refreshes would slow down the copy that is behind. */
+    private static final Duration REFRESH_EVERY = Duration.ofSeconds(5);
+
     private final Clusters clusters;
     private final Selection selection;
     /** The stored positions from the last check. This map and the next one are keyed by position id. */
     private Map<String, Stored<Position>> positions = Map.of();
     private final Map<String, Count> counts = new HashMap<>();
+    /** By the UUID of the copy. */
+    private final Map<String, Deadline> nextRefresh = new HashMap<>();
 
     TargetCheck(Clusters clusters, Selection selection) {
         // Use a separate ReplicatedCluster, because each one caches a single catalog and the replicator requests other
@@ -129,6 +146,24 @@ final class TargetCheck {
             }
         }
         return copies;
+    }
+
+    /**
+     * Refreshes the copies under these names, because the statistics count only refreshed documents. Returns whether it
+     * has refreshed one.
+     */
+    boolean refresh(Map<String, Copy> copies, Set<String> names) throws ClusterException {
+        nextRefresh.values().removeIf(Deadline::hasPassed);
+        boolean hasRefreshed = false;
+        for (var copy : copies.values()) {
+            var index = copy.index();
+            if (index != null && index.isOpen() && copy.searchable() != null && index.names().anyMatch(names::contains)
+                    && nextRefresh.putIfAbsent(index.uuid(), Deadline.after(REFRESH_EVERY)) == null) {
+                clusters.target().index(index.name()).refresh();
+                hasRefreshed = true;
+            }
+        }
+        return hasRefreshed;
     }
 
     /**
@@ -188,8 +223,10 @@ final class TargetCheck {
                 own.put(shard, stored.value());
             }
         }
-        return new Copy(link, index, own, CopyDamage.find(index, own, stats,
-                (shard, now, _) -> countLost(new PrimaryShard(clusters.target(), index, shard, now), earlier)));
+        var flaw = CopyDamage.find(index, own, stats,
+                (shard, now, _) -> countLost(new PrimaryShard(clusters.target(), index, shard, now), earlier));
+        long documents = stats.values().stream().mapToLong(ShardStats::documents).sum();
+        return new Copy(link, index, own, flaw, stats.size() == index.shards() ? documents : null);
     }
 
     /**

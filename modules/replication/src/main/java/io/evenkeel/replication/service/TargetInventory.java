@@ -6,9 +6,12 @@ import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicatedData.Lag;
+import io.evenkeel.core.facts.ReplicatedData.Shortfall;
 import io.evenkeel.core.facts.ReplicationReading.Problem;
 import io.evenkeel.core.facts.ReplicationReading.State;
+import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.PendingAlias;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.ReplicationReport;
 import io.evenkeel.replication.rules.Selection;
@@ -43,6 +46,8 @@ final class TargetInventory {
     /** The lags that each stale alias had when it last pointed to the same indices in both clusters. */
     private Map<String, List<Lag>> staleAliases = Map.of();
     private final Replacements replacements;
+    private final SourceNames names;
+    private final NameCheck nameCheck;
     /** See {@link ReplicationReport.Memory}. */
     private final Map<String, Flaw> differing;
     private final Set<String> closedInBoth;
@@ -53,10 +58,13 @@ final class TargetInventory {
     private @Nullable Instant progressAt;
 
     /** @param earlier the last report of the writer that replicated in this direction before */
-    TargetInventory(List<DirectIndex> entries, ReplicationReport earlier) {
+    TargetInventory(List<DirectIndex> entries, ReplicationReport earlier, Pace pace) {
         this.entries = entries;
         this.earlier = earlier;
         replacements = new Replacements(earlier);
+        // After an edit of the entries, a stored name may no longer be replicated.
+        names = new SourceNames(earlier.selection().equals(expressions()) ? earlier.memory().names() : Map.of());
+        nameCheck = new NameCheck(pace.nextPollWithin());
         differing = new HashMap<>(earlier.memory().differing());
         closedInBoth = new HashSet<>(earlier.memory().closedInBoth());
         progressAt = earlier.data() == null ? null : earlier.data().progressAt();
@@ -76,11 +84,16 @@ final class TargetInventory {
         return replacements;
     }
 
+    /** See {@link NameCheck#suspects}. */
+    Set<String> suspects() {
+        return nameCheck.suspects();
+    }
+
     /** Returns the report with the selection that its data covers, and with what the next writer needs. */
-    ReplicationReport complete(ReplicationReport report) {
+    ReplicationReport complete(ReplicationReport report, List<PendingAlias> pendingAliases) {
         var memory = new ReplicationReport.Memory(closedInBoth,
                 lastPoll == null ? earlier.memory().sourceSeqNos() : lastPoll.seqNos(), differing,
-                replacements.settled(), replacements.sharedAliases(), Map.of());
+                replacements.settled(), replacements.sharedAliases(), Map.of(), names.counts(), pendingAliases);
         return report.about(lastPoll == null && earlier.data() != null ? earlier.selection() : expressions())
                 .with(memory);
     }
@@ -106,8 +119,7 @@ final class TargetInventory {
                 .retainAll(copies.values().stream().map(copy -> copy.link().targetUuid()).collect(Collectors.toSet()));
         problems.clear();
         for (var copy : copies.entrySet()) {
-            var positions = copy.getValue().positions().values();
-            if (positions.stream().anyMatch(position -> position.isStoppedBy(FailureCode.SOURCE_LOST_WRITES))) {
+            if (copy.getValue().isStoppedBy(FailureCode.SOURCE_LOST_WRITES)) {
                 noteSourceLoss(copy.getKey());
             }
         }
@@ -115,7 +127,7 @@ final class TargetInventory {
             var known = earlier.data();
             return known == null || copies.isEmpty() ? known : withoutSource(known, copies, now);
         }
-        var aliases = new Aliases(source);
+        var aliases = new Aliases(source, copies);
         // No selected pattern counts as complete beyond the time of this poll, because the target lacks any index that
         // was created later.
         var lags = new ArrayList<>(
@@ -132,7 +144,7 @@ final class TargetInventory {
             String name = each.getKey();
             var index = each.getValue();
             var copy = findCopy(index, copies.get(name));
-            boolean hasAlias = aliases.leadTo(name, copy);
+            boolean hasAlias = aliases.leadTo(name);
             var tracked = indices.computeIfAbsent(name, _ -> new TrackedIndex(name, findKnown(index, copy)));
             tracked.update(index, source.at(), copy, now, isKnown);
             lags.addAll(tracked.lags(index.entry(), hasAlias));
@@ -151,9 +163,21 @@ final class TargetInventory {
         }
         lastPoll = source;
         noteProgress(copies.values(), now);
+        names.observe(source, copies, this::maxLag);
         return new ReplicatedData(now, ReportLimits.merge(lags.stream()),
                 ReportLimits.findWorst(flaws.stream(), this::findEntry), progressAt)
-                .withIndices(CopiedIndices.of(listed));
+                .withIndices(CopiedIndices.of(listed))
+                .withShortfalls(findShortfalls(copies, flaws, now));
+    }
+
+    /** Leaves out an index whose flaw already says that it lacks its documents, and why. */
+    private List<Shortfall> findShortfalls(Map<String, TargetCheck.Copy> copies, List<Flaw> flaws, Instant now) {
+        var explained = flaws.stream().filter(Flaw::lacksTooMuch).map(Flaw::index).collect(Collectors.toSet());
+        var expected = names.counts();
+        expected.keySet().removeIf(name -> explained.contains(Selection.label(name)));
+        return ReportLimits.findWorstShortfalls(
+                nameCheck.check(expected, copies, closedInBoth, lastPoll == null ? null : lastPoll.at(), now),
+                this::findEntry);
     }
 
     /** Ignores the copy of an earlier index with the same name. */
@@ -168,17 +192,17 @@ final class TargetInventory {
     }
 
     private Duration maxLag(String entry) {
-        return entries.stream()
-                .filter(each -> each.pattern().inclusion().equals(entry))
-                .findFirst()
-                .orElse(entries.getFirst())
-                .maxLag();
+        return DirectIndex.maxLagOf(entries, entry);
     }
 
     /** Returns the pattern that selects the index of a flaw by its name, or an empty string if none does. */
     private String findEntry(Flaw flaw) {
+        return findEntry(String.valueOf(flaw.index()));
+    }
+
+    private String findEntry(String index) {
         return entries.stream()
-                .filter(entry -> entry.covers(String.valueOf(flaw.index())))
+                .filter(entry -> entry.covers(index))
                 .map(entry -> entry.pattern().inclusion())
                 .findFirst()
                 .orElse("");
@@ -262,7 +286,8 @@ final class TargetInventory {
         var worst = ReportLimits.findWorst(flaws.stream(), this::findEntry);
         // The earlier list does not show a flaw that has appeared since.
         return new ReplicatedData(now, known.lags(), worst, known.progressAt())
-                .withIndices(known.flaws().containsAll(worst) ? known.indices() : null);
+                .withIndices(known.flaws().containsAll(worst) ? known.indices() : null)
+                .withShortfalls(findShortfalls(copies, flaws, now));
     }
 
     /**

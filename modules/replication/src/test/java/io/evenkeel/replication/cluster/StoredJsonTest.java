@@ -47,7 +47,9 @@ final class StoredJsonTest {
                     {"at": "2027-01-01T00:00:00Z", "selection": ["shop*"], "hasCaughtUp": true,
                      "problems": [{"state": "STOPPED", "index": "shop", "reason": "any text" MORE}],
                      "memory": {"closedInBoth": ["shop-1"], "sourceSeqNos": "d", "differing": {}, "settled": ["s"], "sharedAliases": {},
-                     "verified": {"shop": {"histories": "d", "isOpen": true, "writes": 9, "documents": 8 MORE}} MORE},
+                     "verified": {"shop": {"histories": "d", "isOpen": true, "writes": 9, "documents": 8 MORE}},
+                     "names": {"live": {"old": 7, "kept": 9, "last": 8, "isAlias": true, "rolledOverFrom": null MORE}},
+                     "pendingAliases": [{"alias": "live", "indices": {"shop": {"uuid": "s", "definition": "{}", "seqNos": [8] MORE}} MORE}] MORE},
                      "data": {"checkedAt": "2027-01-01T00:00:00Z", "progressAt": null,
                      "sync": {"percent": 42, "documentsPerSecond": 900, "remainingSeconds": 60 MORE},
                      "indices": {"total": 1, "worst": [{"name": "shop", "documents": 9, "uncopied": 3,
@@ -55,6 +57,7 @@ final class StoredJsonTest {
                      "lags": [{"entry": "shop*", "name": "shop", "hasAlias": true, "writesAsOf": "2027-01-01T00:00:00Z",
                      "deletesAsOf": "2027-01-01T00:00:00Z", "uncopied": 3, "activity": {"lastWriteAt": null, "failedReads": null,
                      "pauses": [{"from": "2027-01-01T00:00:00Z", "to": "2027-01-01T00:00:01Z" MORE}] MORE} MORE}],
+                     "shortfalls": [{"name": "live", "found": 1, "expected": 9, "hasAlias": true MORE}],
                      "flaws": [{"cause": "REJECTED", "index": "shop", "missing": 1, "documents": 9, "hasAlias": true MORE}] MORE} MORE}""",
             "owners", """
                     {"patterns": {"search": ["shop*"]} MORE}""", "unreplicated", """

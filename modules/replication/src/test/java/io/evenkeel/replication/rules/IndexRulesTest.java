@@ -60,19 +60,19 @@ final class IndexRulesTest {
                 new Step.Follow(SUCCESSOR, SUCCESSOR));
 
         assertThat(next(source, false)).isInstanceOf(Step.AwaitSuccessor.class);
-        assertThat(new AliasRules(source, target, steps, _ -> false).decide())
+        assertThat(new AliasRules(source, target, steps, _ -> false, Set.of()).decide())
                 .containsExactly(new AliasRules.Wait("shop", Set.of("shop-2")));
         assertThat(next(source, true)).isInstanceOf(Step.AwaitSuccessor.class);
         assertThat(new IndexRules(SELECTION, source, cluster("target", index("shop-1", "copy", 1)), LINKED)
                 .next("shop-1", _ -> true)).isInstanceOf(Step.Retire.class);
-        assertThat(new AliasRules(source, target, steps, _ -> true).decide())
+        assertThat(new AliasRules(source, target, steps, _ -> true, Set.of()).decide())
                 .containsExactly(new AliasRules.Point("shop", Set.of("shop-2"), Set.of("shop-1")));
     }
 
     @Test
     void aStoppedCopyKeepsItsAliases() {
         assertThat(new AliasRules(cluster("another"), cluster("target", COPY),
-                Map.of("shop-1", new Step.Stop(Position.SOURCE_LOSS)), _ -> true).decide())
+                Map.of("shop-1", new Step.Stop(Position.SOURCE_LOSS)), _ -> true, Set.of()).decide())
                 .containsExactly(new AliasRules.Wait("shop", Set.of("shop-1")));
     }
 

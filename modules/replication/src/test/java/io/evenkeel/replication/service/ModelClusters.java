@@ -5,6 +5,7 @@ import io.evenkeel.replication.rules.Catalog;
 import io.evenkeel.replication.rules.Claims;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.OldAliases;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.RetiredCopy;
@@ -33,6 +34,8 @@ final class ModelClusters {
     final Map<String, ModelIndex> primary = new TreeMap<>();
     final Map<String, ModelIndex> standby = new TreeMap<>();
     private final Duration maxLag;
+    private final OldAliases oldAliases = new OldAliases();
+    private OldAliases.Kept kept = new OldAliases.Kept(Set.of(), Set.of());
     private Registry registry = Registry.EMPTY;
     private @Nullable String stalled;
     private @Nullable String unreadable;
@@ -91,8 +94,9 @@ final class ModelClusters {
         var ready = rules.names().stream().filter(this::hasCaughtUp).collect(Collectors.toSet());
         Predicate<String> isReady = ready::contains;
         var steps = new TreeMap<String, Step>();
-        rules.names().forEach(name -> steps.put(name, rules.next(name, isReady)));
-        var decisions = new AliasRules(rules.source(), rules.target(), steps, isReady).decide();
+        kept = oldAliases.update(rules, _ -> maxLag, false, now);
+        rules.names().forEach(name -> steps.put(name, kept.postpone(name, rules.next(name, isReady))));
+        var decisions = new AliasRules(rules.source(), rules.target(), steps, isReady, kept.aliases()).decide();
         registry = rules.rememberAliases(registry, decisions);
         for (var decision : decisions) {
             if (decision instanceof AliasRules.Point(var alias, var names, _)) {
@@ -126,7 +130,7 @@ final class ModelClusters {
                         FollowedIndex.to(PATTERN, rules.source(), source).withCopy(standby.get(name).metadata()));
             }
             case Step.Follow _ -> copy(primary.get(name), standby.get(name));
-            case Step.Close _ -> standby.get(name).isOpen = false;
+            case Step.Close _ -> standby.get(name).isOpen = standby.get(name).isOpen && kept.copies().contains(name);
             case Step.Wait _ when standby.containsKey(name) -> standby.get(name).isOpen = true;
             case Step.Retire(_, var target) -> {
                 var link = registry.links().get(name);
@@ -141,16 +145,21 @@ final class ModelClusters {
     }
 
     private void copy(ModelIndex index, ModelIndex copy) {
-        if (index.name.equals(unreadable) || (index.name.equals(stalled) && index.seqNo > copy.seqNo)) {
+        if (!index.isAssigned || index.name.equals(unreadable) || (index.name.equals(stalled) && index.seqNo > copy.seqNo)) {
             return;
         }
         copy.prices.putAll(index.prices);
         copy.seqNo = index.seqNo;
-        copy.prices.keySet().retainAll(index.prices.keySet());
-        copy.deleteSeqNo = index.seqNo;
+        if (!kept.copies().contains(index.name) || index.deleteSeqNo <= copy.deleteSeqNo) {
+            copy.prices.keySet().retainAll(index.prices.keySet());
+            copy.deleteSeqNo = index.seqNo;
+        }
     }
 
     private SourceView.Index view(ModelIndex index) {
+        if (!index.isAssigned) {
+            return new SourceView.Index(PATTERN, index.metadata(), Map.of(), Set.of(0), null, Set.of(), null);
+        }
         boolean isReadable = index.isOpen && !index.name.equals(unreadable);
         return new SourceView.Index(PATTERN, index.metadata(), Map.of(0, index.stats()),
                 index.isOpen ? Set.of() : Set.of(0), null, isReadable || !index.isOpen ? Set.of() : Set.of(0),
@@ -164,7 +173,7 @@ final class ModelClusters {
                     new Position.Source("history", 1, copy.seqNo, copy.seqNo, copy.seqNo, copy.deleteSeqNo),
                     new Position.Target("history", 0, copy.prices.size(), Claims.NONE), Map.of(), List.of(), null, null);
             copies.put(name, new TargetCheck.Copy(registry.links().get(name), copy.metadata(), Map.of(0, position),
-                    Optional.empty()));
+                    Optional.empty(), (long) copy.prices.size()));
         });
         return copies;
     }

@@ -19,6 +19,7 @@ final class ModelIndex {
     final Set<String> aliases = new TreeSet<>();
     final Set<String> rolledOver = new TreeSet<>();
     boolean isOpen = true;
+    boolean isAssigned = true;
     /** In the source, the last write. In a copy, the last write of the source that it has. */
     long seqNo = -1;
     /** In the source, the last delete. In a copy, up to which write of the source it has the deletes. */

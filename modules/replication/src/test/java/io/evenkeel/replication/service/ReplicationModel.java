@@ -15,6 +15,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.state.Tables;
+import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.cluster.StoredJson;
 import io.evenkeel.replication.rules.ReplicationException;
 import io.evenkeel.replication.rules.ReplicationReport;
@@ -54,7 +55,7 @@ final class ReplicationModel implements RandomOperations.World {
         service = new DecisionPolicy.Service(new ServiceId("shop"), PRIMARY, STANDBY, DirectIndices.of(entry));
         judge = new ClientJudge(MAX_LAG, Duration.ofSeconds(3),
                 name -> !aliasesOnly || name.equals(RandomOperations.ALIAS), () -> now);
-        inventory = new TargetInventory(service.replicated(), report);
+        inventory = new TargetInventory(service.replicated(), report, Pace.DEFAULT);
     }
 
     @Override
@@ -74,7 +75,7 @@ final class ReplicationModel implements RandomOperations.World {
     /** The next writer knows only the stored report. */
     void restartWriter() throws ReplicationException {
         inventory = new TargetInventory(service.replicated(),
-                StoredJson.read(StoredJson.write(report), ReplicationReport.class, "report"));
+                StoredJson.read(StoredJson.write(report), ReplicationReport.class, "report"), Pace.DEFAULT);
         source = null;
     }
 
@@ -86,7 +87,7 @@ final class ReplicationModel implements RandomOperations.World {
                 source = clusters.poll(now);
             }
             var data = inventory.update(source, clusters.readCopies(), now);
-            report = inventory.complete(report.at(now).with(data));
+            report = inventory.complete(report.at(now).with(data), List.of());
             comparisons.add(new ReplicationReading(service.id(), STANDBY, List.of(), 0, data, now), now);
             compareLikeAnAgent();
             judge.check(verdicts(), data, clusters::searchStandby);

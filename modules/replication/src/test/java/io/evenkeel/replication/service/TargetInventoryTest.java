@@ -13,6 +13,7 @@ import io.evenkeel.core.facts.ReplicatedData.Lag;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.time.Gaps;
 import io.evenkeel.elasticsearch.index.ShardStats;
+import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.rules.Catalog;
 import io.evenkeel.replication.rules.Claims;
 import io.evenkeel.replication.rules.FailureCode;
@@ -52,7 +53,7 @@ final class TargetInventoryTest {
     private ReplicatedData data;
 
     private TargetInventory inventory(ReplicationReport earlier) {
-        return new TargetInventory(List.of(DirectIndex.replicated(entry, DecisionPolicy.MAX_LAG)), earlier);
+        return new TargetInventory(List.of(DirectIndex.replicated(entry, DecisionPolicy.MAX_LAG)), earlier, Pace.DEFAULT);
     }
 
     private static Instant at(int second) {
@@ -115,7 +116,7 @@ final class TargetInventoryTest {
     }
 
     private void restartWith(String nextEntry) {
-        var report = inventory.complete(NO_REPORT.with(data));
+        var report = inventory.complete(NO_REPORT.with(data), List.of());
         entry = nextEntry;
         inventory = inventory(report);
     }

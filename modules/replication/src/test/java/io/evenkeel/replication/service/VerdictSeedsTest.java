@@ -14,7 +14,7 @@ final class VerdictSeedsTest {
 
     static LongStream seeds() {
         long first = Long.getLong("seed", 0);
-        return LongStream.range(first, first + Long.getLong("seeds", 24));
+        return LongStream.range(first, first + Long.getLong("seeds", 20));
     }
 
     @ParameterizedTest

@@ -49,7 +49,9 @@ public final class ClientJudge {
     private Moment now;
     private String step = "start";
     private boolean isSourceDown;
-    private boolean failsReads;
+    private @Nullable String unreadable;
+    /** Replication cannot tell the deletes in an unreadable index from new documents that the standby lacks. */
+    private boolean hasUnreadableDeletes;
 
     /**
      * @param noticedWithin how long a change needs to reach a verdict
@@ -89,10 +91,21 @@ public final class ClientJudge {
         if (operation instanceof Operation.Create(var index) && lastHits.containsKey(index)) {
             replacedAt.put(index, now.serving());
         }
-        failsReads = operation instanceof Operation.FailReads || (failsReads && !(operation instanceof Operation.Repair));
+        noteFault(operation);
         var searchable = ledger.search();
         searchable.keySet().forEach(name -> names.computeIfAbsent(name, _ -> new NameLedger()));
         names.forEach((name, own) -> own.record(searchable.getOrDefault(name, Set.of()), now));
+    }
+
+    private void noteFault(Operation operation) {
+        if (operation instanceof Operation.FailReads(var index)) {
+            unreadable = index;
+        } else if (operation instanceof Operation.DeleteAll(var index)) {
+            hasUnreadableDeletes |= index.equals(unreadable);
+        } else if (operation instanceof Operation.Repair) {
+            unreadable = null;
+            hasUnreadableDeletes = false;
+        }
     }
 
     /** Call this when replication starts, because it cannot know how many documents a name had before. */
@@ -104,7 +117,7 @@ public final class ClientJudge {
     private void advance() {
         var passed = Duration.between(now.wall(), clock.instant());
         now = new Moment(now.wall().plus(passed), isSourceDown ? now.serving() : now.serving().plus(passed),
-                isSourceDown || failsReads ? now.readable() : now.readable().plus(passed));
+                isSourceDown || unreadable != null ? now.readable() : now.readable().plus(passed));
     }
 
     /**
@@ -216,9 +229,9 @@ public final class ClientJudge {
             }
         }
         if (move == Strictness.LEAVE_FAILED && searchable.stream().anyMatch(isUsed)) {
-            return searchable.stream().filter(isUsed).allMatch(complete::contains);
+            return !hasUnreadableDeletes && searchable.stream().filter(isUsed).allMatch(complete::contains);
         }
-        return !isSourceDown && !failsReads && !searchable.isEmpty() && complete.containsAll(searchable)
+        return !isSourceDown && unreadable == null && !searchable.isEmpty() && complete.containsAll(searchable)
                 && searchable.stream().allMatch(name -> names.get(name).findRemoved(lastHits.get(name).documents()).isEmpty());
     }
 

@@ -1,6 +1,7 @@
 package io.evenkeel.core.decision.policy;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,15 @@ public record DirectIndex(String name, @Nullable String timeField, Duration maxL
 
     public static DirectIndex replicated(String name, Duration maxLag) {
         return new DirectIndex(name, null, maxLag);
+    }
+
+    /**
+     * Returns the limit of the entry with this pattern, without its exclusions. If the entries have been edited and none
+     * has it, the shortest limit applies.
+     */
+    public static Duration maxLagOf(List<DirectIndex> entries, String inclusion) {
+        var own = entries.stream().filter(entry -> entry.pattern().inclusion().equals(inclusion)).toList();
+        return Collections.min((own.isEmpty() ? entries : own).stream().map(DirectIndex::maxLag).toList());
     }
 
     /**
