@@ -29,7 +29,7 @@ part release apicurio 'the pipeline and the same clients, with Apicurio as the r
 part release lab 'one lab with kcat, the AWS CLI and a drill' '.ci/lab.sh'
 part release interfaces 'the dashboard in a browser, watch, and applications in Python and Spring Boot' 'tagged interfaces'
 part release replication 'all kinds of documents and indices, random faults, and rewinds by real writers' 'tagged replication'
-part release verdict 'each verdict on the standby against a ledger, on Elasticsearch and on the whole OpenSearch' 'tagged verdict && on_whole_opensearch tagged verdict'
+part release verdict 'each verdict on the standby against what a client finds, on Elasticsearch and on the whole OpenSearch' 'tagged verdict && on_whole_opensearch tagged verdict'
 part release knn 'replication of the vectors of the k-NN plugin of OpenSearch' 'on_whole_opensearch tagged knn'
 part release queue '20 kills of the writer, comparisons, repairs and restores' 'tagged queue'
 part release lab-failover 'failovers, a hold, a switch, a killed pipeline, and a failback' 'with_resets tagged lab-failover'

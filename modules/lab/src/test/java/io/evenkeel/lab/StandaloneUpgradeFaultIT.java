@@ -61,6 +61,10 @@ final class StandaloneUpgradeFaultIT {
         assertThat(Indices.call(site.standby.url(), "GET", "/shop/_source/unreplicated", "")).isEqualTo("{\"n\":1}");
         assertThat(countWrites(site.primary)).as("only the recovered write was copied").isEqualTo(copied + 1);
 
+        assertThat(Indices.call(site.primary.url(), "GET", "/evenkeel-replication/_source/report-shop", ""))
+                .as("the released version must read what only this one writes")
+                .contains("\"names\"", "\"pendingAliases\"", "\"shortfalls\"");
+
         restartWith(released);
 
         Indices.call(site.standby.url(), "PUT", "/shop/_doc/after-rollback", "{}");

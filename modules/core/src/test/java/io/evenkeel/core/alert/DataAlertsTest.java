@@ -194,6 +194,21 @@ class DataAlertsTest {
     }
 
     @Test
+    void aNameThatKeepsFindingTooLittleWarnsWhileThePrimaryIsHealthy() {
+        replicate(STANDBY, ReplicationReading.State.COPYING, null, 0);
+        for (int minute = 0; minute < 4; minute++) {
+            var data = new ReplicatedData(now, List.of(SampleReadings.lag(now, now, ReplicatedData.Activity.NONE)),
+                    List.of(), null).withShortfalls(List.of(new ReplicatedData.Shortfall("live", 31, 2_000, true)));
+            apply(new DecisionInput.ReplicationRead(
+                    SampleReadings.of(STANDBY, ReplicationReading.State.COPYING, null, data, now)));
+            tickFor(60);
+        }
+
+        assertThat(named(AlertName.STANDBY_BEHIND).getLast().lines())
+                .anyMatch(line -> line.contains("a search of standby/live finds 31 of 2,000 documents"));
+    }
+
+    @Test
     void aLagThatLastsWarnsOnceWhileItGrows() {
         compareForAMinute(6, 5, null);
         assertThat(alerts).isEmpty();
