@@ -132,6 +132,7 @@ public final class ClientJudge {
         var surplus = new HashMap<String, String>();
         var searchable = ledger.search().keySet();
         var complete = new HashSet<String>();
+        var next = new HashMap<String, Instant>();
         for (String name : searchable) {
             var hits = search(name, standby);
             var own = names.get(name);
@@ -142,13 +143,15 @@ public final class ClientJudge {
                 if (own.findRemoved(hits.documents()).stream().anyMatch(at -> isOlder(at, maxLag))) {
                     surplus.put(name + " has old versions or deleted documents", found);
                 }
-                checkCompleteTime(name, hits, report);
+                // A copied document becomes searchable only with the next refresh.
+                if (lacksClaimedWrites(name, hits, report)) {
+                    require(!lasts(name, noticedWithin, next), "the complete time of " + name + " is not true", found);
+                }
             }
             if (hasNearlyAll(own, hits)) {
                 complete.add(name);
             }
         }
-        var next = new HashMap<String, Instant>();
         verdicts.forEach((move, verdict) -> {
             var wrong = new HashMap<>(lacks);
             wrong.putAll(move == Strictness.LEAVE_FAILED ? Map.of() : surplus);
@@ -203,15 +206,14 @@ public final class ClientJudge {
     }
 
     /** An operator reindexes from the time up to which the report says that the standby has every write. */
-    private void checkCompleteTime(String name, Hits hits, @Nullable ReplicatedData report) {
-        if (report != null && report.flaws().isEmpty() && ledger.indices().contains(name)) {
-            for (var missing : names.get(name).findMissing(hits.documents())) {
-                // A copied document becomes searchable with the next refresh.
-                var searchableAt = missing.wall().plus(noticedWithin);
-                require(!report.lags().stream().allMatch(lag -> lag.writesAsOf().isAfter(searchableAt)),
-                        "the complete time of " + name + " is not true", "error: " + hits.error());
-            }
+    private boolean lacksClaimedWrites(String name, Hits hits, @Nullable ReplicatedData report) {
+        if (report == null || !report.flaws().isEmpty() || !ledger.indices().contains(name)) {
+            return false;
         }
+        return names.get(name)
+                .findMissing(hits.documents())
+                .stream()
+                .anyMatch(at -> report.lags().stream().allMatch(lag -> lag.writesAsOf().isAfter(at.wall())));
     }
 
     private boolean hasNearlyAll(NameLedger name, Hits hits) {
