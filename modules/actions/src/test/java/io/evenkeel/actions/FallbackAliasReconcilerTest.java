@@ -246,6 +246,14 @@ class FallbackAliasReconcilerTest {
     }
 
     @Test
+    void aHoldOfTheServiceDoesNotStopSetting() {
+        signals.put(new OperatorOverride.Hold(new OperatorOverride.Terms("1", Subject.of(SEARCH),
+                Author.verified("ann"), "deploy", now, Expiry.never()), false));
+
+        assertThat(hasAliasAfter(Wish.SET)).isTrue();
+    }
+
+    @Test
     void rejectedCredentialsAreAProblemOnlyIfTheFallbackAliasIsWanted() {
         cluster.readFailure = new CallResult.Denied("401");
         hasAliasAfter(Wish.REMOVE);

@@ -293,10 +293,19 @@ public final class AgentComparisons {
 
     /** Returns when the newest comparison of both clusters began, or empty if there is none. */
     Optional<Instant> comparedAt(Service service) {
+        return medianTime(service, source -> Optional.ofNullable(complete.get(source)));
+    }
+
+    /** Returns when the newest reading of all shards of this cluster began, or empty if there is none. */
+    Optional<Instant> readAt(Service service, ClusterId cluster) {
+        return medianTime(service, source -> Optional.ofNullable(bySide.get(source + "@" + cluster)));
+    }
+
+    private Optional<Instant> medianTime(Service service, Function<String, Optional<Reading>> reading) {
         if (service.direct() == null) {
             return Optional.empty();
         }
-        return median(service, source -> Optional.ofNullable(complete.get(source)).map(Reading::at),
+        return median(service, source -> reading.apply(source).map(Reading::at),
                 Comparator.comparing((Optional<Instant> at) -> at.orElse(null),
                         Comparator.nullsLast(Comparator.<Instant>reverseOrder())),
                 Optional.empty());

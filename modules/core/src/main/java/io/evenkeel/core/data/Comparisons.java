@@ -161,8 +161,20 @@ public final class Comparisons {
 
     /** Returns when the oldest comparison or queue reading behind a verdict began, or empty if there is none. */
     public Optional<Instant> checkedAt(Service service, ClusterId cluster) {
+        return oldest(service, cluster, agents.comparedAt(service));
+    }
+
+    /**
+     * Like {@link #checkedAt}, but a reading of this cluster alone counts too. So this time also advances while the
+     * service's other cluster is down.
+     */
+    public Optional<Instant> readAt(Service service, ClusterId cluster) {
+        return oldest(service, cluster, agents.readAt(service, cluster));
+    }
+
+    private Optional<Instant> oldest(Service service, ClusterId cluster, Optional<Instant> ofAgents) {
         var times = new ArrayList<>(queues(service, cluster).map(KnownQueue::at).toList());
-        agents.comparedAt(service).ifPresent(times::add);
+        ofAgents.ifPresent(times::add);
         return times.stream().min(Comparator.naturalOrder());
     }
 

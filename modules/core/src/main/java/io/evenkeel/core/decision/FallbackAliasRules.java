@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * to send their searches there. The first matching line wins:
  *
  * <pre>
- * REMOVE  a hold names the cluster or the service
+ * REMOVE  the cluster is passive, and a hold names it
  * REMOVE  the cluster is distrusted: it has an outage, has lost data, breaks searches, stays behind,
  *         or has been active for 10 min
  * REMOVE  the cluster was distrusted, and the standby and catch-up gates have not passed since
@@ -41,6 +41,10 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The {@code catch-up} gate is evaluated as for a failover from a FAILED cluster. So a defect in the replicated data
  * that would not block that failover does not remove the alias. The exceptions are broken searches and overdue deletes.
+ *
+ * <p>
+ * A hold on the service or on the active cluster changes nothing here. Operators set such holds during an outage, when
+ * all searches depend on the alias.
  */
 final class FallbackAliasRules {
 
@@ -58,6 +62,8 @@ final class FallbackAliasRules {
     private final Comparisons comparisons;
     private final DataVerdict data;
     private final @Nullable Instant checkedAt;
+    /** When this cluster was last read. Unlike {@link #checkedAt}, it also advances while the other cluster is down. */
+    private final @Nullable Instant readAt;
 
     private FallbackAliasRules(DecisionStep step, Service service, ClusterId cluster) {
         this.service = service;
@@ -66,6 +72,7 @@ final class FallbackAliasRules {
         comparisons = step.state().comparisons();
         data = judge(service, step.now());
         checkedAt = comparisons.checkedAt(service, cluster).orElse(null);
+        readAt = comparisons.readAt(service, cluster).orElse(null);
     }
 
     /** Returns one decision for each cluster of the service. */
@@ -84,7 +91,7 @@ final class FallbackAliasRules {
         // This updates the history, so it must also run during a hold.
         var distrust = updateHistory(active);
         var hold = hold(Predicate.not(OperatorOverride.Hold::coversEverything));
-        if (hold.isPresent()) {
+        if (hold.isPresent() && !cluster.equals(active)) {
             return FallbackAlias.remove(cluster, hold.get());
         }
         if (distrust.isPresent()) {
@@ -107,7 +114,7 @@ final class FallbackAliasRules {
         if (checkedAt == null) {
             return FallbackAlias.leave(cluster, "the data of " + cluster + " was never compared");
         }
-        return new FallbackAlias(cluster, FallbackAlias.Wish.SET, cluster + " has the data of " + active, checkedAt);
+        return new FallbackAlias(cluster, FallbackAlias.Wish.SET, cluster + " has the data of " + active, readAt);
     }
 
     /** Updates what the rules remember about the cluster, and returns why its data cannot be trusted now. */
@@ -203,10 +210,15 @@ final class FallbackAliasRules {
         if (blocking.isPresent()) {
             return blocking;
         }
-        if (checkedAt != null && checkedAt.isBefore(distrustedAt)) {
+        if (checkedAt == null || !checkedAt.isBefore(distrustedAt)) {
+            return Optional.empty();
+        }
+        if (readAt == null || readAt.isBefore(distrustedAt)) {
             return Optional.of("the data of " + cluster + " has not been checked again yet");
         }
-        return Optional.empty();
+        // Only this cluster can be read. The outage of the other one must not excuse what has removed the alias.
+        var strict = comparisons.about(service, cluster, move.now()).judge(Strictness.FALLBACK);
+        return strict.allowsMove() ? Optional.empty() : Optional.of(strict.detail());
     }
 
     private Optional<String> blockingGate() {
@@ -238,7 +250,7 @@ final class FallbackAliasRules {
     }
 
     private Optional<String> hold(Predicate<OperatorOverride.Hold> kind) {
-        for (var hold : move.overrides().holding(List.of(service.id().value(), cluster.value()))) {
+        for (var hold : move.overrides().holding(List.of(cluster.value()))) {
             if (kind.test(hold)) {
                 return Optional.of(hold.by() + " holds " + (hold.coversEverything() ? "everything" : hold.subject()));
             }

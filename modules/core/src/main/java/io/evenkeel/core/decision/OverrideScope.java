@@ -44,11 +44,11 @@ public record OverrideScope(List<String> stopped, List<String> possible) {
         return new OverrideScope(texts(lines, true), texts(lines, false));
     }
 
-    /** Describes the effect on searches. Only a hold that names the service or the cluster removes a fallback alias. */
+    /** Describes the effect on searches. Only a hold that names the passive cluster removes a fallback alias. */
     private static Optional<Line> searches(Subject held, Service service) {
         String searches = "searches of " + service.id();
         if (held.equals(Subject.of(service.id()))) {
-            return Optional.of(new Line(true, searches + " do not fall back"));
+            return Optional.of(new Line(false, searches + " may still fall back"));
         }
         if (held.equals(Subject.of(service.primary())) || held.equals(Subject.of(service.standby()))) {
             return Optional.of(new Line(true, searches + " do not fall back to " + held));

@@ -131,22 +131,69 @@ class FallbackAliasRulesTest {
         assertWish(STANDBY, REMOVE, "lacks data");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"standby", "search"})
-    void aHoldOfTheClusterOrTheServiceRemovesItUntilItIsReleased(String subject) {
-        compare(9, 9).hold("*").hold(subject);
-        assertWish(STANDBY, REMOVE, "alex holds " + subject);
+    @Test
+    void aHoldOfThePassiveClusterRemovesItUntilItIsReleased() {
+        compare(9, 9).hold("*").hold("standby");
+        assertWish(STANDBY, REMOVE, "alex holds standby");
 
-        world.release("*").release(subject);
+        world.release("*").release("standby");
         assertWish(STANDBY, SET, "");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"primary", "standby/d1"})
-    void aHoldOfTheActiveClusterOrOfANodeChangesNothing(String subject) {
+    @ValueSource(strings = {"search", "primary", "standby/d1"})
+    void aHoldOfTheServiceOfTheActiveClusterOrOfANodeChangesNothing(String subject) {
         compare(9, 9).hold(subject);
-
         assertWish(STANDBY, SET, "");
+
+        world.cluster(PRIMARY, ClusterState.FAILED).later(600);
+        assertWish(STANDBY, SET, "");
+    }
+
+    /** Clients that still use the old cluster depend on the alias. */
+    @ParameterizedTest
+    @ValueSource(strings = {"search", "standby"})
+    void aHoldAfterAMoveLeavesItOnTheNewActiveCluster(String subject) {
+        compare(9, 9);
+        route53LeadsTo(STANDBY);
+        world.hold(subject);
+
+        assertWish(STANDBY, LEAVE, "is the active cluster");
+    }
+
+    /** A process that has just started sets the alias only after a check that began later. */
+    @Test
+    void inALongOutageEachReadingOfTheStandbyCountsAsACheck() {
+        compare(9, 9).hold("standby").cluster(PRIMARY, ClusterState.FAILED).later(7200).release("standby");
+        compare(side(STANDBY, 9));
+
+        assertThat(fallbackAlias(STANDBY))
+                .isEqualTo(new FallbackAlias(STANDBY, SET, "standby has the data of primary", world.now));
+    }
+
+    @Test
+    void aStandbyThatWasRestoredWithOlderDataDuringItsHoldDoesNotGetItBack() {
+        compare(9, 9).hold("standby").cluster(PRIMARY, ClusterState.FAILED).later(7200);
+        compare(side(STANDBY, 7)).release("standby");
+
+        assertThat(fallbackAlias(STANDBY).wish()).isNotEqualTo(SET);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"same, SET", "restored, REMOVE"})
+    void aStandbyThatRestartsDuringItsHoldInAnOutageGetsItBackIfItHasKeptItsShards(String shards,
+            FallbackAlias.Wish wish) {
+        compare(side(PRIMARY, 9), withHistory("same")).hold("standby").cluster(PRIMARY, ClusterState.FAILED).later(600);
+        world.cluster(STANDBY, ClusterState.FAILED).later(30).cluster(STANDBY, ClusterState.HEALTHY).later(90);
+        world.release("standby");
+        assertWish(STANDBY, REMOVE, "not compared since its outage");
+
+        compare(withHistory(shards));
+        assertWish(STANDBY, wish, "");
+    }
+
+    private static Side withHistory(String history) {
+        return new Side(STANDBY, side(STANDBY, 9).indices(), List.of(), false, history);
     }
 
     @Test

@@ -163,8 +163,9 @@ class OverridesInForceTest {
         var clusters = List.of(PRIMARY, DecisionWorld.STANDBY);
         assertThat(OverrideScope.of(override("ann", Kind.HOLD, "search", T0, Duration.ZERO), clusters, services))
                 .isEqualTo(new OverrideScope(
-                        List.of("search does not fail over", "searches of search do not fall back"),
-                        List.of("nodes of primary may still be replaced", "nodes of standby may still be replaced")));
+                        List.of("search does not fail over"),
+                        List.of("nodes of primary may still be replaced", "nodes of standby may still be replaced",
+                                "searches of search may still fall back")));
         assertThat(OverrideScope.of(override("ann", Kind.HOLD, "primary/d1", T0, Duration.ZERO), clusters, services))
                 .isEqualTo(new OverrideScope(List.of("primary/d1 is not replaced"),
                         List.of("other nodes of primary may still be replaced", "search may still fail over")));

@@ -125,6 +125,35 @@ class ReplicatedServiceTest {
                         STANDBY.value(), true, List.of(), List.of())));
     }
 
+    private void readStandbyAlone() {
+        world.later(1)
+                .apply(new DecisionInput.DataCompared(
+                        new DataComparison(SERVICE, Duration.ZERO, List.of(side(STANDBY, 500)), null), world.now));
+    }
+
+    @Test
+    void theFallbackReturnsAfterAHoldInALongOutageThatTheWriterHasNotSurvived() {
+        read(State.COPYING, 3);
+        compare();
+        world.hold("standby").cluster(PRIMARY, ClusterState.FAILED).later(7200);
+        assertThat(aliasOf(STANDBY)).isEqualTo(FallbackAlias.Wish.REMOVE);
+
+        world.release("standby");
+        readStandbyAlone();
+        assertThat(status().fallbackAlias(STANDBY).orElseThrow().checkedAt()).isEqualTo(world.now);
+    }
+
+    @Test
+    void aFallbackThatOverdueDeletesHaveEndedDoesNotReturnBecauseThePrimaryDies() {
+        compare();
+        readLag(world.now, world.now.minusSeconds(600));
+        assertThat(aliasOf(STANDBY)).isEqualTo(FallbackAlias.Wish.REMOVE);
+
+        world.later(1).hold("search").cluster(PRIMARY, ClusterState.FAILED);
+        readStandbyAlone();
+        assertThat(aliasOf(STANDBY)).isEqualTo(FallbackAlias.Wish.REMOVE);
+    }
+
     @Test
     void onlyTheLagOfTheReplicationCountsAndItGrowsWithoutReadings() {
         compare();

@@ -2,11 +2,14 @@ package io.evenkeel.core.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.FailoverPolicy;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,6 +60,49 @@ class WaitAfterStopTest {
         assertThat(held.requests).isEmpty();
         assertThat(held.last().reason()).contains("fail-over-after", "since the end of a hold");
         assertThat(held.later(1).requests).hasSize(1);
+    }
+
+    private static DecisionWorld failedAndNeedingApproval() {
+        var policy = DecisionPolicy.defaults("r1", DecisionWorld.POLICY.services()).withArmed(true);
+        return new DecisionWorld(policy.with(policy.safety().withApproval(Set.of(Action.FAIL_OVER))))
+                .cluster(DecisionWorld.PRIMARY, ClusterState.FAILED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"search", "primary", "standby", "*"})
+    void anApprovedFailoverThatIsDueStartsWhenTheHoldEnds(String subject) {
+        var held = failedAndNeedingApproval();
+        held.approve(held.last().incident()).later(10).hold(subject).later(600);
+        assertThat(held.requests).isEmpty();
+
+        assertThat(held.release(subject).requests).hasSize(1);
+    }
+
+    @Test
+    void anApprovalDoesNotShortenTheDelayFromTheFirstFailure() {
+        var held = failedAndNeedingApproval().hold("search");
+        held.approve(held.last().incident()).later(30).release("search").later(59);
+        assertThat(held.requests).isEmpty();
+
+        assertThat(held.later(1).requests).hasSize(1);
+    }
+
+    @Test
+    void anApprovalThatHasExpiredDuringTheHoldDoesNotCountButANewOneDoes() {
+        var held = failedAndNeedingApproval().hold("search");
+        held.approve(held.last().incident()).later(1_801).release("search");
+        assertThat(held.last().reason()).contains("fail-over-after", "since the end of a hold");
+
+        assertThat(held.approve(held.last().incident()).requests).hasSize(1);
+    }
+
+    @Test
+    void anApprovedFailoverThatAwsHasPostponedDoesNotWaitAgain() {
+        var held = failedAndNeedingApproval().later(100);
+        held.approve(held.last().incident()).answer(ActionOutcome.Status.POSTPONED).hold("search").later(600);
+        assertThat(held.requests).hasSize(1);
+
+        assertThat(held.release("search").requests).hasSize(2);
     }
 
     @Test

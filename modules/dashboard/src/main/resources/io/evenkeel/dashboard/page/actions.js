@@ -32,7 +32,7 @@ export const silence = (subject) => button('operate', {
 
 export const hold = (subject) => button('act', {
   verb: 'Hold', title: `Hold ${subject}`, duration: '2h',
-  text: `Evenkeel starts no action on ${subject}. Searches do not fall back to a cluster or in a service that is on hold. Probes and alerts continue.`,
+  text: `Evenkeel starts no action on ${subject}. Searches still fall back, except to a cluster that is on hold. Probes and alerts continue.`,
   path: 'holds', parameters: { subject }, command: command('hold', subject), done: `${subject} is on hold.`,
 });
 

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * only while it has this alias.
  *
  * @param reason one sentence for operators
- * @param checkedAt the start of the oldest check that justifies {@link Wish#SET}; null for the other values
+ * @param checkedAt the start of the oldest reading of this cluster that justifies {@link Wish#SET}; null for the other
+ *     values
  */
 public record FallbackAlias(ClusterId cluster, Wish wish, String reason, @Nullable Instant checkedAt) {
 

@@ -24,14 +24,23 @@ final class ModeGates {
 
     /** Defers until an operator approves, if the policy requires that. A dry run needs no approval. */
     static GateAnswer approval(GateContext.Automatic context) {
-        var fault = context.fault();
-        if (!context.safety().approval().contains(fault.action())) {
+        if (!context.safety().approval().contains(context.action())) {
             return yes(GateName.APPROVAL, "not needed");
         }
         if (!armedForManual(context).isYes()) {
             return yes(GateName.APPROVAL, "needed once it is armed");
         }
-        if (fault.requests().delay() != null) {
+        return findApproval(context);
+    }
+
+    /** Returns whether an operator has approved this action, and the approval still applies. */
+    static boolean isApproved(GateContext.Automatic context) {
+        return findApproval(context).isYes();
+    }
+
+    private static GateAnswer findApproval(GateContext.Automatic context) {
+        var fault = context.fault();
+        if (fault.requests().delay() != null && context.safety().approval().contains(fault.action())) {
             return yes(GateName.APPROVAL, "approved; AWS has not accepted the call yet");
         }
         var command = context.state().approval(fault.incident(), fault.subject()).orElse(null);

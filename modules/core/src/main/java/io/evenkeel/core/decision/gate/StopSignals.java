@@ -168,7 +168,7 @@ public final class StopSignals {
             return Optional.of("overrides: the newest overrides cannot be read");
         }
         var inForce = new OverridesInForce(overrides.values(), now.get());
-        var hold = OverrideGates.hold(inForce, List.of(service.value(), cluster.value()));
+        var hold = OverrideGates.hold(inForce, List.of(cluster.value()));
         var disarm = OverrideGates.disarm(inForce, Action.FAIL_OVER,
                 List.of(service.value(), cluster.value(), active.value()));
         var blocking = GateAnswer.describeFirstBlocking(List.of(hold, disarm));

@@ -79,9 +79,13 @@ final class TimingGates {
     /**
      * Defers until the failover delay has passed. The delay runs from the first probe that found the cluster unusable.
      * For a high search error rate, it runs from the transition that reported that rate.
+     *
+     * <p>
+     * The end of a hold restarts the delay, because the work of an operator may have caused the failure. That does not
+     * apply if an operator has approved the failover.
      */
     static GateAnswer failOverAfter(GateContext.Failover context) {
-        var begun = context.failingSince();
+        var begun = ModeGates.isApproved(context) ? context.fault().firstFailureAt() : context.failingSince();
         var after = context.failover().after();
         var gaps = context.gaps(context.from());
         var due = gaps.after(begun, after);

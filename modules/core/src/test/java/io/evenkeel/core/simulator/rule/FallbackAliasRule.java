@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rule 13: only a passive cluster with the data gets the fallback alias, and it loses the alias if it fails or stays
- * behind. Nothing else takes it away, least of all the death of the active cluster. The alias follows each wish at once
- * here.
+ * behind, or is held itself. Nothing else takes it away, least of all the death of the active cluster or a hold on the
+ * service. The alias follows each wish at once here.
  */
 final class FallbackAliasRule extends Rule {
 
@@ -166,6 +166,6 @@ final class FallbackAliasRule extends Rule {
     }
 
     private boolean isHeld(Side side) {
-        return holds.containsValue(side.cluster.value()) || holds.containsValue(side.service.id().value());
+        return holds.containsValue(side.cluster.value());
     }
 }
