@@ -42,10 +42,10 @@ services:
     ports: ["127.0.0.1:9467:9467"]
 
   # With empty topics, Evenkeel starts in dry run regardless of its configuration. This command is retried until run has
-  # started, and then exits.
+  # started, and then exits. Without --force, an index that you have created would make it retry forever.
   arm:
     <<: *evenkeel
-    command: ["arm", "*", "--by", "compose", "--reason", "the example has started"]
+    command: ["arm", "*", "--force", "--by", "compose", "--reason", "the example has started"]
     restart: on-failure
 
   agent-a:

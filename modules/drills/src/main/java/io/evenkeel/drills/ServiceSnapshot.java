@@ -45,7 +45,7 @@ record ServiceSnapshot(DataAge age, Optional<ClusterId> active, List<ClusterRow>
                 .stream()
                 .filter(firing -> firing.suppressed() == null || isFailure(firing.alert()))
                 .map(FiringAlert::alert)
-                .filter(alert -> alert.severity() != Alert.Severity.INFO)
+                .filter(alert -> alert.severity() != Alert.Severity.INFO && !AlertName.warnsOfUnlistedIndices(alert))
                 .filter(alert -> Stream.of(Labels.CLUSTER, Labels.SERVICE)
                         .map(alert::label)
                         .allMatch(name -> name.isEmpty() || names.contains(name)))

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.admin.testing.InMemoryLog;
 import io.evenkeel.core.action.Author;
+import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Subject;
@@ -17,7 +20,9 @@ import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.testing.SampleAlerts;
 import io.evenkeel.events.Topics;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class ServiceSnapshotTest {
@@ -50,6 +55,18 @@ class ServiceSnapshotTest {
 
         assertThat(realFailure("data-2")).isEmpty();
         assertThat(realFailure("data-1")).get().asString().contains("primary/data-2");
+    }
+
+    @Test
+    void theWarningAboutUnlistedIndicesStopsNoDrill() {
+        var problem = RunProblems.unlistedIndices(List.of("primary/logs"));
+        var labels = new TreeMap<>(problem.labels());
+        labels.put(Labels.NAME, problem.name().label());
+        log.publish(TOPICS.alerts(), new Alert("incident", 1, problem.status(), problem.severity(), problem.key(),
+                labels, problem.title(), problem.lines(), problem.command(), NOW, NOW));
+
+        assertThat(log.view("primary", "standby").alerts()).hasSize(1);
+        assertThat(ServiceSnapshot.read(log.view("primary", "standby"), SEARCH).incident()).isEmpty();
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.evenkeel.admin.status.FleetStatus;
 import io.evenkeel.cli.Evenkeel;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.command.OwnCommandLine;
 import io.evenkeel.server.process.AdminSessions;
@@ -173,6 +174,12 @@ final class StandaloneSite implements AutoCloseable {
                 .filter(wanted)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    List<Decision> decisions(String incident) {
+        try (var session = installation.openSession()) {
+            return session.history().decisions(incident);
+        }
     }
 
     List<LabPager.Page> pages() {

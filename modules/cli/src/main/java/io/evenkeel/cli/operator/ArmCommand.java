@@ -1,11 +1,15 @@
 package io.evenkeel.cli.operator;
 
 import io.evenkeel.admin.ActiveOverrides;
+import io.evenkeel.admin.CommandRejectedException;
+import io.evenkeel.admin.FleetView;
 import io.evenkeel.admin.OperatorActions;
+import io.evenkeel.core.action.Action;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.operator.OperatorOverride.Kind;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.doctor.Finding;
 import io.evenkeel.server.doctor.KafkaAuthentication;
 import java.time.Duration;
@@ -18,7 +22,8 @@ import picocli.CommandLine.Option;
 @Command(name = "arm", header = "End the dry run: allow actions on a cluster or a service", description = """
         In dry run, Evenkeel records its decisions but takes no action. 'evenkeel why INCIDENT' shows what it would \
         have done. Arming a subject also ends an earlier 'evenkeel disarm' of the same subject. To end a disarm \
-        without arming anything else, add its --id.""", footer = """
+        without arming anything else, add its --id. A failover is not armed while the active cluster has an index with \
+        documents that no service lists or excludes.""", footer = """
         evenkeel arm primary replace --reason "two weeks of dry run were right"
         evenkeel arm shop failover --reason "drill" --for 2h
         evenkeel arm '*' --id 3f9a1c2b --reason "the cause is fixed\"""")
@@ -37,6 +42,8 @@ public final class ArmCommand implements Callable<Integer> {
             description = "only end the disarm with this id, which 'evenkeel status' shows. The configuration and "
                     + "the other overrides then decide what is armed")
     private @Nullable String id;
+    @Option(names = "--force", description = "arm even if no service lists or excludes some indices")
+    private boolean force;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -50,12 +57,31 @@ public final class ArmCommand implements Callable<Integer> {
         }
         try (var session = options.openSession(config)) {
             if (id == null) {
+                checkIndices(config, session.fleet());
                 arm(session.operatorActions());
             } else {
                 endDisarm(session.operatorActions(), id);
             }
         }
         return 0;
+    }
+
+    /** Refuses to arm a failover that would leave indices behind. If the command ends a disarm, it only warns. */
+    private void checkIndices(EvenkeelConfig config, FleetView fleet) {
+        String action = armed.action();
+        if (force || (action != null && !action.equals(Action.FAIL_OVER.label()))) {
+            return;
+        }
+        var problems = new UnlistedIndexCheck(config, fleet, options::warn).findProblems(armed.subject());
+        if (problems.isEmpty()) {
+            return;
+        }
+        var subject = action == null ? armed.subject() : new Subject.ForAction(armed.subject(), action);
+        if (fleet.overrides().of(Kind.DISARM).stream().noneMatch(each -> subject.sharesAnActionWith(each.subject()))) {
+            throw new CommandRejectedException("nothing is armed: " + String.join(System.lineSeparator(), problems)
+                    + " To arm anyway, add --force.");
+        }
+        problems.forEach(options::warn);
     }
 
     private void arm(OperatorActions actions) throws InterruptedException {

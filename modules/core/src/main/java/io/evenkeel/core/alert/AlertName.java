@@ -38,7 +38,7 @@ public enum AlertName {
     HEALTH_CHECK_FAILING("HealthCheckFailing"),
     /** A cluster has no elected master. */
     CLUSTER_QUORUM_LOST("ClusterQuorumLost"),
-    /** A service runs on its standby, or has long been unable to fail over. */
+    /** A service runs on its standby or has long been unable to fail over, or no service lists an index. */
     SERVICE_UNPROTECTED("ServiceUnprotected"),
     /** A cluster still serves searches, but is not healthy. */
     CLUSTER_DEGRADED("ClusterDegraded"),
@@ -183,6 +183,11 @@ public enum AlertName {
     public static boolean followsEachMove(Alert alert) {
         return alert.severity() != Alert.Severity.PAGE
                 && isOneOf(alert, FAILOVER_INCOMPLETE, WRITES_BLOCKED, SERVICE_UNPROTECTED);
+    }
+
+    /** Returns whether the alert is the warning about indices that no service lists. It must block nothing. */
+    public static boolean warnsOfUnlistedIndices(Alert alert) {
+        return isOneOf(alert, SERVICE_UNPROTECTED) && alert.label(Labels.PART).equals(RunProblems.INDICES);
     }
 
     static boolean isOneOf(Alert alert, AlertName... names) {

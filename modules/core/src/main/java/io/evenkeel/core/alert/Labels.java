@@ -16,7 +16,7 @@ public final class Labels {
     public static final String NODE = "node";
     public static final String VANTAGE = "vantage";
     public static final String CHANNEL = "channel";
-    /** The part of {@code run} that is stalled, such as {@code health} or {@code actions}. */
+    /** The part of {@code run} that is stalled or reports the problem, such as {@code health} or {@code indices}. */
     public static final String PART = "part";
     /** The name of the running drill that explains the alert. */
     public static final String DRILL = "drill";

@@ -5,6 +5,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.FallbackAliasReading;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
+import io.evenkeel.core.text.Plural;
 import io.evenkeel.core.time.Durations;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,7 @@ public final class RunProblems {
 
     public static final String HEALTH = "health";
     static final String ACTIONS = "actions";
+    static final String INDICES = "indices";
     public static final String ALERT = "alert";
     public static final String TICKS = "ticks";
     public static final String TRANSACTIONS = "transactions";
@@ -235,6 +237,19 @@ public final class RunProblems {
                         new Remedy.Diagnose())
                 .withLabel(Labels.SERVICE, reading.service().value())
                 .withLabel(Labels.CLUSTER, reading.cluster().value());
+    }
+
+    /** @param indices the indices with documents that no service lists or excludes, as {@code cluster/index} */
+    public static ProblemReported unlistedIndices(List<String> indices) {
+        if (indices.isEmpty()) {
+            return ProblemReported.resolved(AlertName.SERVICE_UNPROTECTED, INDICES,
+                    "All indices are listed or excluded, or the process has stopped");
+        }
+        return ProblemReported.firing(AlertName.SERVICE_UNPROTECTED, INDICES, Severity.WARN,
+                "no service lists " + Plural.list(indices, 1),
+                List.of("Failovers still work, but these indices may then be missing or outdated: "
+                        + Plural.list(indices, 10), "Add them to the indices of a service, or exclude them there"),
+                new Remedy.Diagnose()).withLabel(Labels.PART, INDICES);
     }
 
     /** @param evidence why Evenkeel suspects that overrides were lost */

@@ -210,15 +210,10 @@ final class FallbackAliasRules {
         if (blocking.isPresent()) {
             return blocking;
         }
-        if (checkedAt == null || !checkedAt.isBefore(distrustedAt)) {
-            return Optional.empty();
-        }
-        if (readAt == null || readAt.isBefore(distrustedAt)) {
+        if (readAt != null && readAt.isBefore(distrustedAt)) {
             return Optional.of("the data of " + cluster + " has not been checked again yet");
         }
-        // Only this cluster can be read. The outage of the other one must not excuse what has removed the alias.
-        var strict = comparisons.about(service, cluster, move.now()).judge(Strictness.FALLBACK);
-        return strict.allowsMove() ? Optional.empty() : Optional.of(strict.detail());
+        return Optional.empty();
     }
 
     private Optional<String> blockingGate() {

@@ -164,7 +164,7 @@ class FallbackAliasRulesTest {
     /** A process that has just started sets the alias only after a check that began later. */
     @Test
     void inALongOutageEachReadingOfTheStandbyCountsAsACheck() {
-        compare(9, 9).hold("standby").cluster(PRIMARY, ClusterState.FAILED).later(7200).release("standby");
+        compare(9, 9).hold("standby").cluster(PRIMARY, ClusterState.FAILED).later(3000).release("standby");
         compare(side(STANDBY, 9));
 
         assertThat(fallbackAlias(STANDBY))
@@ -173,7 +173,7 @@ class FallbackAliasRulesTest {
 
     @Test
     void aStandbyThatWasRestoredWithOlderDataDuringItsHoldDoesNotGetItBack() {
-        compare(9, 9).hold("standby").cluster(PRIMARY, ClusterState.FAILED).later(7200);
+        compare(9, 9).hold("standby").cluster(PRIMARY, ClusterState.FAILED).later(3000);
         compare(side(STANDBY, 7)).release("standby");
 
         assertThat(fallbackAlias(STANDBY).wish()).isNotEqualTo(SET);

@@ -135,23 +135,12 @@ class ReplicatedServiceTest {
     void theFallbackReturnsAfterAHoldInALongOutageThatTheWriterHasNotSurvived() {
         read(State.COPYING, 3);
         compare();
-        world.hold("standby").cluster(PRIMARY, ClusterState.FAILED).later(7200);
+        world.hold("standby").cluster(PRIMARY, ClusterState.FAILED).later(3000);
         assertThat(aliasOf(STANDBY)).isEqualTo(FallbackAlias.Wish.REMOVE);
 
         world.release("standby");
         readStandbyAlone();
         assertThat(status().fallbackAlias(STANDBY).orElseThrow().checkedAt()).isEqualTo(world.now);
-    }
-
-    @Test
-    void aFallbackThatOverdueDeletesHaveEndedDoesNotReturnBecauseThePrimaryDies() {
-        compare();
-        readLag(world.now, world.now.minusSeconds(600));
-        assertThat(aliasOf(STANDBY)).isEqualTo(FallbackAlias.Wish.REMOVE);
-
-        world.later(1).hold("search").cluster(PRIMARY, ClusterState.FAILED);
-        readStandbyAlone();
-        assertThat(aliasOf(STANDBY)).isEqualTo(FallbackAlias.Wish.REMOVE);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.evenkeel.server.doctor;
 
 import io.evenkeel.server.config.SecretCheck;
+import io.evenkeel.core.text.Plural;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -57,8 +58,7 @@ public record Finding(Level level, @Nullable String text, @Nullable String fix) 
 
     /** Joins the first names for the text of a finding, as in "a, b and 3 more". */
     static String list(Collection<String> names, int limit) {
-        return String.join(", ", names.stream().limit(limit).toList())
-                + (names.size() > limit ? " and " + (names.size() - limit) + " more" : "");
+        return Plural.list(names, limit);
     }
 
     /** Returns this finding if the condition is true, otherwise OK. */

@@ -13,9 +13,11 @@ import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.events.kafka.TopicWatch;
 import io.evenkeel.events.registry.RegistryClient;
 import io.evenkeel.events.signing.Refusals;
+import io.evenkeel.server.access.IndexCoverage;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.topology.run.Changelogs;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Periodically rechecks what a pipeline process would otherwise read only at startup: its topics, its HOLD file, and
- * whether all components still have their state. A check that fails is retried later, and never stops the process.
+ * Periodically rechecks what a pipeline process would otherwise read only at startup: its topics, its HOLD file,
+ * whether the services list all indices, and whether all components still have their state. A check that fails is retried later, and never stops the process.
  */
 final class PeriodicChecks implements AutoCloseable {
 
@@ -118,6 +120,10 @@ final class PeriodicChecks implements AutoCloseable {
         every(Duration.ZERO, OFTEN, () -> report(RunProblems.registry(host, registry.outage().orElse(null))));
         every(Duration.ZERO, MINUTE,
                 () -> report(RunProblems.wrongTopics(watch.losingRecords(Changelogs.withTopics(topics)))));
+        var unlisted = new UnlistedIndexWatch(config);
+        every(MINUTE, MINUTE,
+                () -> unlisted.check(service -> IndexCoverage.findActive(session.fleet(), service))
+                        .ifPresent(this::report));
         compareAfter(FIRST_COMPARISON, MINUTE);
     }
 
@@ -204,6 +210,11 @@ final class PeriodicChecks implements AutoCloseable {
         }
         if (registry.outage().isPresent()) {
             report(RunProblems.registry(host, null));
+        }
+        // The next process may be an older version, which would never resolve this warning.
+        var allListed = RunProblems.unlistedIndices(List.of());
+        if (reported.containsKey(allListed.key())) {
+            report(allListed);
         }
     }
 }
