@@ -137,11 +137,10 @@ record LabConfig(Map<String, String> kafka, int replicas, URI registry, int http
         String lag = ifShort(", maxLag: 30s");
         // Every lab has the external index. An alert would fire if the service neither listed nor excluded it.
         String replicated = Indices.REPLICATED_INDICES + (external ? "" : ",-" + Indices.ORDERS_INDEX);
-        var indices = new ArrayList<>(
-                List.of("{name: '%s', syncedBy: replication%s}".formatted(replicated, lag),
-                        "{name: %s, syncedBy: replication%s}".formatted(Indices.DRILL_INDEX, lag),
-                        "{name: %s, syncedBy: queue, partitions: 3%s}".formatted(Indices.PRODUCTS_INDEX, lag),
-                        "{name: %s, syncedBy: queue, partitions: 1%s}".formatted(Indices.QUEUED_DRILL_INDEX, lag)));
+        var indices = new ArrayList<>(List.of("{name: '%s', syncedBy: replication%s}".formatted(replicated, lag),
+                "{name: %s, syncedBy: replication%s}".formatted(Indices.DRILL_INDEX, lag),
+                "{name: %s, syncedBy: queue, partitions: 3%s}".formatted(Indices.PRODUCTS_INDEX, lag),
+                "{name: %s, syncedBy: queue, partitions: 1%s}".formatted(Indices.QUEUED_DRILL_INDEX, lag)));
         if (external) {
             indices.add("{name: %s, syncedBy: external, timeField: %s, maxLag: 10s}".formatted(Indices.ORDERS_INDEX,
                     Indices.TIME_FIELD));

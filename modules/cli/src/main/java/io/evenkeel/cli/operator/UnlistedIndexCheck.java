@@ -76,14 +76,13 @@ record UnlistedIndexCheck(EvenkeelConfig config, FleetView fleet, Consumer<Strin
 
     private static String describe(IndexCoverage coverage, List<IndexListing.Searchable> unlisted) {
         var names = unlisted.stream().map(IndexListing.Searchable::name).toList();
-        return Stream
-                .of(Stream.of(
-                        coverage.cluster().id() + " has indices with documents that no service lists or excludes: "
-                                + Plural.list(names, NAMED) + ". After a failover, they may be missing or outdated.",
-                        "To protect them, add these lines to the indices of the service. Then run 'evenkeel prepare', and restart Evenkeel:"),
-                        coverage.suggestEntries(unlisted).stream().map("  "::concat),
-                        Stream.of("To do without an index, exclude it after a replicated pattern, as in 'shop-*,-"
-                                + names.getFirst() + "'."))
+        return Stream.of(Stream.of(
+                coverage.cluster().id() + " has indices with documents that no service lists or excludes: "
+                        + Plural.list(names, NAMED) + ". After a failover, they may be missing or outdated.",
+                "To protect them, add these lines to the indices of the service. Then run 'evenkeel prepare', and restart Evenkeel:"),
+                coverage.suggestEntries(unlisted).stream().map("  "::concat),
+                Stream.of("To do without an index, exclude it after a replicated pattern, as in 'shop-*,-"
+                        + names.getFirst() + "'."))
                 .flatMap(lines -> lines)
                 .collect(Collectors.joining(System.lineSeparator()));
     }

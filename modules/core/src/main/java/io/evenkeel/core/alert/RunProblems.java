@@ -245,11 +245,14 @@ public final class RunProblems {
             return ProblemReported.resolved(AlertName.SERVICE_UNPROTECTED, INDICES,
                     "All indices are listed or excluded, or the process has stopped");
         }
-        return ProblemReported.firing(AlertName.SERVICE_UNPROTECTED, INDICES, Severity.WARN,
-                "no service lists " + Plural.list(indices, 1),
-                List.of("Failovers still work, but these indices may then be missing or outdated: "
-                        + Plural.list(indices, 10), "Add them to the indices of a service, or exclude them there"),
-                new Remedy.Diagnose()).withLabel(Labels.PART, INDICES);
+        return ProblemReported
+                .firing(AlertName.SERVICE_UNPROTECTED, INDICES, Severity.WARN,
+                        "no service lists " + Plural.list(indices, 1),
+                        List.of("Failovers still work, but these indices may then be missing or outdated: "
+                                + Plural.list(indices, 10),
+                                "Add them to the indices of a service, or exclude them there"),
+                        new Remedy.Diagnose())
+                .withLabel(Labels.PART, INDICES);
     }
 
     /** @param evidence why Evenkeel suspects that overrides were lost */

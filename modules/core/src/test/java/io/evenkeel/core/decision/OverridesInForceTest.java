@@ -162,8 +162,7 @@ class OverridesInForceTest {
         var services = world(true).policy.services();
         var clusters = List.of(PRIMARY, DecisionWorld.STANDBY);
         assertThat(OverrideScope.of(override("ann", Kind.HOLD, "search", T0, Duration.ZERO), clusters, services))
-                .isEqualTo(new OverrideScope(
-                        List.of("search does not fail over"),
+                .isEqualTo(new OverrideScope(List.of("search does not fail over"),
                         List.of("nodes of primary may still be replaced", "nodes of standby may still be replaced",
                                 "searches of search may still fall back")));
         assertThat(OverrideScope.of(override("ann", Kind.HOLD, "primary/d1", T0, Duration.ZERO), clusters, services))

@@ -92,8 +92,9 @@ public record IndexCoverage(EvenkeelConfig config, Cluster cluster, List<Searcha
     public List<String> suggestEntries(List<Searchable> missing) {
         var unlisted = Set.copyOf(unlisted());
         var taken = Stream
-                .of(all.stream().filter(each -> each.isDataStream() || !unlisted.contains(each)).flatMap(
-                        each -> Stream.concat(Stream.of(each.name()), each.aliases().stream())),
+                .of(all.stream()
+                        .filter(each -> each.isDataStream() || !unlisted.contains(each))
+                        .flatMap(each -> Stream.concat(Stream.of(each.name()), each.aliases().stream())),
                         config.directIn(cluster.id()).stream().map(entry -> entry.pattern().inclusion()),
                         config.copiesIn(cluster.id()).stream().map(copy -> copy.index().name()))
                 .flatMap(names -> names)

@@ -76,9 +76,9 @@ record CoverageChecks(EvenkeelConfig config) {
         var cluster = coverage.cluster();
         var excluded = coverage.excluded().stream().map(Searchable::name).toList();
         var unlisted = coverage.unlisted().stream().map(Searchable::name).toList();
-        var ofUnlisted = Finding.warning(
-                cluster.id() + " has indices that no check covers: " + Finding.list(unlisted, NAMED)
-                        + ". If the other cluster lacks them, a search of a pattern gets 200 with no hits after a failover",
+        var ofUnlisted = Finding.warning(cluster.id() + " has indices that no check covers: "
+                + Finding.list(unlisted, NAMED)
+                + ". If the other cluster lacks them, a search of a pattern gets 200 with no hits after a failover",
                 "if applications search them, copy them to the other cluster and add them to the indices of the service");
         var ofExcluded = Finding.warning(
                 cluster.id() + " has indices that are unprotected, because a pattern excludes them: "

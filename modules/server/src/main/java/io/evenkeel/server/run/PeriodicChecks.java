@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Periodically rechecks what a pipeline process would otherwise read only at startup: its topics, its HOLD file,
- * whether the services list all indices, and whether all components still have their state. A check that fails is retried later, and never stops the process.
+ * whether the services list all indices, and whether all components still have their state. A check that fails is
+ * retried later, and never stops the process.
  */
 final class PeriodicChecks implements AutoCloseable {
 
@@ -121,9 +122,8 @@ final class PeriodicChecks implements AutoCloseable {
         every(Duration.ZERO, MINUTE,
                 () -> report(RunProblems.wrongTopics(watch.losingRecords(Changelogs.withTopics(topics)))));
         var unlisted = new UnlistedIndexWatch(config);
-        every(MINUTE, MINUTE,
-                () -> unlisted.check(service -> IndexCoverage.findActive(session.fleet(), service))
-                        .ifPresent(this::report));
+        every(MINUTE, MINUTE, () -> unlisted.check(service -> IndexCoverage.findActive(session.fleet(), service))
+                .ifPresent(this::report));
         compareAfter(FIRST_COMPARISON, MINUTE);
     }
 
