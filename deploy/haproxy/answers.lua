@@ -126,21 +126,59 @@ local function judge(status, body, has_timeout)
     return at and judge_result(read(body, at, true), has_timeout) or REFUSED
 end
 
+local function kind_of(path)
+    if path:find("/_doc/") or path:find("/_source/") or path:find("/_mget$") then
+        return "get"
+    elseif path:find("/_m?search$") or path:find("/_m?search/template$") or path:find("/_count$") then
+        return "search"
+    end
+    return "metadata"
+end
+
 -- Stores the properties of the request that the verdict depends on. A timeout in a compressed body is not detected.
 core.register_action("note-request", { "http-req" }, function(txn)
     local path = txn.sf:path():gsub("/$", "")
-    local kind = "metadata"
-    if path:find("/_doc/") or path:find("/_source/") or path:find("/_mget$") then
-        kind = "get"
-    elseif path:find("/_m?search$") or path:find("/_m?search/template$") or path:find("/_count$") then
-        kind = "search"
-    end
+    local kind = kind_of(path)
     txn:set_var("txn.is_metadata", kind == "metadata")
     -- A bare document can contain arbitrary field names.
     txn:set_var("txn.kind", (txn.sf:method() == "HEAD" or path:find("/_source/")) and "metadata" or kind)
     txn:set_var("txn.own_credentials", txn.f:req_fhdr_cnt("authorization") > 0)
     txn:set_var("txn.has_timeout", txn.sf:urlp("timeout") ~= ""
         or txn.sf:req_body():find('"timeout\\?"%s*:%s*\\?"%d') ~= nil)
+end)
+
+local function has_pattern(text)
+    return text:find("*", 1, true) or text:find("%%2[Aa]")
+end
+
+-- This API rejects allow_no_indices in its URL.
+local function is_multi_template(path)
+    return path:find("/_msearch/template$") ~= nil
+end
+
+-- Every second line of a multi search is a header, whose options take precedence over those of the URL.
+local function allows_no_indices(path, searches)
+    for header in searches:gmatch("([^\n]*)\n[^\n]*\n?") do
+        local option = header:match('"allow_?[nN]o_?[iI]ndices"%s*:%s*"?(%a+)')
+        local is_allowed = option == "true" or option ~= "false" and is_multi_template(path)
+        if is_allowed and (has_pattern(header) or has_pattern(path)) then
+            return true
+        end
+    end
+    return false
+end
+
+-- Lets a request fail if one of its patterns matches no index. HAProxy does not change a body, so this sets
+-- txn.allows_no_indices for a multi search that must not be sent.
+core.register_action("require-indices", { "http-req" }, function(txn)
+    local path = txn.sf:path():gsub("/$", "")
+    local kind = kind_of(path)
+    if kind == "search" and not is_multi_template(path)
+        or kind == "metadata" and has_pattern(path:match("^/?[^/]*")) then
+        local others = ("&" .. txn.sf:query()):gsub("&allow_no_indices[^&]*", ""):gsub("^&$", "")
+        txn.http:req_set_query("allow_no_indices=false" .. others)
+    end
+    txn:set_var("txn.allows_no_indices", path:find("/_msearch") ~= nil and allows_no_indices(path, txn.sf:req_body()))
 end)
 
 -- The wait for a body also ends when its connection closes. Then bytes are missing, although the buffer has room.

@@ -19,6 +19,9 @@ local FIRST_CHECK_WITHIN, SLOW_FIRST_CHECK_WITHIN = 2, 4.5
 local PAUSED_AFTER, NEW_CHECK_WITHIN, LOOKUP_WITHIN = 2, 1.2, 1.5
 -- HAProxy does not show when a probe was sent. With the default SEARCH_PROBE_TIMEOUT, a newer one ends within this time.
 local WRITE_COUNTS_FOR = 2
+-- Evenkeel stores two documents per service, and the fallback alias hides one of them once it has expired. An alias
+-- without an expiry finds both, or none.
+local COUNT_IF_EXPIRED = 1
 
 local HAS_STANDBY = os.getenv("SEARCH_STANDBY_HOST") ~= nil
 local clusters, active, started, warned = {}, nil, nil, false
@@ -110,21 +113,49 @@ end
 local function note_contact(cluster)
     if os.time() - cluster.contact > (cluster.was_away and LOST_AFTER or PATIENCE) then
         cluster.trusted_from = now() + DISTRUSTED_FOR
+        cluster.had_fallback = false
     end
     cluster.contact = os.time()
+end
+
+local function is_far(cluster)
+    return cluster.checked and now() - cluster.checked < ALIAS_EXPIRES_AFTER
+        and cluster.checked - cluster.slow_from > FAR_AFTER
+end
+
+local function is_left(cluster)
+    return cluster.is_left and not is_far(cluster)
+end
+
+local function opposite(cluster)
+    return clusters[cluster.name == "primary" and "standby" or "primary"]
+end
+
+-- An alias that expires while the other cluster is down stays valid until that cluster is up again, because a dead
+-- cluster gets no new data.
+local function note_alias(cluster, exists, is_valid)
+    local has_alias = is_valid or exists and cluster.had_fallback and is_left(opposite(cluster))
+    local has_expired = exists and not has_alias
+    if has_expired and not cluster.has_expired then
+        core.log(core.warning, "searches cannot fall back to " .. cluster.name
+            .. ", whose fallback alias has expired. Check that Evenkeel is running")
+    end
+    cluster.checked, cluster.has_alias, cluster.has_expired = now(), has_alias, has_expired
+    cluster.had_fallback = has_alias and now() >= cluster.trusted_from
 end
 
 -- HAProxy counts a new server as up before its first check, so only a check result proves that the fallback alias
 -- exists.
 local function read_alias(cluster)
-    local answered, has_alias, quick, slow, failed = false, false, false, false, false
+    local answered, exists, is_valid, quick, slow, failed = false, false, false, false, false, false
     for _, server in pairs(servers(cluster.name .. "-fallback")) do
         local stats = server:get_stats()
         local result = stats.check_status
         if is_slow(stats) then
             slow = true
         elseif result == "L7OK" or result == "L7RSP" or result == "L7STS" and stats.check_code < 500 then
-            answered, has_alias = true, has_alias or result == "L7OK"
+            answered, exists = true, exists or result == "L7OK"
+            is_valid = is_valid or result == "L7OK" and stats.check_code ~= COUNT_IF_EXPIRED
             quick = quick or stats.check_duration < SLOW_CHECK * 1000 or stats.check_code == 401
         else
             failed = failed or result:find("^L") ~= nil
@@ -135,7 +166,7 @@ local function read_alias(cluster)
         if quick or cluster.checked and now() - cluster.checked > ALIAS_EXPIRES_AFTER then
             cluster.slow_from = now()
         end
-        cluster.checked, cluster.has_alias = now(), has_alias
+        note_alias(cluster, exists, is_valid)
     end
     cluster.was_away = not answered and (cluster.was_away or failed and not slow)
 end
@@ -143,15 +174,6 @@ end
 local function is_readable(cluster)
     return cluster.has_alias and now() - cluster.checked < (cluster.was_away and ALIAS_EXPIRES_AFTER or PATIENCE)
         and now() >= cluster.trusted_from
-end
-
-local function is_far(cluster)
-    return cluster.checked and now() - cluster.checked < ALIAS_EXPIRES_AFTER
-        and cluster.checked - cluster.slow_from > FAR_AFTER
-end
-
-local function is_left(cluster)
-    return cluster.is_left and not is_far(cluster)
 end
 
 local function has_one_of(cluster, addresses)
@@ -180,7 +202,7 @@ local function follow(addresses)
 end
 
 local function other()
-    return active and clusters[active.name == "primary" and "standby" or "primary"]
+    return active and opposite(active)
 end
 
 -- Aborts the waiting searches and metadata requests that now have an alternative, so that they are retried there.
@@ -206,6 +228,7 @@ local function notice_pause()
         resumed = now()
         for _, cluster in pairs(clusters) do
             cluster.contact, cluster.trusted_from, cluster.has_alias, cluster.was_away = os.time(), now(), false, false
+            cluster.had_fallback = cluster.had_fallback and os.time() - last_awake < PATIENCE
         end
     end
     last_awake = os.time()

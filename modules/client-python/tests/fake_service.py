@@ -63,7 +63,7 @@ class FaultServer(ThreadingHTTPServer):
         self.requests = []
 
     def next_step(self, path, headers, client, body):
-        is_alias, is_probe = path == "/evenkeel-readable-shop/_count", path == "/evenkeel-canary/_count"
+        is_alias, is_probe = path.startswith("/evenkeel-readable-shop/_count?"), path == "/evenkeel-canary/_count"
         self.alias_checks += is_alias
         self.probes += is_probe
         if not (is_alias or is_probe):
@@ -118,6 +118,8 @@ class Handler(BaseHTTPRequestHandler):
                 self.answer("200", errors=True, items=[{"index": first}, {"delete": BLOCKED}])
             case "blocked":
                 self.answer("403", error=BLOCKED["error"])
+            case "expired":
+                self.answer("200", count=1)
             case _ if step in PARTIAL:
                 self.answer("200", **PARTIAL[step])
             case _:

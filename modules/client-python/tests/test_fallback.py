@@ -52,7 +52,7 @@ def test_all_waiting_searches_move_and_return_while_writes_and_gets_stay(service
     service.primary.release.set()
     assert [call.result(LIMIT)["from"] for call in stay] == [PRIMARY, PRIMARY]
     wait_until(lambda: client.search()["from"] == PRIMARY)
-    assert set(service.standby.requests) <= {"/_search", "/products/_search"}
+    assert {target.partition("?")[0] for target in service.standby.requests} <= {"/_search", "/products/_search"}
 
 
 @pytest.mark.parametrize("success", ["probe", "write"])
@@ -173,7 +173,9 @@ def test_a_filter_cannot_hide_a_partial_answer_of_the_other_side(service, connec
 
     connect_both().send("POST /bücher/_search?filter_path=hits").result(LIMIT)
 
-    assert service.standby.requests == ["/b%C3%BCcher/_search?filter_path=hits&allow_partial_search_results=false"]
+    assert service.standby.requests == [
+        "/b%C3%BCcher/_search?filter_path=hits&allow_no_indices=false&allow_partial_search_results=false"
+    ]
 
 
 def test_gets_fall_back_if_that_is_allowed(service, connect_both):

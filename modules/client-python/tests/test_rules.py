@@ -220,6 +220,35 @@ def test_a_process_that_was_frozen_forgets_the_fallback_alias_and_trusts_its_nex
     assert check(alias, 200, 12)
 
 
+def test_an_alias_that_expires_during_an_outage_is_kept_until_the_outage_ends():
+    alias = FallbackAliasState()
+
+    def is_readable(count, now, *, is_other_down=True):
+        alias.on_awake(now)
+        alias.on_check(answer(200, b'{"count":%d}' % count), now, now, is_other_down=is_other_down)
+        return alias.is_readable(now)
+
+    assert not is_readable(1, 0)
+    assert is_readable(2, 1) and is_readable(1, 2) and is_readable(1, 12)
+    assert not is_readable(1, 13, is_other_down=False) and not is_readable(1, 14)
+    assert is_readable(0, 15) and not is_readable(1, 80)
+
+
+def test_a_fallback_changes_only_the_headers_of_a_multi_search():
+    searches = b'{"allow_no_indices": %s}\n{"query":{"term":{"allow_no_indices":true}}}\n'
+    request = Request(RequestKind.MULTI_SEARCH, "POST", "/_msearch?allow_no_indices=true", {}, searches % b"true")
+
+    assert request.for_fallback().target == "/_msearch?allow_no_indices=false"
+    assert request.for_fallback().body == searches % b"false"
+
+
+@pytest.mark.parametrize("header, rest", [(b"", b"}"), (b"{ }", b"}"), (b'{"index":"a*"}', b',"index":"a*"}')])
+def test_a_multi_search_of_templates_requires_its_indices_in_each_header(header, rest):
+    request = Request(RequestKind.MULTI_SEARCH, "POST", "/_msearch/template", {}, (header + b"\n{}\n") * 2)
+
+    assert request.for_fallback() == request._replace(body=(b'{"allow_no_indices":false' + rest + b"\n{}\n") * 2)
+
+
 REAL_ANSWERS = (Path(__file__).parents[2] / "client/src/test/resources/answers.jsonl").read_text().splitlines()
 
 

@@ -16,6 +16,7 @@ locals {
     movable  = ["*"]
     canary   = ["evenkeel-canary"]
     fallback = ["evenkeel-canary", "evenkeel-readable-*"]
+    expiry   = ["evenkeel-canary"]
     queued   = flatten([for name in keys(local.queued) : [name, "${name}-*"]])
     drill    = ["evenkeel-drill*"]
   }

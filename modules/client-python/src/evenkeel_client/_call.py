@@ -14,7 +14,7 @@ from ._pool import Attempt
 from ._rules.answers import Verdict, with_foreign_terms
 from ._rules.blocks import find_block
 from ._rules.health import State
-from ._rules.requests import Outcome, Request, RequestKind, Response, is_failure, refuse_partial
+from ._rules.requests import Outcome, Request, RequestKind, Response, is_failure
 from ._service import Service
 from ._side import Address, InFlight, Side
 from ._source import Meta, Source
@@ -205,7 +205,7 @@ class Call:
         self._attempts += 1
         request, source = self._request, side.source
         if is_fallback:
-            request, source = request._replace(target=refuse_partial(request.target)), Source(side.name, True)
+            request, source = request.for_fallback(), Source(side.name, True)
         attempt = Attempt(request, source, self._deadline, partial(self._may_send, address, is_fallback))
         service.in_flight[attempt] = InFlight(address, address.pool, partial(self._should_move, address, is_fallback))
         try:

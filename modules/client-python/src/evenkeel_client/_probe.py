@@ -25,6 +25,7 @@ class Probe:
     def __init__(self, settings: Settings, active: ActiveCluster, in_flight: dict[Attempt, InFlight]) -> None:
         self._index = settings.probe_index
         self._alias = f"evenkeel-readable-{settings.service}"
+        self._alias_check = f"/{self._alias}/_count?q=evenkeel_fallback:%22{settings.service}%22"
         self._active = active
         self._in_flight = in_flight
         self._rejected_by: set[Side] = set()
@@ -32,7 +33,7 @@ class Probe:
     def check_address(self, address: Address) -> float | None:
         health, before = address.health, address.health.state
         health.on_probe_sent(time.monotonic())
-        outcome = self._count(address, self._index, health.probe_timeout)
+        outcome = self._count(address, f"/{self._index}/_count", health.probe_timeout)
         if address.is_retired:
             return None
         self._active.on_outcome(address, outcome)
@@ -65,14 +66,21 @@ class Probe:
         outcome: Outcome = NotSentError("no address")
         for address in sorted(side.addresses, key=lambda it: it.health.state):
             sent_at = clock()
-            latest = self._count(address, self._alias, ALIAS_TIMEOUT)
+            latest = self._count(address, self._alias_check, ALIAS_TIMEOUT)
             # If one address is slow and another is dead, the cluster counts as slow.
             outcome = outcome if is_failure(latest) and is_slow(outcome) else latest
             if judge_search(latest) is Verdict.FAILED:
                 address.health.suspect()
             if not is_failure(latest):
                 break
-        side.fallback_alias.on_check(outcome, sent_at, clock())
+        other, had_expired = self._active.other(side), side.fallback_alias.has_expired
+        is_other_down = other is not None and other.state_for(RequestKind.SEARCH) is not State.UP
+        side.fallback_alias.on_check(outcome, sent_at, clock(), is_other_down=is_other_down)
+        if side.fallback_alias.has_expired and not had_expired:
+            _log.warning(
+                "searches cannot fall back to %s, whose fallback alias has expired. Check that Evenkeel is running",
+                side.name,
+            )
         if isinstance(outcome, Response) and outcome.meta.status in (401, 403) and side not in self._rejected_by:
             self._rejected_by.add(side)
             _log.warning(
@@ -84,8 +92,8 @@ class Probe:
             )
         return max(0, started_at + ALIAS_INTERVAL - clock())
 
-    def _count(self, address: Address, index: str, timeout: float) -> Outcome:
-        request = Request(RequestKind.SEARCH, "GET", f"/{index}/_count", {"accept": "application/json"})
+    def _count(self, address: Address, target: str, timeout: float) -> Outcome:
+        request = Request(RequestKind.SEARCH, "GET", target, {"accept": "application/json"})
         attempt = Attempt(request, address.side.source, time.monotonic() + timeout, lambda: not address.is_retired)
         self._in_flight[attempt] = InFlight(address, address.probe_pool, None)
         try:

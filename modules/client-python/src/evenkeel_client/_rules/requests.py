@@ -39,14 +39,6 @@ def judge_search(outcome: Outcome) -> Verdict:
     return judge(outcome.meta.status, outcome.body) if isinstance(outcome, Response) else Verdict.FAILED
 
 
-def refuse_partial(target: str) -> str:
-    """``filter_path`` can hide that results are partial, so the cluster must fail such a search instead."""
-    path, _, query = target.partition("?")
-    if path.endswith("/_search") and "filter_path=" in query and "allow_partial_search_results=" not in query:
-        return target + "&allow_partial_search_results=false"
-    return target
-
-
 _INDEX = "(/_all|/[^_/][^/]*)?"
 _SEARCHES = re.compile(_INDEX + "/(_search|_search/template|_count)")
 _MULTI_SEARCHES = re.compile(_INDEX + "/(_msearch|_msearch/template)")
@@ -59,6 +51,8 @@ _DOCUMENTS = re.compile(_INDEX + "/(_bulk|_doc|(_doc|_create|_update)/[^/]+)")
 # The quotes are escaped in a template whose source is a string.
 _POINT_IN_TIME = re.compile(rb'"pit\\*"\s*:\s*\{[^{}]*"id\\*"')
 _TIMEOUT = re.compile(rb'"timeout\\?"\s*:\s*\\?"\d')
+_INDEX_PATTERN = re.compile(r"/[^/]*(\*|%2[Aa])")
+_ALLOW_NO_INDICES = re.compile(rb'("(?:allow_no_indices|allowNoIndices)"\s*:\s*"?)(?:true|false)')
 _CURSOR_REASON = (
     "A scroll or a point in time works only in the cluster that has opened it, and never falls back. "
     "If traffic has moved, start it again."
@@ -67,6 +61,18 @@ _CURSOR_REASON = (
 
 def _is_scroll(path: str, query: str) -> bool:
     return path.startswith("/_search/scroll") or "&scroll=" in "&" + query
+
+
+def _require_indices(searches: bytes, *, adds_option: bool) -> bytes:
+    """Every second line of a multi search is a header, whose options take precedence over those of the URL."""
+    lines = searches.split(b"\n")
+    for number in range(0, len(lines) - 1, 2):
+        header, is_set = _ALLOW_NO_INDICES.subn(rb"\1false", lines[number])
+        if adds_option and not is_set:
+            rest = header.strip()[1:].strip() or b"}"
+            header = b'{"allow_no_indices":false' + (b"" if rest == b"}" else b",") + rest
+        lines[number] = header
+    return b"\n".join(lines)
 
 
 class RequestKind(Enum):
@@ -131,6 +137,26 @@ class Request(NamedTuple):
     def is_conditional(self) -> bool:
         """Whether the write depends on a sequence number, which has a meaning only in the cluster it was read in."""
         return "if_seq_no=" in self.target or b'"if_seq_no"' in (self.body or b"")
+
+    def for_fallback(self) -> "Request":
+        """Returns a request that fails instead of returning incomplete results.
+
+        The passive cluster may lack the indices of a pattern, and ``filter_path`` could hide that results are partial.
+        """
+        path, _, query = self.target.partition("?")
+        parameters = query.split("&") if query else []
+        # This API rejects allow_no_indices in its URL.
+        is_multi_template = path.endswith("/_msearch/template")
+        has_pattern = self.kind is RequestKind.METADATA and _INDEX_PATTERN.match(path)
+        if has_pattern or (self.kind.is_search and not is_multi_template):
+            parameters = [it for it in parameters if it.partition("=")[0] != "allow_no_indices"]
+            parameters.append("allow_no_indices=false")
+        if path.endswith("/_search") and "filter_path=" in query and "allow_partial_search_results=" not in query:
+            parameters.append("allow_partial_search_results=false")
+        body = self.body
+        if body and self.kind is RequestKind.MULTI_SEARCH:
+            body = _require_indices(body, adds_option=is_multi_template)
+        return self._replace(target=f"{path}?{'&'.join(parameters)}" if parameters else path, body=body)
 
     def judge(self, outcome: Outcome) -> Verdict:
         """Classifies the outcome of this request. A 404 is a valid result, except for a search."""

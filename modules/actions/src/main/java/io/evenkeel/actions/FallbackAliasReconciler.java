@@ -1,5 +1,7 @@
 package io.evenkeel.actions;
 
+import io.evenkeel.actions.FallbackAliasClient.Expiry;
+import io.evenkeel.actions.FallbackAliasRenewal.Confirmation;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
@@ -11,6 +13,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,6 +28,11 @@ import org.slf4j.LoggerFactory;
  * <p>
  * A cluster may come back with a stale alias before DECISION has noticed its outage, or while Kafka is down. So this
  * class removes a stale alias on its own, and sets it again only after a later check of the data.
+ *
+ * <p>
+ * The alias expires unless a process renews it. An expired alias is not removed, because clients that have fallen back
+ * in time still use it. An alias without an expiry gets one only when this class would have set it too, so an operator
+ * can overrule the data check.
  *
  * <p>
  * One thread calls {@link #keep}, and any thread may read the report.
@@ -49,6 +58,15 @@ public final class FallbackAliasReconciler implements AutoCloseable {
     public record Inputs(ServiceStates states, StopSignals signals, HoldFile holdFile, LongSupplier nanoTime) {}
 
     /**
+     * What renews the alias, apart from the DECISION application.
+     *
+     * @param lifetime how long a confirmation lasts
+     * @param isReportCurrent reads whether the writer's report in the cluster confirms all data of the service
+     * @param silent the clusters of the service that do not respond. Its two instances share this thread-safe set
+     */
+    public record Renewals(Duration lifetime, BooleanSupplier isReportCurrent, Set<ClusterId> silent) {}
+
+    /**
      * The result of the latest attempt to read or change the fallback alias.
      *
      * @param isStuck whether an operator must fix something before the alias can change
@@ -59,6 +77,8 @@ public final class FallbackAliasReconciler implements AutoCloseable {
     private final ClusterId cluster;
     private final FallbackAliasClient alias;
     private final Inputs inputs;
+    private final Renewals renewals;
+    private final FallbackAliasRenewal renewal;
     private long lastRoundNanos;
     private Duration silentFor = Duration.ZERO;
     private FallbackAliasClient.@Nullable Seen seen;
@@ -70,11 +90,14 @@ public final class FallbackAliasReconciler implements AutoCloseable {
     private @Nullable Instant contactSince;
     private volatile @Nullable Report report;
 
-    public FallbackAliasReconciler(ServiceId service, ClusterId cluster, FallbackAliasClient alias, Inputs inputs) {
+    public FallbackAliasReconciler(ServiceId service, ClusterId cluster, FallbackAliasClient alias, Inputs inputs,
+            Renewals renewals) {
         this.service = service;
         this.cluster = cluster;
         this.alias = alias;
         this.inputs = inputs;
+        this.renewals = renewals;
+        renewal = new FallbackAliasRenewal(alias, renewals.lifetime());
         lastRoundNanos = inputs.nanoTime().getAsLong();
     }
 
@@ -89,6 +112,7 @@ public final class FallbackAliasReconciler implements AutoCloseable {
                 onSilence(why, Duration.ofNanos(Math.min(lastRoundNanos - before, LONGEST_ROUND.toNanos())));
             case FallbackAliasClient.Unread(var refusal) -> {
                 contactSince = null;
+                renewals.silent().remove(cluster);
                 // A denied read counts as stuck only if the fallback alias should be set or was last seen present,
                 // because a dry run needs no admin credentials.
                 report(null, refusal.detail(), refusal instanceof CallResult.Denied
@@ -102,6 +126,7 @@ public final class FallbackAliasReconciler implements AutoCloseable {
         silentFor = silentFor.plus(round);
         if (silentFor.compareTo(AWAY_AFTER) >= 0) {
             aliasIsStale = true;
+            renewals.silent().add(cluster);
             report(null, why, false);
         }
     }
@@ -113,6 +138,7 @@ public final class FallbackAliasReconciler implements AutoCloseable {
         }
         seen = now;
         silentFor = Duration.ZERO;
+        renewals.silent().remove(cluster);
         aliasIsStale &= now.present();
         // Record when contact began. Move that time back if the broker's clock has gone back.
         inputs.signals()
@@ -121,11 +147,55 @@ public final class FallbackAliasReconciler implements AutoCloseable {
                 .ifPresent(time -> contactSince = time);
         if (now.present()) {
             reasonToRemove().ifPresentOrElse(reason -> changed(false, alias.remove(), reason),
-                    () -> report(true, null, false));
+                    () -> keepValid(now.expiry()));
         } else {
+            renewal.reset();
             wanted(FallbackAlias.Wish.SET).filter(this::isCheckedSinceContact)
                     .ifPresentOrElse(this::set, () -> report(false, null, false));
         }
+    }
+
+    private void keepValid(Expiry expiry) {
+        if (expiry == Expiry.IMPOSSIBLE || (expiry == Expiry.NONE && !maySet())) {
+            renewal.reset();
+        } else if (renewal.renewIfDue(expiry == Expiry.STORED, this::confirm, lastRoundNanos)
+                && renewal.problem() != null) {
+            LOG.atWarn()
+                    .addKeyValue("service", service)
+                    .addKeyValue("cluster", cluster)
+                    .addKeyValue("reason", renewal.problem())
+                    .log("failed to renew the fallback alias");
+        }
+        report(!renewal.isExpired(), renewal.problem(), renewal.isStuck());
+    }
+
+    private Confirmation confirm() {
+        var desired = desired().orElse(null);
+        var now = inputs.signals().now().orElse(null);
+        if (desired == null || now == null) {
+            return confirmWithoutKafka();
+        }
+        if (desired.wish() == FallbackAlias.Wish.SET) {
+            return Confirmation.CURRENT;
+        }
+        var confirmedAt = desired.confirmedAt();
+        if (confirmedAt == null) {
+            return Confirmation.NONE;
+        }
+        return now.isBefore(confirmedAt.plus(renewals.lifetime())) ? Confirmation.CURRENT : Confirmation.UNCHANGED;
+    }
+
+    /** Kafka may have died together with the active cluster, and that must not end the fallback. */
+    private Confirmation confirmWithoutKafka() {
+        if (renewals.isReportCurrent().getAsBoolean()) {
+            return Confirmation.CURRENT;
+        }
+        return renewals.silent().isEmpty() ? Confirmation.NONE : Confirmation.UNCHANGED;
+    }
+
+    private boolean maySet() {
+        return wanted(FallbackAlias.Wish.SET).filter(this::isCheckedSinceContact).isPresent()
+                && refusalToSet().isEmpty();
     }
 
     private Optional<String> reasonToRemove() {
@@ -139,12 +209,13 @@ public final class FallbackAliasReconciler implements AutoCloseable {
     }
 
     private void set(FallbackAlias desired) {
+        refusalToSet().ifPresentOrElse(refusal -> report(false, refusal, false),
+                () -> changed(true, alias.set(), desired.reason()));
+    }
+
+    private Optional<String> refusalToSet() {
         var active = Objects.requireNonNull(inputs.states().of(service)).status().active();
-        inputs.holdFile()
-                .refusal()
-                .or(() -> inputs.signals().refusalToSetAlias(service, cluster, active))
-                .ifPresentOrElse(refusal -> report(false, refusal, false),
-                        () -> changed(true, alias.set(), desired.reason()));
+        return inputs.holdFile().refusal().or(() -> inputs.signals().refusalToSetAlias(service, cluster, active));
     }
 
     private void changed(boolean present, CallResult result, String reason) {
@@ -171,14 +242,17 @@ public final class FallbackAliasReconciler implements AutoCloseable {
      * Empty if DECISION wants something else, or if the service state is unknown or has expired.
      */
     private Optional<FallbackAlias> wanted(FallbackAlias.Wish wish) {
+        return desired().filter(desired -> desired.wish() == wish);
+    }
+
+    private Optional<FallbackAlias> desired() {
         var known = inputs.states().of(service);
         return known == null
                 ? Optional.empty()
                 : inputs.signals()
                         .now()
                         .filter(known.at().plus(ServiceStatus.MAX_AGE)::isAfter)
-                        .flatMap(_ -> known.status().fallbackAlias(cluster))
-                        .filter(desired -> desired.wish() == wish);
+                        .flatMap(_ -> known.status().fallbackAlias(cluster));
     }
 
     private void report(@Nullable Boolean present, @Nullable String problem, boolean isStuck) {

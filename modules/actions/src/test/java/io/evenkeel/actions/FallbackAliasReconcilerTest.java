@@ -21,7 +21,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,21 +36,41 @@ class FallbackAliasReconcilerTest {
     private static final ClusterId STANDBY = new ClusterId("standby");
     private static final Instant T0 = Instant.parse("2026-12-26T10:00:00Z");
 
-    private static final class Cluster implements FallbackAliasClient {
+    private static final Duration LIFETIME = Duration.ofMinutes(3);
+
+    private final class Cluster implements FallbackAliasClient {
 
         private boolean hasAlias;
         private String canary = "first";
         private @Nullable CallResult readFailure;
         private @Nullable CallResult changeFailure;
+        private @Nullable CallResult renewalFailure;
+        private @Nullable Instant expiresAt;
 
         @Override
         public Found read() {
-            return readFailure == null ? new Seen(hasAlias, canary) : new Unread(readFailure);
+            return readFailure == null
+                    ? new Seen(hasAlias, canary, expiresAt == null ? Expiry.NONE : Expiry.STORED)
+                    : new Unread(readFailure);
         }
 
         @Override
         public CallResult set() {
             return change(true);
+        }
+
+        @Override
+        public Validity readExpiry() {
+            return new Checked(expiresAt != null && expiresAt.isBefore(now));
+        }
+
+        @Override
+        public CallResult renew(Duration lifetime) {
+            if (renewalFailure != null) {
+                return renewalFailure;
+            }
+            expiresAt = now.plus(lifetime);
+            return new CallResult.Done("renewed");
         }
 
         @Override
@@ -61,6 +83,7 @@ class FallbackAliasReconcilerTest {
                 return changeFailure;
             }
             hasAlias = to;
+            expiresAt = null;
             return new CallResult.Done("changed");
         }
 
@@ -74,6 +97,8 @@ class FallbackAliasReconcilerTest {
     private final ServiceStates states = new ServiceStates();
     private Instant now = T0;
     private boolean kafkaIsUp = true;
+    private boolean isReportCurrent;
+    private final Set<ClusterId> silent = new HashSet<>();
     private StopSignals signals;
     private FallbackAliasReconciler keeper;
 
@@ -88,7 +113,8 @@ class FallbackAliasReconcilerTest {
     private void start(boolean armedByFile) {
         signals = new StopSignals(this::nanos, armedByFile);
         keeper = new FallbackAliasReconciler(SEARCH, STANDBY, cluster,
-                new FallbackAliasReconciler.Inputs(states, signals, HoldFile.in(home), this::nanos));
+                new FallbackAliasReconciler.Inputs(states, signals, HoldFile.in(home), this::nanos),
+                new FallbackAliasReconciler.Renewals(LIFETIME, () -> isReportCurrent, silent));
         rounds(1);
     }
 
@@ -110,8 +136,11 @@ class FallbackAliasReconcilerTest {
     /** After a check of the data that has just begun. */
     private void decide(Wish wish) {
         now = now.plusSeconds(1);
-        var status = new ServiceStatus(SEARCH, PRIMARY, new ServicePhase.Stable(), T0, 1)
-                .with(List.of(new FallbackAlias(STANDBY, wish, "because", now)));
+        publish(new FallbackAlias(STANDBY, wish, "because", now));
+    }
+
+    private void publish(FallbackAlias desired) {
+        var status = new ServiceStatus(SEARCH, PRIMARY, new ServicePhase.Stable(), T0, 1).with(List.of(desired));
         states.read(new TopicReader.Entry<>(SEARCH.value(), status, 0, now));
     }
 
@@ -119,6 +148,28 @@ class FallbackAliasReconcilerTest {
         decide(wish);
         rounds(1);
         return cluster.hasAlias;
+    }
+
+    private void setWithExpiry() {
+        decide(Wish.SET);
+        rounds(2);
+        assertThat(cluster.expiresAt).isEqualTo(now.plus(LIFETIME));
+    }
+
+    /** Returns whether clients may fall back after twice the lifetime, in which DECISION keeps doing this. */
+    private boolean isValidAfter(Runnable decision) {
+        for (var end = now.plus(LIFETIME.multipliedBy(2)); now.isBefore(end);) {
+            decision.run();
+            rounds(1);
+        }
+        boolean isValid = cluster.expiresAt == null || cluster.expiresAt.isAfter(now);
+        assertThat(cluster.hasAlias).as("clients that have fallen back still need the alias").isTrue();
+        assertThat(report().reading().present()).isEqualTo(isValid);
+        return isValid;
+    }
+
+    private void leave(@Nullable Instant confirmedAt) {
+        publish(FallbackAlias.leave(STANDBY, "because").withConfirmedAt(confirmedAt));
     }
 
     private void outage(int rounds) {
@@ -140,6 +191,84 @@ class FallbackAliasReconcilerTest {
         assertThat(hasAliasAfter(Wish.LEAVE)).isTrue();
         assertThat(hasAliasAfter(Wish.REMOVE)).isFalse();
         assertThat(report().reading().present()).isFalse();
+    }
+
+    @Test
+    void theAliasExpiresUnlessItsDataIsConfirmed() {
+        setWithExpiry();
+
+        assertThat(isValidAfter(() -> decide(Wish.SET))).isTrue();
+        assertThat(isValidAfter(() -> leave(null))).isFalse();
+        assertThat(report().isStuck()).isFalse();
+        assertThat(isValidAfter(() -> leave(now))).isTrue();
+    }
+
+    @Test
+    void theDeathOfThePrimaryKeepsAValidAliasButBringsNoExpiredOneBack() {
+        setWithExpiry();
+        var lastCheck = now;
+
+        assertThat(isValidAfter(() -> leave(lastCheck))).isTrue();
+        assertThat(isValidAfter(() -> leave(null))).isFalse();
+        assertThat(isValidAfter(() -> leave(lastCheck))).isFalse();
+    }
+
+    @Test
+    void withoutKafkaTheReportOfTheWriterOrASilentPrimaryRenewsTheAlias() {
+        setWithExpiry();
+        kafkaIsUp = false;
+
+        assertThat(isValidAfter(() -> silent.add(PRIMARY))).isTrue();
+        assertThat(isValidAfter(silent::clear)).isFalse();
+        assertThat(isValidAfter(() -> silent.add(PRIMARY))).isFalse();
+        silent.clear();
+        assertThat(isValidAfter(() -> isReportCurrent = true)).isTrue();
+    }
+
+    @Test
+    void aClusterCountsAsSilentOnlyDuringItsOutage() {
+        cluster.readFailure = new CallResult.NoResponse("timed out");
+        rounds(4);
+        assertThat(silent).containsExactly(STANDBY);
+
+        outage(0);
+        assertThat(silent).isEmpty();
+    }
+
+    @Test
+    void anAliasThatWasSetByHandExpiresOnlyOnceEvenkeelWouldHaveSetIt() {
+        cluster.hasAlias = true;
+
+        assertThat(isValidAfter(() -> leave(now))).isTrue();
+        assertThat(cluster.expiresAt).isNull();
+
+        hasAliasAfter(Wish.SET);
+        assertThat(cluster.expiresAt).isEqualTo(now.plus(LIFETIME));
+    }
+
+    @Test
+    void anAliasWhoseExpiryCannotBeStoredStaysAndIsAProblem() {
+        cluster.renewalFailure = new CallResult.Denied("403");
+
+        assertThat(isValidAfter(() -> decide(Wish.SET))).isTrue();
+        assertThat(report().isStuck()).isTrue();
+        assertThat(report().reading().problem()).contains("never expires", "403");
+    }
+
+    @Test
+    void aRenewalThatFailsIsAProblemBeforeTheAliasExpires() {
+        setWithExpiry();
+        cluster.renewalFailure = new CallResult.NoResponse("timed out");
+        for (int round = 0; round < 12; round++) {
+            hasAliasAfter(Wish.SET);
+        }
+        assertThat(report().isStuck()).isTrue();
+        assertThat(report().reading().present()).isTrue();
+        assertThat(isValidAfter(() -> decide(Wish.SET))).isFalse();
+
+        cluster.renewalFailure = null;
+        assertThat(isValidAfter(() -> decide(Wish.SET))).isTrue();
+        assertThat(report().isStuck()).isFalse();
     }
 
     @Test

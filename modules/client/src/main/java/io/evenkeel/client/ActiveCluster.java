@@ -96,13 +96,18 @@ final class ActiveCluster implements AutoCloseable {
                 TimeUnit.MILLISECONDS));
         String service = settings.service();
         if (service != null) {
-            watcher.scheduleWithFixedDelay(() -> sides.forEach(side -> side.checkFallbackAlias(service)), 0,
+            watcher.scheduleWithFixedDelay(() -> sides.forEach(side -> checkFallbackAlias(side, service)), 0,
                     ALIAS_CHECK_MILLIS, TimeUnit.MILLISECONDS);
             var other = roles.other();
             if (other != null) {
-                other.checkFallbackAlias(service).join();
+                checkFallbackAlias(other, service).join();
             }
         }
+    }
+
+    private CompletableFuture<?> checkFallbackAlias(ClusterConnection side, String service) {
+        return side.checkFallbackAlias(service,
+                () -> sides.stream().noneMatch(other -> !other.equals(side) && other.isUpFor(RequestKind.SEARCH)));
     }
 
     Roles roles() {

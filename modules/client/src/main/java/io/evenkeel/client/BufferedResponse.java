@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpResponse;
@@ -21,12 +22,26 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // The content is neither changed nor compared.
 record BufferedResponse(Node node, HttpResponse head, byte[] content, Source source) implements Outcome, Response {
     private static final JsonFactory JSON = new JsonFactory();
+    private static final Pattern COUNT_OF_ONE = Pattern.compile("\"count\"\\s*:\\s*1\\b");
     private static final int EXCERPT_BYTES = 2000;
     /** A primary term that no shard reaches: the largest integer that JavaScript represents exactly. */
     private static final String FOREIGN_TERM = "9007199254740991";
 
     BufferedResponse from(Source other) {
         return new BufferedResponse(node, head, content, other);
+    }
+
+    /**
+     * Interprets the response to {@link PreparedRequest#aliasCheck}. Evenkeel stores two documents per service, and the
+     * alias hides one of them once it has expired. An alias without an expiry finds both, or none.
+     */
+    FallbackAliasState.Alias asAliasCheck() {
+        if (!isComplete()) {
+            return FallbackAliasState.Alias.MISSING;
+        }
+        return COUNT_OF_ONE.matcher(excerpt()).find()
+                ? FallbackAliasState.Alias.EXPIRED
+                : FallbackAliasState.Alias.VALID;
     }
 
     /** Returns whether this is a complete search response. */

@@ -222,7 +222,7 @@ final class Call {
         exchange.outcome().thenAccept(outcome -> onEnd(attempt, outcome));
         var reason = abortReason;
         if (reason == null) {
-            var outgoing = isFallback ? request.refusingPartialResults() : request;
+            var outgoing = isFallback ? request.forFallback(kind) : request;
             address.queue().add(exchange, timeLeft(), () -> side.pool().send(address.ip(), outgoing, exchange));
         } else {
             exchange.fail(reason);

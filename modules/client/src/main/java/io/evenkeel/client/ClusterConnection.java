@@ -1,5 +1,6 @@
 package io.evenkeel.client;
 
+import io.evenkeel.client.FallbackAliasState.Alias;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +32,7 @@ final class ClusterConnection implements AutoCloseable {
     private final FallbackAliasState fallbackAlias;
     private final AtomicInteger turn = new AtomicInteger();
     private final AtomicBoolean areCredentialsRejected = new AtomicBoolean();
+    private final AtomicBoolean hasAliasExpired = new AtomicBoolean();
     private volatile List<Address> addresses = List.of();
 
     /** @param hasAlternative whether searches may fall back to the other cluster */
@@ -144,10 +146,12 @@ final class ClusterConnection implements AutoCloseable {
     /**
      * Checks the fallback alias. It queries every address, so that one hanging address cannot make the alias expire.
      * The future completes with the first response.
+     *
+     * @param isOtherDown whether searches have left the service's other cluster
      */
     @SuppressWarnings("FutureReturnValueIgnored") // An outcome never completes exceptionally.
-    CompletableFuture<?> checkFallbackAlias(String service) {
-        var request = PreparedRequest.count("evenkeel-readable-" + service);
+    CompletableFuture<?> checkFallbackAlias(String service, BooleanSupplier isOtherDown) {
+        var request = PreparedRequest.aliasCheck(service);
         var sentAt = clock.instant();
         fallbackAlias.onAwake(sentAt);
         var checked = new CompletableFuture<Boolean>();
@@ -158,7 +162,7 @@ final class ClusterConnection implements AutoCloseable {
                     if (end.isSlow()) {
                         isSlow.set(true);
                     } else if (end instanceof BufferedResponse answer && answer.statusCode() < 500) {
-                        onFallbackAliasCheck(address, answer, sentAt);
+                        onFallbackAliasCheck(address, answer, isOtherDown.getAsBoolean(), sentAt);
                         checked.complete(true);
                     }
                 }));
@@ -171,8 +175,16 @@ final class ClusterConnection implements AutoCloseable {
         return checked;
     }
 
-    private void onFallbackAliasCheck(Address address, BufferedResponse answer, Instant sentAt) {
-        fallbackAlias.onAnswer(answer.isComplete(), sentAt, clock.instant());
+    private void onFallbackAliasCheck(Address address, BufferedResponse answer, boolean isOtherDown, Instant sentAt) {
+        var alias = answer.asAliasCheck();
+        fallbackAlias.onAnswer(alias, isOtherDown, sentAt, clock.instant());
+        boolean isLost = alias == Alias.EXPIRED && !isReadable();
+        if (!hasAliasExpired.getAndSet(isLost) && isLost) {
+            LOG.atWarn()
+                    .addKeyValue("cluster", cluster)
+                    .log("searches cannot fall back to this cluster: its fallback alias has expired. "
+                            + "Check that Evenkeel is running");
+        }
         if (answer.hasStatus(401)) {
             address.health().suspect();
         }

@@ -10,10 +10,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * A cluster is readable while a recent check has found the alias. After a long loss of contact, the alias is not
- * trusted for 30 s, because the cluster may have returned with outdated data. This class does no I/O and reads no
- * clock. Thread-safe.
+ * trusted for 30 s, because the cluster may have returned with outdated data. An alias that expires while the other
+ * cluster is down stays valid until that cluster is up again, because a dead cluster gets no new data. This class does
+ * no I/O and reads no clock. Thread-safe.
  */
 final class FallbackAliasState {
+
+    /** What a check has found. */
+    enum Alias {
+        VALID,
+        /** The alias exists, but Evenkeel has not confirmed it in time. */
+        EXPIRED,
+        MISSING
+    }
 
     /**
      * How long a check that found the fallback alias stays valid while later checks fail. Fallback must stop within 5 s
@@ -43,6 +52,8 @@ final class FallbackAliasState {
     private Instant newestCheck;
     private @Nullable Instant seenAt;
     private boolean isKnown;
+    /** Whether the last response has allowed the fallback. Unlike {@link #seenAt}, it outlasts a short suspension. */
+    private boolean hadFallback;
     /** Whether a check has failed since the last response, for a reason other than a timeout. */
     private boolean wasAway;
 
@@ -60,6 +71,7 @@ final class FallbackAliasState {
      */
     synchronized void onAwake(Instant now) {
         if (now.isAfter(awakeAt.plus(FROZEN_AFTER))) {
+            hadFallback &= now.isBefore(awakeAt.plus(PATIENCE));
             contactAt = now;
             trustedFrom = now;
             newestCheck = now;
@@ -75,16 +87,23 @@ final class FallbackAliasState {
         onAwake(now);
         if (now.isAfter(contactAt.plus(wasAway ? CONTACT_LOST_AFTER : PATIENCE))) {
             trustedFrom = now.plus(DISTRUSTED_FOR);
+            hadFallback = false;
         }
         contactAt = now;
     }
 
-    /** Records the result of a check. Checks overlap, so they may complete out of order. */
-    synchronized void onAnswer(boolean hasAlias, Instant sentAt, Instant now) {
+    /**
+     * Records the result of a check. Checks overlap, so they may complete out of order.
+     *
+     * @param isOtherDown whether searches have left the service's other cluster
+     */
+    synchronized void onAnswer(Alias alias, boolean isOtherDown, Instant sentAt, Instant now) {
         onContact(now);
         if (!sentAt.isBefore(newestCheck)) {
             newestCheck = sentAt;
-            seenAt = hasAlias ? sentAt : null;
+            boolean isKept = alias == Alias.EXPIRED && hadFallback && isOtherDown;
+            seenAt = alias == Alias.VALID || isKept ? sentAt : null;
+            hadFallback = seenAt != null && !now.isBefore(trustedFrom);
             isKnown = true;
             wasAway = false;
         }

@@ -26,6 +26,9 @@ record PreparedRequest(String method, String path, SortedMap<String, String> par
      * search template.
      */
     private static final Pattern TIMEOUT = Pattern.compile("\"timeout\\\\?\"\\s*:\\s*\\\\?\"\\d");
+    private static final Pattern INDEX_PATTERN = Pattern.compile("/[^/]*(\\*|%2[Aa])");
+    private static final Pattern ALLOW_NO_INDICES =
+            Pattern.compile("(\"(?:allow_no_indices|allowNoIndices)\"\\s*:\\s*\"?)(?:true|false)");
 
     static PreparedRequest of(Request request, TransportOptions options) {
         var parameters = new TreeMap<>(request.queryParams());
@@ -41,6 +44,12 @@ record PreparedRequest(String method, String path, SortedMap<String, String> par
     /** Creates the cheapest possible search. It needs only the {@code read} privilege. */
     static PreparedRequest count(String index) {
         return new PreparedRequest("GET", "/" + index + "/_count", new TreeMap<>(), List.of(), null);
+    }
+
+    /** Creates the check of a service's fallback alias, which counts the documents that hold its expiry. */
+    static PreparedRequest aliasCheck(String service) {
+        return new PreparedRequest("GET", "/evenkeel-readable-" + service + "/_count",
+                new TreeMap<>(Map.of("q", "evenkeel_fallback:\"" + service + "\"")), List.of(), null);
     }
 
     /** Returns whether the caller has set a search timeout, and therefore accepts partial results. */
@@ -73,16 +82,40 @@ record PreparedRequest(String method, String path, SortedMap<String, String> par
     }
 
     /**
-     * Returns a request that fails instead of returning partial results, if {@code filter_path} could hide that the
-     * results are partial.
+     * Returns a request that fails instead of returning incomplete results. The passive cluster may lack the indices of
+     * a pattern, and {@code filter_path} could hide that results are partial.
      */
-    PreparedRequest refusingPartialResults() {
-        if (!path.endsWith("/_search") || !parameters.containsKey("filter_path")) {
-            return this;
-        }
+    PreparedRequest forFallback(RequestKind kind) {
         var strict = new TreeMap<>(parameters);
-        strict.putIfAbsent("allow_partial_search_results", "false");
-        return new PreparedRequest(method, path, strict, headers, body);
+        if ((kind == RequestKind.SEARCH && !isMultiTemplate())
+                || (kind == RequestKind.METADATA && INDEX_PATTERN.matcher(path).lookingAt())) {
+            strict.put("allow_no_indices", "false");
+        }
+        if (path.endsWith("/_search") && parameters.containsKey("filter_path")) {
+            strict.putIfAbsent("allow_partial_search_results", "false");
+        }
+        return new PreparedRequest(method, path, strict, headers,
+                body != null && path.contains("/_msearch") ? requireIndices(body) : body);
+    }
+
+    /** Every second line of a multi search is a header, whose options take precedence over those of the URL. */
+    private byte[] requireIndices(byte[] searches) {
+        String[] lines = new String(searches, ISO_8859_1).split("\n", -1);
+        for (int number = 0; number < lines.length - 1; number += 2) {
+            var option = ALLOW_NO_INDICES.matcher(lines[number]);
+            if (option.find()) {
+                lines[number] = option.replaceAll("$1false");
+            } else if (isMultiTemplate()) {
+                String rest = lines[number].isBlank() ? "}" : lines[number].strip().substring(1).strip();
+                lines[number] = "{\"allow_no_indices\":false" + (rest.equals("}") ? "" : ",") + rest;
+            }
+        }
+        return String.join("\n", lines).getBytes(ISO_8859_1);
+    }
+
+    /** This API rejects {@code allow_no_indices} in its URL. */
+    private boolean isMultiTemplate() {
+        return path.endsWith("/_msearch/template");
     }
 
     String pathAndQuery() {

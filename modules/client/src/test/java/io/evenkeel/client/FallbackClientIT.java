@@ -172,6 +172,34 @@ final class FallbackClientIT implements PublishedZones {
         });
     }
 
+    @Tag("long")
+    @Tag("fallback")
+    @Test
+    void noSearchFallsBackIfTheFallbackAliasHasExpiredBeforeTheOutage() throws Exception {
+        start("http", true, Client.values());
+        search(ALIAS_EXPIRES_AFTER, () -> standby.alias = "expired");
+        standby.play("200");
+
+        var seen = searchThrough(Fault.STATUS_503, Duration.ofSeconds(2));
+
+        assertThat(standby.requests).isEmpty();
+        seen.forEach((client, searches) -> assertThat(searches.getLast().error()).as(client.name()).isNotNull());
+    }
+
+    @Tag("long")
+    @Tag("fallback")
+    @Test
+    void aFallbackAliasThatExpiresDuringTheOutageIsKeptUntilItEnds() throws Exception {
+        start("http", true, Client.values());
+        searchThrough(Fault.STATUS_503, Duration.ofSeconds(2));
+
+        assertAllAnswered(search(ALIAS_EXPIRES_AFTER.plusSeconds(2), () -> standby.alias = "expired"));
+
+        primary.forEach(node -> node.fail("200"));
+        searchThrough(Fault.STATUS_503, Duration.ofSeconds(2))
+                .forEach((client, searches) -> assertThat(searches).as(client.name()).noneMatch(Search::isFallback));
+    }
+
     private static void assertAllAnswered(Map<Client, List<Search>> seen) {
         assertSoftly(softly -> seen.forEach((client, searches) -> {
             softly.assertThat(errors(searches)).as(client.name()).isEmpty();

@@ -97,7 +97,8 @@ final class FallbackTest {
 
             assertThat(service.standby.requests).singleElement()
                     .asString()
-                    .startsWith(SEARCH + "?allow_partial_search_results=false&filter_path=hits ");
+                    .startsWith(
+                            SEARCH + "?allow_no_indices=false&allow_partial_search_results=false&filter_path=hits ");
         }
     }
 

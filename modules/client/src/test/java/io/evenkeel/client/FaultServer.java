@@ -98,7 +98,7 @@ final class FaultServer implements AutoCloseable {
         }
         if (request.startsWith("GET /evenkeel-")) {
             checks.add(request);
-            return request.startsWith("GET /evenkeel-readable-shop/_count ") ? alias : probe;
+            return request.startsWith("GET /evenkeel-readable-shop/_count?") ? alias : probe;
         }
         connections.add(socket);
         requests.add(request);
@@ -195,8 +195,9 @@ final class FaultServer implements AutoCloseable {
         String status = Character.isDigit(step.charAt(0)) ? step.substring(0, 3) : "200";
         int took = address().getAddress()[3];
         String body = status.equals("200") && !step.equals("failed-item")
-                ? "{'took':%d,'timed_out':%b,'_shards':{'total':2,'successful':%d,'failed':0},'hits':{'hits':[]},'count':0}"
-                        .formatted(took, step.equals("timed-out"), step.equals("partial") ? 1 : 2)
+                ? "{'took':%d,'timed_out':%b,'_shards':{'total':2,'successful':%d,'failed':0},'hits':{'hits':[]},'count':%d}"
+                        .formatted(took, step.equals("timed-out"), step.equals("partial") ? 1 : 2,
+                                step.equals("expired") ? 1 : 0)
                 : "{'error':{'type':'fault','reason':'fault'},'status':%s}"
                         .formatted(step.equals("failed-item") ? "503" : status);
         if (status.equals("200") && request.contains("/_msearch")) {

@@ -110,6 +110,19 @@ final class HaproxyClientIT implements PublishedZones {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            {"index":"a"}                           | 1
+            {"index":"a*","allow_no_indices":false} | 1
+            {"index":"a*"}                          | 0
+            """)
+    void aMultiSearchOfTemplatesMovesOnlyIfItsPatternsMustMatch(String header, int moved) throws Exception {
+        var response = send(shared.request("POST /_msearch/template", header + "\n{}\n"));
+
+        assertThat(response.statusCode()).isEqualTo(moved == 1 ? 200 : 503);
+        assertThat(standby.calls).hasSize(moved);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             POST /_bulk                   | {}
             POST /a/_doc/_search          | {}
             POST /a/_doc?x=/_search       | {}

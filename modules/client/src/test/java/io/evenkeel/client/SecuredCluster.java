@@ -82,7 +82,7 @@ final class SecuredCluster implements AutoCloseable {
             send(exchange, probeStatus, "{}");
         } else if (path.equals("/evenkeel-readable-shop/_count")) {
             LockSupport.parkNanos(aliasDelay.toNanos());
-            send(exchange, accepted ? aliasStatus : 401, "{\"count\":1,\"_shards\":{\"failed\":0}}");
+            send(exchange, accepted ? aliasStatus : 401, "{\"count\":2,\"_shards\":{\"failed\":0}}");
         } else if (!path.equals("/" + STUCK_INDEX + "/_count")) {
             exchange.getResponseHeaders().put("Warning", Collections.nCopies(warnings, "299 deprecated"));
             calls.add(new Call(headers.getFirst("Host"), headers.getFirst("Authorization"),

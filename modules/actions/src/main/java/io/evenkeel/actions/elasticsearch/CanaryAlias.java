@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,12 +33,15 @@ public final class CanaryAlias implements FallbackAliasClient {
 
     private final AdminAccess access;
     private final String canary;
+    private final ServiceId service;
     private final String alias;
     private final Uuids uuids;
     private final List<URI> urls;
     private @Nullable ClusterSession session;
     private List<String> canaries = List.of();
     private List<String> aliased = List.of();
+    private Expiry expiry = Expiry.NONE;
+    private ExpiryDocuments.@Nullable Stored stored;
 
     /**
      * Gives access to a service's fallback alias in one cluster. The constructor sends no request.
@@ -47,6 +51,7 @@ public final class CanaryAlias implements FallbackAliasClient {
     public CanaryAlias(AdminAccess access, String canary, ServiceId service, Uuids uuids) {
         this.access = access;
         this.canary = canary;
+        this.service = service;
         this.alias = FallbackAlias.name(service);
         this.uuids = uuids;
         urls = new ArrayList<>(access.urls());
@@ -87,7 +92,7 @@ public final class CanaryAlias implements FallbackAliasClient {
         return canaries.isEmpty() && aliased.isEmpty()
                 ? new Unread(
                         new CallResult.Denied("the admin user sees no index " + canary + " on " + access.cluster()))
-                : new Seen(!aliased.isEmpty(), identity);
+                : new Seen(!aliased.isEmpty(), identity, expiry);
     }
 
     /**
@@ -98,7 +103,21 @@ public final class CanaryAlias implements FallbackAliasClient {
         var indices = getIndices(on);
         aliased = names(indices, name -> indices.path(name).path("aliases").has(alias));
         canaries = names(indices, name -> name.equals(canary) || indices.path(name).path("aliases").has(canary));
+        expiry = findExpiry(indices);
         return canaries.stream().map(name -> indices.path(name).path("settings")).toList().toString();
+    }
+
+    private Expiry findExpiry(JsonNode indices) {
+        if (aliased.isEmpty()) {
+            return Expiry.NONE;
+        }
+        if (canaries.size() != 1 || !aliased.contains(canaries.getFirst())
+                || !FallbackAlias.isOwnCanary(canaries.getFirst())) {
+            return Expiry.IMPOSSIBLE;
+        }
+        return indices.path(canaries.getFirst()).path("aliases").path(alias).has("filter")
+                ? Expiry.STORED
+                : Expiry.NONE;
     }
 
     /**
@@ -127,6 +146,35 @@ public final class CanaryAlias implements FallbackAliasClient {
     @Override
     public CallResult set() {
         return change("add", Map.of("indices", canaries, "alias", alias, "is_hidden", true));
+    }
+
+    @Override
+    public Validity readExpiry() {
+        try {
+            stored = documents().read();
+            return new Checked(stored.isExpired());
+        } catch (CallFailedException failed) {
+            return new Unread(failed.result());
+        }
+    }
+
+    /** Adds the filter only after the expiry is stored, so that missing privileges do not end the fallback. */
+    @Override
+    public CallResult renew(Duration lifetime) {
+        var before = Objects.requireNonNull(stored);
+        try {
+            documents().write(before, before.now().plus(lifetime));
+        } catch (CallFailedException failed) {
+            return failed.result();
+        }
+        return expiry == Expiry.STORED
+                ? new CallResult.Done("renew " + alias)
+                : change("add", Map.of("indices", canaries, "alias", alias, "is_hidden", true, "filter",
+                        ExpiryDocuments.FILTER));
+    }
+
+    private ExpiryDocuments documents() {
+        return new ExpiryDocuments(session(), canaries.getFirst(), service);
     }
 
     @Override

@@ -157,7 +157,7 @@ final class ClusterSession implements AutoCloseable {
     private JsonNode read(HttpResponse<String> response) throws CallFailedException {
         var body = Json.tree(response.body());
         int status = response.statusCode();
-        if (status == 200 && body.isContainerNode()) {
+        if ((status == 200 || status == 201) && body.isContainerNode()) {
             return body;
         }
         String error = (cluster() + " responds with "

@@ -3,6 +3,7 @@ package io.evenkeel.actions.elasticsearch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.actions.Effect;
@@ -92,7 +93,7 @@ final class ClusterTasksFaultIT {
         call("PUT", "/_component_template/evenkeel-none", "{'template': {}}");
         call("DELETE", "/_component_template/evenkeel-*", "");
         call("PUT", "/_cluster/settings", "{'persistent': {'cluster.*': null}, 'transient': {'cluster.*': null}}");
-        call("DELETE", "/orders-1,orders-2,orders-3,canary-1,canary-2?ignore_unavailable=true", "");
+        call("DELETE", "/orders-1,orders-2,orders-3,canary-1,canary-2,evenkeel-canary?ignore_unavailable=true", "");
     }
 
     private JsonNode call(String method, String path, String body) {
@@ -166,13 +167,71 @@ final class ClusterTasksFaultIT {
             assertThat(before.present()).isFalse();
 
             assertThat(alias.set()).isInstanceOf(CallResult.Done.class);
-            assertThat(read(alias)).isEqualTo(new FallbackAliasClient.Seen(true, before.canary()));
+            assertThat(read(alias)).isEqualTo(
+                    new FallbackAliasClient.Seen(true, before.canary(), FallbackAliasClient.Expiry.IMPOSSIBLE));
             assertThat(countThrough("evenkeel-readable-search")).isOne();
             assertThat(countThrough("*-search")).as("patterns do not match the fallback alias").isZero();
 
             assertThat(alias.remove()).isInstanceOf(CallResult.Done.class);
             assertThat(read(alias)).isEqualTo(before);
             assertThat(countThrough("evenkeel-readable-search")).isZero();
+        }
+    }
+
+    /** The check of the clients, for which a count of 1 means that the alias has expired. */
+    private int countAsClients(String service) {
+        return call("GET", "/evenkeel-readable-%1$s/_count?q=evenkeel_fallback:%%22%1$s%%22".formatted(service), "")
+                .path("count")
+                .asInt(-1);
+    }
+
+    private static void renew(FallbackAliasClient alias, Duration lifetime) {
+        read(alias);
+        assertThat(alias.readExpiry()).isInstanceOf(FallbackAliasClient.Checked.class);
+        assertThat(alias.renew(lifetime)).isInstanceOf(CallResult.Done.class);
+    }
+
+    @Test
+    void theFallbackAliasExpiresByItselfUnlessItIsSetAgainByHand() {
+        call("PUT", "/evenkeel-canary", "{'aliases': {'evenkeel-readable-search-eu': {}}}");
+        try (var alias = aliasClient("evenkeel-canary", true, false)) {
+            read(alias);
+            alias.set();
+            assertThat(read(alias).expiry()).isEqualTo(FallbackAliasClient.Expiry.NONE);
+            assertThat(countAsClients("search")).isZero();
+
+            renew(alias, Duration.ofSeconds(5));
+            assertThat(countAsClients("search")).isEqualTo(2);
+            assertThat(read(alias).expiry()).isEqualTo(FallbackAliasClient.Expiry.STORED);
+            assertThat(alias.readExpiry()).isEqualTo(new FallbackAliasClient.Checked(false));
+
+            await().atMost(Duration.ofSeconds(30)).until(() -> countAsClients("search") == 1);
+            assertThat(alias.readExpiry()).isEqualTo(new FallbackAliasClient.Checked(true));
+            assertThat(countThrough("evenkeel-readable-search")).as("the check of older clients").isOne();
+            assertThat(countAsClients("search-eu")).as("another service").isZero();
+
+            assertThat(alias.set()).isInstanceOf(CallResult.Done.class);
+            assertThat(countAsClients("search")).isEqualTo(2);
+            assertThat(read(alias).expiry()).isEqualTo(FallbackAliasClient.Expiry.NONE);
+
+            renew(alias, Duration.ofSeconds(-1));
+            assertThat(countAsClients("search")).isOne();
+            renew(alias, Duration.ofMinutes(1));
+            assertThat(countAsClients("search")).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aFallbackAliasWhoseExpiryCannotBeStoredStaysValid() {
+        call("PUT", "/evenkeel-canary", "{'aliases': {'evenkeel-readable-search': {}}}");
+        call("PUT", "/evenkeel-canary/_block/write", "");
+        try (var alias = aliasClient("evenkeel-canary", true, false)) {
+            read(alias);
+            assertThat(alias.readExpiry()).isEqualTo(new FallbackAliasClient.Checked(false));
+
+            assertThat(alias.renew(Duration.ofMinutes(1))).isInstanceOf(CallResult.Denied.class);
+            assertThat(read(alias).expiry()).isEqualTo(FallbackAliasClient.Expiry.NONE);
+            assertThat(countAsClients("search")).isZero();
         }
     }
 

@@ -78,7 +78,7 @@ public enum AlertName {
     WRITES_BLOCKED("WritesBlocked"),
     /** Evenkeel cannot remove its write block or its allocation exclusion. */
     CLEANUP_OVERDUE("CleanupOverdue"),
-    /** Evenkeel cannot set or remove the fallback alias, which allows searches to fall back to a cluster. */
+    /** Evenkeel cannot set, renew or remove the fallback alias, which allows searches to fall back to a cluster. */
     FALLBACK_ALIAS_STUCK("FallbackAliasStuck"),
     /** Queued writes became dead letters. */
     WRITES_REJECTED("WritesRejected"),

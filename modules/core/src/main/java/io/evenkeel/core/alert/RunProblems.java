@@ -230,8 +230,8 @@ public final class RunProblems {
         }
         return ProblemReported
                 .firing(AlertName.FALLBACK_ALIAS_STUCK, source, Severity.WARN,
-                        "Evenkeel cannot set or remove the fallback alias of service " + reading.service() + " on "
-                                + reading.cluster(),
+                        "Evenkeel cannot set, renew or remove the fallback alias of service " + reading.service()
+                                + " on " + reading.cluster(),
                         List.of("Searches cannot fall back to this cluster, or may fall back although it lacks data",
                                 "Reason: " + reading.problem()),
                         new Remedy.Diagnose())

@@ -77,8 +77,22 @@ final class FallbackAliasRules {
 
     /** Returns one decision for each cluster of the service. */
     static List<FallbackAlias> decide(DecisionStep step, Service service, ClusterId active) {
-        return List.of(new FallbackAliasRules(step, service, service.primary()).decide(active),
-                new FallbackAliasRules(step, service, service.standby()).decide(active));
+        return List.of(new FallbackAliasRules(step, service, service.primary()).decideAndConfirm(active),
+                new FallbackAliasRules(step, service, service.standby()).decideAndConfirm(active));
+    }
+
+    /**
+     * An alias that is left as it is expires, unless the data check passes, or the cluster cannot fall behind because
+     * it is active or the active cluster is lost.
+     */
+    private FallbackAlias decideAndConfirm(ClusterId active) {
+        var alias = decide(active);
+        boolean isCurrent = data.allowsMove() || cluster.equals(active) || move.source().isLost();
+        var history = move.state().fallbackAliasHistories().get(service.id() + "/" + cluster);
+        if (alias.wish() == FallbackAlias.Wish.LEAVE && isCurrent && history != null) {
+            return alias.withConfirmedAt(history.passedAt());
+        }
+        return alias;
     }
 
     /** Judges the data. Once the active cluster is unwell, outdated search results are better than none. */

@@ -99,6 +99,22 @@ class FallbackAliasRulesTest {
     }
 
     @Test
+    void anAliasThatIsLeftIsRenewedOnlyWhileItsDataIsConfirmedOrThePrimaryIsLost() {
+        world = world(SEARCH, false);
+        var checkedAt = compare(9, 9).now;
+        assertWish(STANDBY, LEAVE, "dry run");
+        assertThat(fallbackAlias(STANDBY).confirmedAt()).isEqualTo(checkedAt);
+
+        pass(600);
+        assertWish(STANDBY, LEAVE, "dry run");
+        assertThat(fallbackAlias(STANDBY).confirmedAt()).isNull();
+
+        world.cluster(PRIMARY, ClusterState.FAILED);
+        pass(7200);
+        assertThat(fallbackAlias(STANDBY).confirmedAt()).isEqualTo(checkedAt);
+    }
+
+    @Test
     void aStandbyWhoseDataIsNotCheckedNeverGetsIt() {
         world = world(UNCHECKED, true).later(3600);
 

@@ -108,7 +108,7 @@ final class FailoverCodec {
 
     private static io.evenkeel.events.avro.FallbackAlias encode(FallbackAlias alias) {
         return new io.evenkeel.events.avro.FallbackAlias(alias.cluster().value(), alias.wish().name(), alias.reason(),
-                AvroValues.microsOrNull(alias.checkedAt()));
+                AvroValues.microsOrNull(alias.checkedAt()), AvroValues.microsOrNull(alias.confirmedAt()));
     }
 
     /**
@@ -120,7 +120,8 @@ final class FailoverCodec {
                 .filter(each -> each.name().equals(avro.getWish()))
                 .findFirst();
         return new FallbackAlias(new ClusterId(avro.getCluster()), wish.orElse(FallbackAlias.Wish.LEAVE),
-                avro.getReason(), AvroValues.instantOrNull(avro.getCheckedAtMicros()));
+                avro.getReason(), AvroValues.instantOrNull(avro.getCheckedAtMicros()),
+                AvroValues.instantOrNull(avro.getConfirmedAtMicros()));
     }
 
     static io.evenkeel.events.avro.FallbackAliasReading encode(FallbackAliasReading reading) {

@@ -110,6 +110,9 @@ final class SecuredDoctorFaultIT {
 
             assertThat(admin.read()).isInstanceOfSatisfying(FallbackAliasClient.Seen.class,
                     seen -> assertThat(seen.present()).isTrue());
+            assertThat(admin.readExpiry()).isEqualTo(new FallbackAliasClient.Checked(false));
+            assertThat(admin.renew(Duration.ofMinutes(1))).isInstanceOf(CallResult.Done.class);
+            assertThat(statusForAnApplication()).isEqualTo(200);
             assertThat(admin.remove()).isInstanceOf(CallResult.Done.class);
             assertThat(statusForAnApplication()).isEqualTo(404);
 
@@ -199,7 +202,8 @@ final class SecuredDoctorFaultIT {
     }
 
     private int statusForAnApplication() throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(node.url().resolve("/evenkeel-readable-search/_count"))
+        var request = HttpRequest
+                .newBuilder(node.url().resolve("/evenkeel-readable-search/_count?q=evenkeel_fallback:%22search%22"))
                 .header("Authorization",
                         new ClusterCredentials("shop", Secrets.known("the test", "not-a-secret")).authorization());
         try (var http = NodeCredentials.http().build()) {

@@ -124,6 +124,7 @@ public record ClusterNeeds(EvenkeelConfig config, EvenkeelConfig.Cluster cluster
             case CANARY -> Stream.of(cluster.canaryIndex());
             case FALLBACK ->
                 services().flatMap(service -> Stream.of(cluster.canaryIndex(), FallbackAlias.name(service.id())));
+            case EXPIRY -> services().map(_ -> cluster.canaryIndex()).filter(FallbackAlias::isOwnCanary);
             case QUEUED -> config.copiesIn(cluster.id()).stream().flatMap(copy -> withMembers(copy.index().name()));
             case DIRECT -> direct.flatMap(index -> withMembers(index.pattern().inclusion()));
             case REPLICATED ->

@@ -18,8 +18,8 @@ public enum ClusterRole {
      * to exclude a node from shard allocation. Write blocks are recorded in a component template.
      */
     ADMIN("the admin user", "clusters[].admin", grant(Scope.MOVABLE, "monitor", "manage"),
-            grant(Scope.FALLBACK, "manage", "monitor"), grant(Scope.QUEUED, "maintenance"),
-            grant(Scope.DIRECT, "manage read", "manage_index_templates")),
+            grant(Scope.FALLBACK, "manage", "monitor"), grant(Scope.EXPIRY, "read write"),
+            grant(Scope.QUEUED, "maintenance"), grant(Scope.DIRECT, "manage read", "manage_index_templates")),
     /** The writer cannot create indices, so a write can never recreate a lost index as an empty one. */
     WRITER("the writer user", "writer.clusters.ID.user",
             grant(Scope.QUEUED, "read write monitor view_index_metadata maintenance"),
@@ -34,7 +34,7 @@ public enum ClusterRole {
 
     /** A category of indices. {@link ClusterNeeds} resolves it to index names. */
     public enum Scope {
-        MOVABLE, CANARY, FALLBACK, QUEUED, DIRECT, REPLICATED, POSITIONS, RETIRED, DRILL
+        MOVABLE, CANARY, FALLBACK, EXPIRY, QUEUED, DIRECT, REPLICATED, POSITIONS, RETIRED, DRILL
     }
 
     /**

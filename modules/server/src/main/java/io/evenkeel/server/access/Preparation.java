@@ -157,7 +157,7 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
 
     private static Step canary(String name) {
         return new Step("index", name, List.of(), session -> {
-            if (!name.startsWith(FallbackAlias.CANARY_INDEX) && !exists(session.client(), name)) {
+            if (!FallbackAlias.isOwnCanary(name) && !exists(session.client(), name)) {
                 throw REFUSED.exception("canaryIndex names one of your indices, and it does not exist");
             }
             var outcome = ensureIndex(session.client(), name, "0-all");

@@ -1,6 +1,7 @@
 package io.evenkeel.server.doctor;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.actions.CallFailure;
 import io.evenkeel.actions.RoutingCheck;
 import io.evenkeel.actions.aws.AwsAdapters;
@@ -60,6 +61,7 @@ record ClusterChecks(EvenkeelConfig config, Duration timeout) {
             if (reached.level() == Finding.Level.OK) {
                 findings.add(canary(cluster,
                         http.get(seed.toString(), "/" + cluster.canaryIndex() + "/_search?size=1", timeout)));
+                findings.add(fallbackExpiry(cluster));
                 var access = new AccessChecks(config, cluster, seed.toString(), timeout);
                 findings.addAll(access.reads(http));
                 findings.addAll(access.privileges());
@@ -114,6 +116,16 @@ record ClusterChecks(EvenkeelConfig config, Duration timeout) {
                 + " accepts writes while it has no cluster manager. They are not copied, so they can block a failover",
                 "set cluster.no_cluster_manager_block: write. The other cluster then stays complete, but writes fail until a cluster manager is elected")
                 .when(block.equals("metadata_write"));
+    }
+
+    private Finding fallbackExpiry(Cluster cluster) {
+        boolean hasService = config.services().stream().anyMatch(service -> service.uses(cluster.id()));
+        return Finding
+                .warning(
+                        cluster.id() + ": the fallback alias never expires, because Evenkeel stores nothing in "
+                                + cluster.canaryIndex(),
+                        "remove canaryIndex from the configuration, and run: " + AccessChecks.PREPARE)
+                .when(hasService && !FallbackAlias.isOwnCanary(cluster.canaryIndex()));
     }
 
     private static Finding canary(Cluster cluster, ProbeResponse answer) {

@@ -17,6 +17,7 @@ import io.evenkeel.actions.elasticsearch.ElasticsearchTasks;
 import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.data.FallbackExpiry;
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.facts.PreflightProbe;
 import io.evenkeel.core.facts.QueueProbe;
@@ -29,8 +30,11 @@ import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.topology.policy.PolicyTable;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Builds the handlers and adapters of the actions module from the configuration. */
 record ActionSetup(EvenkeelConfig config, AwsAdapters aws, PreflightProbe probe) {
@@ -67,17 +71,21 @@ record ActionSetup(EvenkeelConfig config, AwsAdapters aws, PreflightProbe probe)
     }
 
     /** Creates and starts the workers that maintain the fallback aliases. */
-    FallbackAliasReconcilers fallbackAliasReconcilers(ServiceStates states, StopSignals signals, TargetCache targets) {
+    FallbackAliasReconcilers fallbackAliasReconcilers(ServiceStates states, StopSignals signals, TargetCache targets,
+            ReplicationWatch replication) {
         var inputs = new FallbackAliasReconciler.Inputs(states, signals, HoldFile.in(config.actions().home()),
                 System::nanoTime);
-        return new FallbackAliasReconcilers(config.services()
-                .stream()
-                .flatMap(service -> config.clusters()
-                        .stream()
-                        .filter(cluster -> service.uses(cluster.id()))
-                        .map(cluster -> new FallbackAliasReconciler(service.id(), cluster.id(),
-                                alias(service.id(), cluster, targets.known(cluster.id())), inputs)))
-                .toList());
+        var reconcilers = new ArrayList<FallbackAliasReconciler>();
+        for (var service : config.policies().decision().services()) {
+            Set<ClusterId> silent = ConcurrentHashMap.newKeySet();
+            for (var cluster : List.of(service.primary(), service.standby())) {
+                var renewals = new FallbackAliasReconciler.Renewals(FallbackExpiry.lifetime(service),
+                        () -> replication.confirmsFallback(service.id(), cluster), silent);
+                reconcilers.add(new FallbackAliasReconciler(service.id(), cluster,
+                        alias(service.id(), config.cluster(cluster), targets.known(cluster)), inputs, renewals));
+            }
+        }
+        return new FallbackAliasReconcilers(reconcilers);
     }
 
     private static FallbackAliasClient alias(ServiceId service, EvenkeelConfig.Cluster cluster, ClusterIdentity known) {

@@ -177,11 +177,12 @@ public final class Pipeline implements AutoCloseable {
         var states = started(new ServiceStates());
         var signals = new StopSignals(System::nanoTime, config.policies().decision().armed());
         started(new MetricPublishers(rehearsals, states, config.policies().decision().armed()));
-        var reconcilers = started(setup.fallbackAliasReconcilers(states, signals, targets));
+        var replication = started(new ReplicationWatch(config));
+        var reconcilers = started(setup.fallbackAliasReconcilers(states, signals, targets, replication));
         var rules = startRules();
         states.follow(kafka, topics, serdes, "evenkeel-services-" + instance);
         discoverTargets(groups, rules.periodicChecks());
-        var replication = started(new ReplicationWatch(config, reading -> {
+        started(replication.publishTo(reading -> {
             var _ = rules.publisher().send(topics.decisionInputs(), reading);
         }));
         startActions(setup.handlers(rules.policies(), watchQueues(rules.publisher()), replication, rehearsals),

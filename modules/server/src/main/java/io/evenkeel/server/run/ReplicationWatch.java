@@ -2,7 +2,9 @@ package io.evenkeel.server.run;
 
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.data.FallbackExpiry;
 import io.evenkeel.core.facts.ReplicationProbe;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.events.kafka.RestartingWorker;
@@ -24,20 +26,36 @@ import java.util.function.Consumer;
 final class ReplicationWatch implements ReplicationProbe, AutoCloseable {
 
     private final Map<ServiceId, ReplicatedService> services = new HashMap<>();
-    private final List<RestartingWorker> workers = new ArrayList<>();
 
-    /** Starts the threads immediately. */
-    ReplicationWatch(EvenkeelConfig config, Consumer<ReplicationReading> listener) {
+    /** Sends no request yet, and does not need Kafka. */
+    ReplicationWatch(EvenkeelConfig config) {
         for (var policy : WriterSetup.replicated(config)) {
-            var service = WriterSetup.forReading(config, policy);
-            services.put(policy.id(), service);
-            for (var cluster : List.of(policy.primary(), policy.standby())) {
-                workers.add(RestartingWorker.repeating("replication-" + policy.id() + "-" + cluster,
+            services.put(policy.id(), WriterSetup.forReading(config, policy));
+        }
+    }
+
+    /** Starts the threads. The caller must close the result before it closes the listener. */
+    AutoCloseable publishTo(Consumer<ReplicationReading> listener) {
+        var workers = new ArrayList<RestartingWorker>();
+        for (var service : services.values()) {
+            for (var cluster : List.of(service.service().primary(), service.service().standby())) {
+                workers.add(RestartingWorker.repeating("replication-" + service.id() + "-" + cluster,
                         ReplicationReading.INTERVAL,
                         () -> listener.accept(service.read(cluster, InstantSource.system()))));
             }
         }
         workers.forEach(RestartingWorker::start);
+        return () -> {
+            workers.forEach(RestartingWorker::stop);
+            workers.forEach(RestartingWorker::close);
+        };
+    }
+
+    /** Reads whether the report in this cluster is enough to renew its fallback alias. */
+    boolean confirmsFallback(ServiceId id, ClusterId cluster) {
+        var service = services.get(id);
+        return service != null
+                && FallbackExpiry.isConfirmedBy(service.read(cluster, InstantSource.system()), service.service());
     }
 
     @Override
@@ -50,8 +68,6 @@ final class ReplicationWatch implements ReplicationProbe, AutoCloseable {
 
     @Override
     public void close() {
-        workers.forEach(RestartingWorker::stop);
-        workers.forEach(RestartingWorker::close);
         services.values().forEach(ReplicatedService::close);
     }
 }

@@ -31,6 +31,7 @@ final class AdminPrivilegesTest {
 
         assertThat(privileges.onCluster()).containsExactly("monitor");
         assertThat(privileges.onIndices()).extracting(Map.Entry::getKey).doesNotContain("*");
+        assertThat(privileges.onIndices()).contains(Map.entry("evenkeel-canary", "write"));
     }
 
     @Test

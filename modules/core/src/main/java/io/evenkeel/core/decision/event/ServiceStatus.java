@@ -89,7 +89,7 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
     private ServiceStatus withoutNumbers() {
         var plainAliases = fallbackAliases.stream()
                 .map(alias -> new FallbackAlias(alias.cluster(), alias.wish(), withoutNumbers(alias.reason()),
-                        alias.checkedAt()))
+                        alias.checkedAt(), alias.confirmedAt()))
                 .toList();
         var plainReadiness = readiness == null
                 ? null
