@@ -24,6 +24,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -89,6 +90,18 @@ final class StandaloneFaultIT {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(site.directory))).isEqualTo("rwx------");
         assertThat(site.run("status").output()).contains("after your approval");
         assertThat(site.run("status --failover").exitCode()).isZero();
+    }
+
+    @Test
+    @Order(1)
+    void theFallbackAliasGetsAnExpiryThatIsRenewed() {
+        var versions = new HashSet<String>();
+        patiently().ignoreExceptions().until(() -> {
+            versions.add(Indices.call(site.standby.url(), "GET", "/evenkeel-canary/_source/expiry-shop", ""));
+            return versions.size() > 1;
+        });
+
+        assertThat(Indices.call(site.standby.url(), "GET", "/evenkeel-canary/_alias", "")).contains("filter");
     }
 
     private static void assertExits(ChildProcess process, int exitCode, String message) throws IOException {
