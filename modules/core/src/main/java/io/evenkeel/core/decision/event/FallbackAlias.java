@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param reason one sentence for operators
  * @param checkedAt the start of the oldest reading of this cluster that justifies {@link Wish#SET}; null for the other
  *     values
- * @param checkedAt the start of the oldest check that justifies {@link Wish#SET}; null for the other values
  * @param confirmedAt the start of the last passed check, if an alias with {@link Wish#LEAVE} may be renewed; otherwise
  *     null
  */
