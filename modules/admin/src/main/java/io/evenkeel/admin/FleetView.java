@@ -15,10 +15,13 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.data.KnownDefinitions;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.decision.state.Freeze;
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.core.facts.FactGroup;
 import io.evenkeel.core.health.HealthInput.ClusterExpected;
 import io.evenkeel.core.health.event.ClusterStatus;
@@ -177,6 +180,14 @@ public final class FleetView {
      */
     public Optional<Freeze> circuitBreaker() {
         return storedDecisionState().circuitBreaker();
+    }
+
+    /** Returns the differences between the definitions of the service's clusters that the gates know. */
+    public List<DefinitionDifference> definitionDifferences(DecisionPolicy.Service service) {
+        return storedDecisionState().comparisons()
+                .definitions(service)
+                .map(known -> known.differences().stream().map(KnownDefinitions.Seen::difference).toList())
+                .orElse(List.of());
     }
 
     private DecisionState storedDecisionState() {

@@ -14,11 +14,14 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.facts.CopiedIndices;
 import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DefinitionDifference;
+import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.testing.SampleReadings;
+import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.doctor.Finding;
 import io.evenkeel.server.doctor.PipelineChecks;
 import java.io.IOException;
@@ -215,6 +218,48 @@ final class InformedOperatorTest {
                 .filteredOn(line -> line.contains("--force catch-up"))
                 .isNotEmpty()
                 .allMatch(line -> line.contains("without the data that standby lacks"));
+    }
+
+    private void lackAliasForThreeMinutes() {
+        var reading = DefinitionReading.of(new ServiceId("search"),
+                List.of(new DefinitionDifference("orders", "orders: aliases.shop", "present", null, true)));
+        for (int minute = 0; minute <= 3; minute++) {
+            pipeline.pass(Duration.ofSeconds(minute == 0 ? 0 : 60));
+            pipeline.publish(InMemoryPipeline.TOPICS.decisionInputs(), reading);
+            report("standby", SampleReadings.behind(Duration.ofSeconds(3), pipeline.now()));
+        }
+        pipeline.checkTraffic("search", "primary");
+    }
+
+    @Test
+    void aMissingAliasIsAnnouncedAndThePageOffersTheCommandThatMovesTrafficAnyway() {
+        lackAliasForThreeMinutes();
+        assertThat(pipeline.call(1, "status --failover search")).contains("aliases.shop", "ignoreDefinitions");
+
+        pipeline.answer("approve " + killPrimary() + " --by ann --reason unreachable");
+        pipeline.pass(Duration.ofSeconds(30));
+        assertThat(pipeline.switched()).isEmpty();
+
+        var page = pipeline.fleet().alerts().stream().filter(alert -> alert.title().contains("NOT moved")).toList();
+        assertThat(page).singleElement().matches(alert -> alert.lines().toString().contains("aliases.shop"));
+        String command = "switch search --to standby --force catch-up";
+        assertThat(page.getFirst().lines()).anyMatch(line -> line.contains("evenkeel " + command));
+        pipeline.call(0, command + " --reason r --dry-run");
+    }
+
+    @Test
+    void aProcessThatStartsDuringTheOutageLearnsTheMissingAliasAndItsRepairMovesTheTraffic() {
+        lackAliasForThreeMinutes();
+        pipeline.answer("approve " + killPrimary() + " --by ann --reason unreachable");
+        pipeline.pass(Duration.ofSeconds(30));
+        assertThat(pipeline.switched()).isEmpty();
+
+        var service = ConfigFile.read(pipeline.file()).policies().decision().services().getFirst();
+        var known = pipeline.fleet().definitionDifferences(service).stream().map(DefinitionDifference::path).toList();
+        pipeline.publish(InMemoryPipeline.TOPICS.decisionInputs(),
+                new DefinitionReading(service.id(), List.of(), "no response", known));
+
+        pipeline.passUntil(() -> assertThat(pipeline.switched()).hasSize(1));
     }
 
     @Test

@@ -49,6 +49,8 @@ final class DataAlerts {
      */
     private static final Duration RECOMPARED_WITHIN = Duration.ofMinutes(1);
 
+    private static final int DIFFERENCES_LISTED = 20;
+
     private final AlertStep step;
     private final AlertState state;
 
@@ -109,7 +111,9 @@ final class DataAlerts {
         var data = state.comparisons().about(service, service.standby(), step.now());
         var failover = data.judge(Strictness.LEAVE_FAILED);
         // A switch tolerates even less, but other alerts report a few wrong documents and different definitions.
-        var verdict = failover.allowsMove() ? data.judge(Strictness.IN_SYNC) : failover;
+        var verdict = failover.allowsMove() || data.breaksSearches(Strictness.LEAVE_FAILED)
+                ? data.judge(Strictness.IN_SYNC)
+                : failover;
         if (!active.equals(service.primary())) {
             resolve(name, service.id(), service.id() + " runs on " + active + " now, so this alert no longer applies");
         } else if (verdict.allowsMove()) {
@@ -149,16 +153,21 @@ final class DataAlerts {
             resolve(name, service.id(), "no persistent difference between the definitions is known");
             return;
         }
-        boolean breaks = state.comparisons().about(service, passive, step.now()).describeBrokenSearches().isPresent()
+        var data = state.comparisons().about(service, passive, step.now());
+        boolean breaks = data.breaksSearches(Strictness.FALLBACK)
                 && lasting.stream().anyMatch(DefinitionDifference::breaksSearches);
         String title = breaks
                 ? passive + " would break searches of service " + service.id() + ": "
                 : "The clusters of service " + service.id() + " may return different results: ";
-        var effect = Stream
-                .of("Until the indices match, searches do not fall back to " + passive
-                        + ", and 'evenkeel switch' is refused. A failover from a dead cluster still works")
+        var effect = Stream.of("Until the indices match, searches do not fall back to " + passive
+                + ", and 'evenkeel switch' is refused. "
+                + (data.breaksSearches(Strictness.LEAVE_FAILED)
+                        ? "A failover is blocked too"
+                        : "A failover from a dead cluster still works"))
                 .filter(_ -> breaks);
-        var differences = lasting.stream().map(found -> found.describe(service.primary(), service.standby()));
+        var differences = lasting.stream()
+                .limit(DIFFERENCES_LISTED)
+                .map(found -> found.describe(service.primary(), service.standby()));
         reportAfter(service.replicated().isEmpty() ? Duration.ZERO : RECOMPARED_WITHIN, name,
                 breaks ? Severity.PAGE : Severity.WARN, service.id(),
                 AlertText.of(

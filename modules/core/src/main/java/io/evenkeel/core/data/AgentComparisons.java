@@ -153,7 +153,7 @@ public final class AgentComparisons {
         var known = Objects.requireNonNullElse(writes.get(key), KnownWrites.none(reading.at()));
         if (!reading.at().isBefore(known.at())) {
             var read = new Gaps.Gap(reading.at(), reading.at().plus(reading.comparison().age()));
-            writes.put(key, known.after(activity, read, outages.since(activity.cluster(), ClusterState.FAILED)));
+            writes.put(key, known.after(activity, read, outages.unusableSince(activity.cluster())));
         }
     }
 
@@ -269,13 +269,15 @@ public final class AgentComparisons {
     /**
      * Returns the periods in which the cluster accepted no writes, by the evidence of the median vantage point.
      *
-     * @param failed the periods in which the cluster counts as FAILED
+     * @param failed the periods in which the cluster was FAILED
+     * @param overloaded the overload that may be excused
      */
-    Excuses findExcuses(Service service, ClusterId cluster, Gaps failed, Instant now) {
+    Excuses findExcuses(Service service, ClusterId cluster, Gaps failed, Gaps overloaded, Instant now) {
         var quorumLost = outages.periods(cluster, ClusterState.QUORUM_LOST, now);
-        return median(service, source -> Excuses.of(failed, quorumLost, writes.get(source + "@" + cluster), now),
+        return median(service,
+                source -> Excuses.of(failed, overloaded, quorumLost, writes.get(source + "@" + cluster), now),
                 Comparator.comparing(excuses -> excuses.all().total(), Comparator.reverseOrder()),
-                Excuses.of(failed, quorumLost, null, now));
+                Excuses.of(failed, overloaded, quorumLost, null, now));
     }
 
     /**

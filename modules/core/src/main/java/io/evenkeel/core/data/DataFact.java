@@ -28,6 +28,9 @@ sealed interface DataFact {
     /** Searches may still find documents that the source deleted up to {@code lag} ago. */
     record PendingDeletes(Duration lag, Duration maxLag, String detail) implements DataFact {}
 
+    /** A comparison has found documents that the source has deleted, although their deletes are not pending. */
+    record Undeleted(String detail) implements DataFact {}
+
     /** The number of missing or outdated documents in one index, among those that are older than its lag. */
     record Missing(long missing, long documents, String detail) implements DataFact {}
 
@@ -50,8 +53,13 @@ sealed interface DataFact {
     /** An index is not being kept in sync. Any data that clients would miss because of that is a separate fact. */
     record OutOfSync(String detail) implements DataFact {}
 
-    /** An alias is missing, or a field has another type, so some searches would fail. */
-    record BrokenSearches(String detail) implements DataFact {}
+    /**
+     * An alias is missing, or a field has another type, so some searches would fail.
+     *
+     * @param predatesOutage whether the difference has outlasted its grace period while the source worked. Otherwise an
+     *     outage may have interrupted a deployment
+     */
+    record BrokenSearches(boolean predatesOutage, String detail) implements DataFact {}
 
     /** The two clusters have not been compared recently. Other readings show how much data the cluster lacks. */
     record NotCompared(String detail) implements DataFact {}

@@ -68,10 +68,11 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
     private static String describeCost(DataFact fact) {
         return switch (fact) {
             case DataFact.Lag lag -> lag.cost();
-            case DataFact.PendingDeletes _ -> "would still return deleted documents";
+            case DataFact.PendingDeletes _,
+                    DataFact.Undeleted _ -> "would still return deleted documents";
             case DataFact.Missing _,
                     DataFact.Differing _ -> "would serve searches without the right documents";
-            case DataFact.BrokenSearches _ -> "would fail the searches that depend on this";
+            case DataFact.BrokenSearches _ -> "would return errors or wrong results to the clients that depend on this";
             case DataFact.OtherHistory other -> other.cost();
             case DataFact.Unknown _ -> DataFact.UNKNOWN_LOSS;
             case DataFact.OutOfSync _,
@@ -94,11 +95,10 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
         var source = service.other(cluster);
         var failed = comparisons.outages().periods(source, ClusterState.FAILED, now);
         var overloadedSince = comparisons.outages().since(source, ClusterState.OVERLOADED);
-        if (overloadedSince != null && !strictness.assumesFailure()) {
-            // An operator has chosen to leave an overloaded cluster. It often cannot be read, just like a FAILED one.
-            failed = failed.plus(List.of(new Gaps.Gap(overloadedSince, now)));
-        }
-        return comparisons.agents().findExcuses(service, source, failed, now);
+        var overloaded = overloadedSince == null || strictness.assumesFailure()
+                ? Gaps.NONE
+                : new Gaps(List.of(new Gaps.Gap(overloadedSince, now)));
+        return comparisons.agents().findExcuses(service, source, failed, overloaded, now);
     }
 
     private List<DataFact> findFactsOfWriters(Excuses excuses) {
@@ -117,7 +117,7 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
                 facts.add(neverChecked(cluster + "/" + queue.index()));
             }
         }
-        describeBrokenSearches().map(DataFact.BrokenSearches::new).ifPresent(facts::add);
+        findBrokenSearches().ifPresent(facts::add);
         return facts;
     }
 
@@ -127,12 +127,12 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
 
     /**
      * Describes the first problem that rules out fallback searches and that will not pass by itself. So it ignores a
-     * lag, and anything that is unknown.
+     * lag, deleted documents, which are better than an outage, and anything that is unknown.
      */
     public Optional<String> describeDamage() {
         for (var fact : findFactsOfWriters(Excuses.NONE)) {
             boolean isIgnored = fact instanceof DataFact.Lag || fact instanceof DataFact.PendingDeletes
-                    || fact instanceof DataFact.Unknown;
+                    || fact instanceof DataFact.Undeleted || fact instanceof DataFact.Unknown;
             if (!isIgnored && Strictness.FALLBACK.blocks(fact)) {
                 return Optional.of(fact.detail());
             }
@@ -140,16 +140,31 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
         return Optional.empty();
     }
 
-    /** Describes the first missing alias or differing field type that has outlasted its grace period. */
-    public Optional<String> describeBrokenSearches() {
-        var definitions = comparisons.definitions(service);
-        return definitions.isEmpty() ? Optional.empty() : describeBroken(definitions.get().lasting(service));
+    /** Returns whether a missing alias or a differing field type blocks this kind of move. */
+    public boolean breaksSearches(Strictness strictness) {
+        var broken = findBrokenSearches();
+        return broken.isPresent() && strictness.blocks(broken.get());
+    }
+
+    /** Finds the first missing alias or differing field type that has outlasted its grace period. */
+    private Optional<DataFact> findBrokenSearches() {
+        var definitions = comparisons.definitions(service).orElse(null);
+        if (definitions == null) {
+            return Optional.empty();
+        }
+        var outages = comparisons.outages().periods(service.other(cluster), now);
+        var old = describeBroken(definitions.lasting(service, outages));
+        var found = old.isPresent() ? old : describeBroken(definitions.lasting(service));
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new DataFact.BrokenSearches(old.isPresent(),
+                found.get() + ". Repair it in " + cluster + ", or list it in ignoreDefinitions"));
     }
 
     private Optional<String> describeBroken(List<DefinitionDifference> differences) {
         for (var found : differences) {
-            boolean breaksCluster = cluster.equals(service.primary()) ? found.breaksPrimary() : found.breaksStandby();
-            if (breaksCluster) {
+            if (found.breaks(service, cluster)) {
                 return Optional.of(found.describe(service.primary(), service.standby()));
             }
         }

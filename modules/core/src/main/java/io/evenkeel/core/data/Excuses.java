@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * The source                        is excused
  * is FAILED                         from its first failed probe, or from the last write that a poll has seen
+ * is OVERLOADED                     since the last write that a poll has seen, and only for a move from that overload
  * is QUORUM_LOST                    while it blocks writes, and since the last write that the agents have seen
  * fails the reads of replication    since the last write that a poll of the shard has seen
  * has a closed or unassigned shard  for that shard
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * A poll that finds no new write excuses nothing by itself. Otherwise the stopped copy of an index with one write per
  * minute would qualify for hours.
  *
- * @param failed the periods in which the source was FAILED. That it took no writes is an assumption, because clients
- *     may reach a cluster that Evenkeel cannot
+ * @param failed the periods in which the source was FAILED or OVERLOADED, and no write was seen. That it took none is
+ *     an assumption, because clients may reach a cluster that Evenkeel cannot
  * @param masterless the periods in which the source was QUORUM_LOST and is known to have taken no writes
  */
 record Excuses(Gaps failed, Gaps masterless) {
@@ -31,11 +32,14 @@ record Excuses(Gaps failed, Gaps masterless) {
     static final Excuses NONE = new Excuses(Gaps.NONE, Gaps.NONE);
 
     /** @param writes null if no agent has read the writes of the source */
-    static Excuses of(Gaps failed, Gaps quorumLost, @Nullable KnownWrites writes, Instant now) {
+    static Excuses of(Gaps failed, Gaps overloaded, Gaps quorumLost, @Nullable KnownWrites writes, Instant now) {
         if (writes == null) {
-            return new Excuses(failed, Gaps.NONE);
+            return new Excuses(failed.plus(overloaded.periods()), Gaps.NONE);
         }
-        return new Excuses(failed.since(writes.wroteWhileFailedAt()), quorumLost.within(writes.quiet(now)));
+        // An overloaded cluster usually takes writes, so any change of its sequence numbers counts as one.
+        var unwritten = overloaded.since(writes.changedAt());
+        return new Excuses(failed.since(writes.wroteWhileFailedAt()).plus(unwritten.periods()),
+                quorumLost.within(writes.quiet(now)));
     }
 
     /** Returns the periods that are excused for all indices. */

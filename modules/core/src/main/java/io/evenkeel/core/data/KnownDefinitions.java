@@ -3,6 +3,7 @@ package io.evenkeel.core.data;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.core.facts.DefinitionReading;
+import io.evenkeel.core.time.Gaps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,10 +35,14 @@ public record KnownDefinitions(List<Seen> differences, Instant at, @Nullable Str
         differences = List.copyOf(differences);
     }
 
-    /** Applies a reading. A failed comparison neither ends a difference nor advances its grace period. */
+    /**
+     * Applies a reading. A failed comparison advances no grace period, and ends only the differences that it reports as
+     * repaired.
+     */
     KnownDefinitions after(DefinitionReading reading, Instant now) {
         if (reading.problem() != null) {
-            return new KnownDefinitions(differences, at, reading.problem());
+            var left = differences.stream().filter(seen -> !reading.repaired().contains(seen.difference().path()));
+            return new KnownDefinitions(left.toList(), at, reading.problem());
         }
         var seen = reading.differences().stream().map(found -> new Seen(found, firstSeen(found, now))).toList();
         return new KnownDefinitions(seen, now, null);
@@ -54,8 +59,14 @@ public record KnownDefinitions(List<Seen> differences, Instant at, @Nullable Str
 
     /** Returns the differences that have outlasted their grace period. */
     public List<DefinitionDifference> lasting(Service service) {
+        return lasting(service, Gaps.NONE);
+    }
+
+    /** @param paused the periods in which no grace period runs */
+    List<DefinitionDifference> lasting(Service service, Gaps paused) {
         return differences.stream()
-                .filter(seen -> !at.isBefore(seen.since().plus(GRACE).plus(service.maxLag(seen.difference().index()))))
+                .filter(seen -> paused.between(seen.since(), at)
+                        .compareTo(GRACE.plus(service.maxLag(seen.difference().index()))) >= 0)
                 .map(Seen::difference)
                 .toList();
     }

@@ -52,7 +52,8 @@ public record KnownWrites(Instant at, Blocks blocks, @Nullable Polled polled) {
      * The newest sequence numbers.
      *
      * @param unchanged the period between the first and the last reading with these numbers
-     * @param wroteWhileFailedAt the last time that they grew between two readings of a FAILED cluster
+     * @param wroteWhileFailedAt the last time that they grew between two readings of a FAILED or OVERLOADED cluster. An
+     *     overload counts, because a failure can be dated back into it
      */
     public record Polled(WriteActivity.SeqNos seqNos, Gap unchanged, @Nullable Instant wroteWhileFailedAt) {}
 
@@ -64,7 +65,7 @@ public record KnownWrites(Instant at, Blocks blocks, @Nullable Polled polled) {
      * Applies a reading.
      *
      * @param read from when the agent began to read until its record arrived
-     * @param failedSince since when the cluster has been FAILED; null if it is not
+     * @param failedSince since when the cluster has been FAILED or OVERLOADED; null if it is not
      */
     KnownWrites after(WriteActivity activity, Gap read, @Nullable Instant failedSince) {
         var seqNos = activity.seqNos();
@@ -86,6 +87,12 @@ public record KnownWrites(Instant at, Blocks blocks, @Nullable Polled polled) {
     @Nullable
     Instant wroteWhileFailedAt() {
         return polled == null ? null : polled.wroteWhileFailedAt();
+    }
+
+    /** Returns when the newest sequence numbers were first seen, or null if none were read. */
+    @Nullable
+    Instant changedAt() {
+        return polled == null ? null : polled.unchanged().from();
     }
 
     /** Returns the periods in which the cluster accepted no writes, provided that it had no master. */

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The most recent periods in which each cluster was FAILED, QUORUM_LOST or OVERLOADED. */
@@ -76,10 +77,24 @@ public final class Outages {
         return current != null && current.state() == state ? current.from() : null;
     }
 
+    /** Returns since when the cluster has been FAILED or OVERLOADED, or null if it is neither. */
+    @Nullable
+    Instant unusableSince(ClusterId cluster) {
+        var current = current(cluster);
+        return current == null || current.state() == ClusterState.QUORUM_LOST ? null : current.from();
+    }
+
     Gaps periods(ClusterId cluster, ClusterState state, Instant now) {
-        return new Gaps(list(cluster).stream()
-                .filter(outage -> outage.state() == state)
-                .map(outage -> new Gaps.Gap(outage.from(), Objects.requireNonNullElse(outage.to(), now)))
+        return toGaps(list(cluster).stream().filter(outage -> outage.state() == state), now);
+    }
+
+    /** Returns the periods of all outages of the cluster, whatever their state. */
+    Gaps periods(ClusterId cluster, Instant now) {
+        return toGaps(list(cluster).stream(), now);
+    }
+
+    private static Gaps toGaps(Stream<Outage> outages, Instant now) {
+        return new Gaps(outages.map(outage -> new Gaps.Gap(outage.from(), Objects.requireNonNullElse(outage.to(), now)))
                 .toList());
     }
 

@@ -36,7 +36,7 @@ record ReplicationFacts(Service service, KnownReplication known) {
             return List.of(new DataFact.Unknown(name() + " cannot be checked" + why(null)));
         }
         var facts = new ArrayList<DataFact>();
-        data.flaws().forEach(flaw -> facts.add(toFact(flaw)));
+        data.flaws().forEach(flaw -> facts.addAll(toFacts(flaw)));
         data.shortfalls().forEach(shortfall -> facts.add(toFact(shortfall)));
         var writes = new ArrayList<DataFact.Lag>();
         for (var lag : data.lags()) {
@@ -82,12 +82,25 @@ record ReplicationFacts(Service service, KnownReplication known) {
         return lag.toSeconds() + " s behind, " + maxLag.toSeconds() + " s allowed";
     }
 
-    private DataFact toFact(Flaw flaw) {
-        return isUnused(flaw) ? asUnused(asUsed(flaw)) : asUsed(flaw);
+    private List<DataFact> toFacts(Flaw flaw) {
+        var facts = new ArrayList<DataFact>();
+        var undeleted = flaw.undeleted();
+        if (undeleted == null || flaw.missing() > 0) {
+            facts.add(asUsed(flaw));
+        }
+        if (undeleted != null) {
+            facts.add(new DataFact.Undeleted(
+                    nameCopy(flaw) + " still has about " + Counts.exact(undeleted, "deleted document")));
+        }
+        return isUnused(flaw) ? facts.stream().map(ReplicationFacts::asUnused).toList() : facts;
+    }
+
+    private String nameCopy(Flaw flaw) {
+        return flaw.index() == null ? known.reading().cluster().value() : copy(flaw.index());
     }
 
     private DataFact asUsed(Flaw flaw) {
-        String copy = flaw.index() == null ? known.reading().cluster().value() : copy(flaw.index());
+        String copy = nameCopy(flaw);
         String amount = Counts.exact(flaw.missing()) + " of " + Counts.exact(flaw.documents(), "document");
         Function<String, DataFact> lacksSome = detail -> new DataFact.Missing(flaw.missing(), flaw.documents(), detail);
         Function<String, DataFact> lacksAll = detail -> new DataFact.Missing(1, 1, detail);
@@ -143,7 +156,7 @@ record ReplicationFacts(Service service, KnownReplication known) {
             return List.of();
         }
         var lines = new ArrayList<String>();
-        data.flaws().forEach(flaw -> lines.add(toFact(flaw).detail()));
+        data.flaws().forEach(flaw -> toFacts(flaw).forEach(fact -> lines.add(fact.detail())));
         data.shortfalls().forEach(shortfall -> lines.add(toFact(shortfall).detail()));
         var completeUpTo = oldest(Lag::writesAsOf).orElse(null);
         for (var lag : data.lags()) {

@@ -12,9 +12,10 @@ import java.util.stream.Stream;
  *                  LEAVE_FAILED  FALLBACK  IN_SYNC  LEAVE_WORKING  SWITCH
  * Lag              maxLag        maxLag    maxLag   maxLag         maxLag
  * PendingDeletes   passes        maxLag    maxLag   maxLag         maxLag
+ * Undeleted        passes        blocks    blocks   blocks         blocks
  * Missing          1 %           1 %       1 %      1 %            blocks
  * Differing        passes        passes    passes   1 %            blocks
- * BrokenSearches   passes        blocks    passes   blocks         blocks
+ * BrokenSearches   if old        blocks    passes   blocks         blocks
  * OutOfSync        passes        passes    blocks   blocks         blocks
  * NotCompared      passes        passes    blocks   blocks         blocks
  * OtherHistory     blocks        blocks    blocks   blocks         blocks
@@ -22,11 +23,13 @@ import java.util.stream.Stream;
  * </pre>
  *
  * <p>
- * {@link Tolerance} defines the 1 %. The reasons for the table are in docs/understand/design.md.
+ * {@link Tolerance} defines the 1 %. Broken searches are old if they predate the outage. The reasons for the table are
+ * in docs/understand/design.md.
  */
 public enum Strictness {
     /**
-     * Any move away from a FAILED cluster. Only missing data blocks it, because a small loss is better than an outage.
+     * Any move away from a FAILED cluster. Only missing data and searches that are known to break block it, because a
+     * small loss is better than an outage.
      */
     LEAVE_FAILED,
     /** Searches fall back to the cluster. They also do that while the active cluster is healthy. */
@@ -58,11 +61,13 @@ public enum Strictness {
         return switch (fact) {
             case DataFact.Lag lag -> lag.isExceeded();
             case DataFact.PendingDeletes(var lag, var maxLag, _) -> this != LEAVE_FAILED && lag.compareTo(maxLag) > 0;
+            case DataFact.Undeleted _ -> this != LEAVE_FAILED;
             case DataFact.Missing(long missing, long documents, _) ->
                 this == SWITCH ? missing > 0 : !Tolerance.accepts(missing, documents);
             case DataFact.Differing(long differing, long documents, _) ->
                 this == SWITCH ? differing > 0 : this == LEAVE_WORKING && !Tolerance.accepts(differing, documents);
-            case DataFact.BrokenSearches _ -> this != LEAVE_FAILED && this != IN_SYNC;
+            case DataFact.BrokenSearches(boolean predatesOutage, _) ->
+                this == LEAVE_FAILED ? predatesOutage : this != IN_SYNC;
             case DataFact.OutOfSync _,
                     DataFact.NotCompared _ -> !assumesFailure();
             case DataFact.OtherHistory _,

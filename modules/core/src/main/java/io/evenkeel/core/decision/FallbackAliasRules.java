@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * The {@code catch-up} gate is evaluated as for a failover from a FAILED cluster. So a defect in the replicated data
- * that would not block that failover does not remove the alias. The exceptions are broken searches and overdue deletes.
+ * that would not block that failover does not remove the alias. The exceptions are overdue deletes, deleted documents
+ * that a comparison has found, and searches that broke only during the outage.
  *
  * <p>
  * A hold on the service or on the active cluster changes nothing here. Operators set such holds during an outage, when

@@ -1,6 +1,7 @@
 package io.evenkeel.core.facts;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,11 @@ public record DefinitionDifference(@Nullable String index, String path, @Nullabl
 
     public boolean breaksStandby() {
         return breaksSearches && primary != null;
+    }
+
+    /** Returns whether it breaks searches in this cluster of the service. */
+    public boolean breaks(Service service, ClusterId cluster) {
+        return cluster.equals(service.primary()) ? breaksPrimary() : breaksStandby();
     }
 
     /** Returns a description such as {@code products: mappings.price.type is long in blue, and float in green}. */

@@ -116,7 +116,7 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
         /** Another program has written to the copy. The documents that it has deleted or overwritten are missing. */
         FOREIGN_WRITES,
         REJECTED,
-        /** A comparison of samples has confirmed that documents are missing or outdated. */
+        /** A comparison of samples has confirmed that documents are missing, outdated or not deleted. */
         DIFFERS,
         /** The index has replaced another one, so its newest writes may be most of what clients expect to find. */
         REPLACEMENT,
@@ -151,11 +151,18 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
      * @param missing how many of the {@code documents} are missing. Both are 0 unless the cause is FOREIGN_WRITES,
      *     REJECTED, DIFFERS or REPLACEMENT
      * @param hasAlias whether clients can reach the index through an alias; true if that is unknown
+     * @param undeleted for DIFFERS, how many documents the copy still has although the source has deleted them; null if
+     *     there are none
      */
-    public record Flaw(Cause cause, @Nullable String index, long missing, long documents, boolean hasAlias) {
+    public record Flaw(Cause cause, @Nullable String index, long missing, long documents, boolean hasAlias,
+            @Nullable Long undeleted) {
 
         public Flaw {
             requireNonNull(cause);
+        }
+
+        public Flaw(Cause cause, @Nullable String index, long missing, long documents, boolean hasAlias) {
+            this(cause, index, missing, documents, hasAlias, null);
         }
 
         public Flaw(Cause cause, @Nullable String index, long missing, long documents) {
@@ -173,7 +180,11 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
         }
 
         public Flaw withAlias(boolean next) {
-            return new Flaw(cause, index, missing, documents, next);
+            return new Flaw(cause, index, missing, documents, next, undeleted);
+        }
+
+        public Flaw withUndeleted(long count) {
+            return new Flaw(cause, index, missing, documents, hasAlias, count > 0 ? Long.valueOf(count) : null);
         }
     }
 

@@ -15,6 +15,8 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.facts.DataComparison;
+import io.evenkeel.core.facts.DefinitionDifference;
+import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicatedData.Activity;
@@ -182,6 +184,41 @@ final class DataJudgeTest {
         assertThat(takesOver(250)).isEqualTo(takesOver);
     }
 
+    /** The writer has stopped at second 0, so only the agents can see the writes. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            it takes writes all the time,      600, 600, false
+            its writes end after five minutes, 300, 600, false
+            it cannot be read after its writes, 300, 300, false
+            its writes end within maxLag,      30,  600, true
+            it takes no write,                 0,   600, true
+            it cannot be read at all,          0,   0,   true
+            """)
+    void anOverloadExcusesOnlyTheTimeSinceTheLastWriteThatWasSeen(String history, int lastWrite, int lastPoll,
+            boolean moves) {
+        primaryIs(OVERLOADED, 10, 25);
+        for (int second = 30; second <= lastPoll; second += 30) {
+            poll(second, false, 200 * Math.min(second, lastWrite));
+        }
+
+        for (var entry : List.of(new DirectIndex(ENTRY, null, DecisionPolicy.MAX_LAG),
+                new DirectIndex(ENTRY, "at", DecisionPolicy.MAX_LAG))) {
+            service = service(entry);
+            assertThat(List.of(Strictness.IN_SYNC, Strictness.LEAVE_WORKING, Strictness.SWITCH))
+                    .as("%s: %s", history, entry)
+                    .allMatch(strictness -> data(600).judge(strictness).allowsMove() == moves);
+        }
+    }
+
+    @Test
+    void aFailureThatDatesBackIntoAnOverloadDoesNotExcuseTheWritesOfThatOverload() {
+        primaryIs(OVERLOADED, 10, 25);
+        IntStream.rangeClosed(1, 10).forEach(round -> poll(30 * round, false, round));
+        primaryIs(FAILED, 10, 310);
+
+        assertThat(takesOver(400)).isFalse();
+    }
+
     @Test
     void aStoppedCopyOfAnIndexWithOneWritePerMinuteBlocks() {
         report(600, List.of(), lag("shop-1", 0, new Activity(at(541), List.of(), null)));
@@ -278,5 +315,49 @@ final class DataJudgeTest {
                     null, at(second));
         }
         assertThat(takesOver(100)).isFalse();
+    }
+
+    private void compareDefinitions(int second, List<DefinitionDifference> found) {
+        poll(second, false, 0);
+        report(second, List.of(), lag("shop-1", second, Activity.NONE));
+        comparisons.add(DefinitionReading.of(SERVICE, found), at(second));
+    }
+
+    private static DefinitionDifference missingAlias(int index) {
+        return new DefinitionDifference(ENTRY, "shop-" + index + ": aliases.shop", "present", null, true);
+    }
+
+    /** Comparisons can succeed during an outage, for example if only the load balancer is dead. */
+    @ParameterizedTest
+    @CsvSource({"FAILED, 179, true", "FAILED, 180, false", "OVERLOADED, 179, true", "OVERLOADED, 180, false"})
+    void aMissingAliasBlocksAFailoverOnlyIfItsGracePeriodEndedBeforeTheOutage(ClusterState first, int outage,
+            boolean takesOver) {
+        compareDefinitions(0, List.of(missingAlias(1)));
+        primaryIs(first, outage, 200);
+        compareDefinitions(400, List.of(missingAlias(1)));
+        primaryIs(FAILED, 400, 420);
+
+        assertThat(takesOver(500)).isEqualTo(takesOver);
+    }
+
+    @Test
+    void anAliasThatOnlyTheStandbyHasBlocksNoFailoverToIt() {
+        var extra = List.of(new DefinitionDifference(ENTRY, "shop-1: aliases.reports", null, "present", true));
+        List.of(0, 400).forEach(second -> compareDefinitions(second, extra));
+        primaryIs(FAILED, 400, 420);
+
+        assertThat(takesOver(500)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, true", "101, false"})
+    void aRepairOfTheListedDifferencesIsEnoughOnlyIfAllWereListed(int count, boolean takesOver) {
+        var all = IntStream.range(0, count).mapToObj(DataJudgeTest::missingAlias).toList();
+        List.of(0, 400).forEach(second -> compareDefinitions(second, all));
+        primaryIs(FAILED, 400, 420);
+        comparisons.add(new DefinitionReading(SERVICE, List.of(), "no response",
+                all.stream().limit(100).map(DefinitionDifference::path).toList()), at(450));
+
+        assertThat(takesOver(500)).isEqualTo(takesOver);
     }
 }

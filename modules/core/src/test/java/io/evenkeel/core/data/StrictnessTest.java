@@ -29,7 +29,9 @@ final class StrictnessTest {
         assertBlocks(new DataFact.Missing(10, 10, ""), "x x x x x");
         assertBlocks(new DataFact.Differing(10, 1_000, ""), "- - - - x");
         assertBlocks(new DataFact.Differing(11, 1_000, ""), "- - - x x");
-        assertBlocks(new DataFact.BrokenSearches(""), "- x - x x");
+        assertBlocks(new DataFact.BrokenSearches(false, ""), "- x - x x");
+        assertBlocks(new DataFact.BrokenSearches(true, ""), "x x - x x");
+        assertBlocks(new DataFact.Undeleted(""), "- x x x x");
         assertBlocks(new DataFact.OutOfSync(""), "- - x x x");
         assertBlocks(new DataFact.NotCompared(""), "- - x x x");
         assertBlocks(new DataFact.OtherHistory(""), "x x x x x");

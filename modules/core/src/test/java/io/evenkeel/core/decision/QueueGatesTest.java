@@ -116,13 +116,30 @@ class QueueGatesTest {
     }
 
     @Test
-    void aMissingAliasThenRemovesTheFallbackAliasAndStopsASwitchButNoFailover() {
+    void aMissingAliasThenRemovesTheFallbackAliasAndStopsEachMove() {
         lackAliasFor(180).switchTo("search", "standby");
         assertThat(world.last().reason()).contains("is refused",
                 "aliases.shop is present in primary, and missing in standby");
         assertThat(wishForStandby()).isEqualTo(FallbackAlias.Wish.REMOVE);
 
-        assertThat(world.cluster(PRIMARY, ClusterState.FAILED).requests).hasSize(1);
+        assertThat(world.cluster(PRIMARY, ClusterState.FAILED).requests).isEmpty();
+        assertThat(catchUp()).contains("aliases.shop", "ignoreDefinitions");
+    }
+
+    @Test
+    void aRepairDuringTheOutageLetsTheTrafficMove() {
+        lackAliasFor(180).cluster(PRIMARY, ClusterState.FAILED);
+        repair("products: aliases.other");
+        assertThat(world.requests).isEmpty();
+
+        repair("products: aliases.shop");
+        assertThat(world.requests).hasSize(1);
+    }
+
+    private void repair(String path) {
+        world.apply(new DecisionInput.DefinitionsRead(
+                new DefinitionReading(SERVICE, List.of(), "no response", List.of(path))));
+        read(STANDBY, NOTHING).later(10);
     }
 
     @Test

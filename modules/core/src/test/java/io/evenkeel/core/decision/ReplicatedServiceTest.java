@@ -496,4 +496,27 @@ class ReplicatedServiceTest {
 
         assertThat(status().rewind().closeBlocker()).contains("is moving");
     }
+
+    @Test
+    void deletedDocumentsInTheCopyEndTheFallbackAndBlockASwitchButKeepNoTrafficOnADeadCluster() {
+        read(State.COPYING, 0);
+        for (int round = 0; round < 3; round++) {
+            world.later(30);
+            read(State.COPYING, 0, new Flaw(Cause.DIFFERS, "orders", 0, 52_000_000).withUndeleted(50_000));
+        }
+
+        assertThat(aliasOf(STANDBY)).isEqualTo(FallbackAlias.Wish.REMOVE);
+        var data = world.state.comparisons().about(SEARCH, STANDBY, world.now);
+        assertThat(List.of(Strictness.LEAVE_WORKING, Strictness.SWITCH)).map(each -> data.judge(each).detail())
+                .containsOnly("standby/orders still has about 50,000 deleted documents");
+        assertThat(data.describeProblems()).containsExactly("standby/orders still has about 50,000 deleted documents");
+        assertFailsOver();
+    }
+
+    @Test
+    void deletedDocumentsDoNotHideMissingOnes() {
+        read(State.COPYING, 0, new Flaw(Cause.DIFFERS, "orders", 500, 1_000).withUndeleted(500));
+
+        assertStays("lacks about 500 of");
+    }
 }

@@ -49,6 +49,7 @@ public final class DirectComparison {
     private final List<DocumentId> confirmed = new ArrayList<>();
     private long differing;
     private long lackingRight;
+    private long onlyRight;
 
     /** @param maxLag how long a write may take to reach the other cluster */
     public DirectComparison(IndexPair pair, Names names, Duration maxLag, Progress progress) {
@@ -126,6 +127,11 @@ public final class DirectComparison {
         return lackingRight;
     }
 
+    /** Returns how many of the differing documents exist only in the right index. */
+    public long onlyRight() {
+        return onlyRight;
+    }
+
     /** Returns some of the documents that were confirmed to differ. */
     public List<DocumentId> confirmed() {
         return List.copyOf(confirmed);
@@ -142,6 +148,7 @@ public final class DirectComparison {
         }
         differing = Math.max(differing, Math.abs(surplus));
         lackingRight = Math.max(lackingRight, surplus);
+        onlyRight = Math.max(onlyRight, -surplus);
     }
 
     public IndexResult compareAll() throws ClusterException, InterruptedException {
@@ -151,6 +158,7 @@ public final class DirectComparison {
     private void add(List<Difference> differences) {
         differing += Difference.count(differences);
         lackingRight += Difference.count(differences.stream().filter(found -> found.left() != null).toList());
+        onlyRight += Difference.count(differences.stream().filter(found -> found.left() == null).toList());
         for (var found : differences.stream().limit(IndexResult.EXAMPLES - examples.size()).toList()) {
             examples.add(found.describe(names.primary(), names.standby()));
             confirmed.add(found.id());

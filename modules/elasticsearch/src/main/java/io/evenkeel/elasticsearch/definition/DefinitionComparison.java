@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DefinitionComparison {
 
+    /** In the path of a difference, this separates the index from the location in its definition. */
+    static final String AFTER_INDEX = ": ";
+
     /** The endpoints of Elasticsearch and OpenSearch that list users and roles. */
     private static final SortedMap<String, List<String>> ACCOUNTS =
             new TreeMap<>(Map.of("users", List.of("/_security/user", "/_plugins/_security/api/internalusers"), "roles",
@@ -96,6 +99,14 @@ public final class DefinitionComparison {
      * @param names names of indices, aliases or data streams, or patterns with optional exclusions
      */
     public Result compare(List<String> names) throws ClusterException {
+        var result = compareIndices(names);
+        compareMetadata(result.indices());
+        compareAccounts();
+        return new Result(result.indices(), result.unmatched(), found, notCompared);
+    }
+
+    /** Compares only the mappings, settings and aliases, which include all differences that break searches. */
+    public Result compareIndices(List<String> names) throws ClusterException {
         var matches = new TreeMap<String, IndexMatch>();
         var unmatched = new ArrayList<String>();
         for (String name : names) {
@@ -109,15 +120,14 @@ public final class DefinitionComparison {
         for (var match : matches.values()) {
             compareIndex(match, matches.values());
         }
-        compareMetadata(matches.values());
-        compareAccounts();
+        found.removeIf(difference -> ownOfPrimary.ignores(difference) || ownOfStandby.ignores(difference));
         found.sort(Comparator.comparing(difference -> !difference.breaksSearches()));
         return new Result(List.copyOf(matches.values()), unmatched, found, notCompared);
     }
 
     private void compareIndex(IndexMatch match, Collection<IndexMatch> all) throws ClusterException {
         var differences = new Differences(match.asked(), found);
-        String prefix = match.name() + ": ";
+        String prefix = match.name() + AFTER_INDEX;
         var one = match.primary();
         var other = match.standby();
         if (one == null || other == null) {

@@ -22,7 +22,7 @@ final class Differences {
 
     private static final int LONGEST_VALUE = 80;
     private static final int SHOWN_BEFORE_DIFFERENCE = 20;
-    private static final Set<String> LISTS_OF_FIELDS = Set.of("properties", "fields", "runtime");
+    static final Set<String> LISTS_OF_FIELDS = Set.of("properties", "fields", "runtime");
     /**
      * Matches words that suggest a secret in an ingest pipeline or a script. The values next to them are hidden,
      * because differences end up in alerts.

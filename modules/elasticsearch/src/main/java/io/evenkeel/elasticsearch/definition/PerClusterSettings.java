@@ -2,6 +2,7 @@ package io.evenkeel.elasticsearch.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.decision.policy.IndexPattern;
+import io.evenkeel.core.facts.DefinitionDifference;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +24,15 @@ import org.jspecify.annotations.Nullable;
  * them.
  *
  * @param entries if two entries set the same name for an index, the later one applies
- * @param ignoredDefinitions the pipelines, stored scripts and synonym sets that may differ, such as
- *     {@code pipelines.old-*}
+ * @param ignoredDefinitions the pipelines, stored scripts, synonym sets, aliases and fields that may differ, such as
+ *     {@code pipelines.old-*} or {@code shop-*:aliases.reports}
  */
 public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefinitions) {
 
     public static final PerClusterSettings NONE = new PerClusterSettings(List.of());
+
+    /** An ignored alias or field, optionally only in some indices. A bare {@code *} never hides one of these. */
+    private static final Pattern IN_INDEX = Pattern.compile("(?:([^:\\s]+): ?)?((?:aliases|mappings)\\..+)");
 
     public PerClusterSettings(List<Entry> entries) {
         this(entries, List.of());
@@ -39,9 +44,10 @@ public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefini
      * @throws IllegalArgumentException with a message for the user, if it could never match a definition
      */
     public static String checkIgnored(String pattern) {
-        if (!pattern.matches("(?s)\\*.*|(pipelines|search_pipelines|scripts|synonyms)\\..+")) {
+        if (!pattern.matches("(?s)\\*.*|(pipelines|search_pipelines|scripts|synonyms)\\..+")
+                && !IN_INDEX.matcher(pattern).matches()) {
             throw new IllegalArgumentException(
-                    "must begin with pipelines., search_pipelines., scripts. or synonyms., as in pipelines.old-*; was '"
+                    "must begin with pipelines., search_pipelines., scripts., synonyms., aliases. or mappings., as in pipelines.old-*; was '"
                             + pattern + "'");
         }
         return pattern;
@@ -90,6 +96,25 @@ public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefini
     /** Returns whether differences in a definition are known and intended. */
     boolean ignores(String path) {
         return ignoredDefinitions.stream().anyMatch(pattern -> IndexPattern.matches(pattern, path));
+    }
+
+    /** Returns whether this is an intended difference in an alias or a field of an index. */
+    public boolean ignores(DefinitionDifference found) {
+        var parts = found.path().split(DefinitionComparison.AFTER_INDEX, 2);
+        if (found.index() == null || parts.length < 2) {
+            return false;
+        }
+        // An entry also covers the parts of its alias or field. But the name of a missing alias may contain a dot.
+        boolean mayBePart = !found.breaksSearches() || parts[1].startsWith("mappings.");
+        for (String pattern : ignoredDefinitions) {
+            var entry = IN_INDEX.matcher(pattern);
+            if (entry.matches() && (entry.group(1) == null || IndexPattern.matches(entry.group(1), parts[0]))
+                    && (IndexPattern.matches(entry.group(2), parts[1])
+                            || (mayBePart && IndexPattern.matches(entry.group(2) + ".*", parts[1])))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

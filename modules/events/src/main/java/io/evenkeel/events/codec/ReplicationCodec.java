@@ -34,15 +34,15 @@ final class ReplicationCodec {
         var flaws = data.flaws()
                 .stream()
                 .map(flaw -> new CopyFlaw(flaw.cause().name(), flaw.index(), flaw.missing(), flaw.documents(),
-                        flaw.hasAlias()));
+                        flaw.hasAlias(), flaw.undeleted()));
         var sync = data.sync();
         return new io.evenkeel.events.avro.ReplicatedData(AvroValues.micros(data.checkedAt()),
                 data.lags().stream().map(ReplicationCodec::encode).toList(), flaws.toList(),
                 AvroValues.microsOrNull(data.progressAt()),
                 sync == null
                         ? null
-                        : new io.evenkeel.events.avro.SyncProgress(sync.percent(), sync.documentsPerSecond(),
-                                sync.remainingSeconds()),
+                        : new io.evenkeel.events.avro.SyncProgress(
+                                sync.percent(), sync.documentsPerSecond(), sync.remainingSeconds()),
                 data.indices() == null ? null : encode(data.indices()),
                 data.shortfalls()
                         .stream()
@@ -89,7 +89,7 @@ final class ReplicationCodec {
                 .stream()
                 .map(flaw -> new ReplicatedData.Flaw(ReplicatedData.Cause.parse(flaw.getCause()),
                         AvroValues.cutOrNull(flaw.getIndex()), flaw.getMissing(), flaw.getDocuments(),
-                        flaw.getHasAlias()));
+                        flaw.getHasAlias(), flaw.getUndeleted()));
         var sync = avro.getSync();
         return new ReplicatedData(AvroValues.instant(avro.getCheckedAtMicros()),
                 avro.getLags().stream().map(ReplicationCodec::decode).toList(), flaws.toList(),

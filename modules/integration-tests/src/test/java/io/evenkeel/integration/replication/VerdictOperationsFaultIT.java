@@ -71,7 +71,8 @@ final class VerdictOperationsFaultIT extends ShopServiceFixture {
                     name -> !aliasesOnly || name.equals(RandomOperations.ALIAS), InstantSource.system());
             application = new WritingApplication(own, judge);
             ownService = new ShopService(own, clusters, broker.bootstrapServers(), registry.url());
-            ownService.editIndices("{name: '@-*', syncedBy: replication, maxLag: 20s, aliasesOnly: " + aliasesOnly + "}");
+            ownService
+                    .editIndices("{name: '@-*', syncedBy: replication, maxLag: 20s, aliasesOnly: " + aliasesOnly + "}");
         }
 
         @Override

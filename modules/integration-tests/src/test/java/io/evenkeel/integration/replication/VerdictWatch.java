@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Feeds the real data gate with the readings of a real agent and a real writer, and lets a {@link ClientJudge} check each
- * verdict. The test plays HEALTH. Not thread-safe.
+ * Feeds the real data gate with the readings of a real agent and a real writer, and lets a {@link ClientJudge} check
+ * each verdict. The test plays HEALTH. Not thread-safe.
  */
 final class VerdictWatch implements AutoCloseable {
 

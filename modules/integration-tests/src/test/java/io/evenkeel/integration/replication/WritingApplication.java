@@ -47,8 +47,8 @@ final class WritingApplication implements AutoCloseable {
         switch (operation) {
             case Operation.Create(var index) -> shop.create(index, 2, "");
             case Operation.Delete(var index) -> shop.call(PRIMARY, "DELETE", "/" + index, "");
-            case Operation.SetOpen(var index, var isOpen) ->
-                shop.call(PRIMARY, "POST", "/" + index + (isOpen ? "/_open" : "/_close") + "?wait_for_active_shards=1", "");
+            case Operation.SetOpen(var index, var isOpen) -> shop.call(PRIMARY, "POST",
+                    "/" + index + (isOpen ? "/_open" : "/_close") + "?wait_for_active_shards=1", "");
             case Operation.Point(var alias, var indices) -> point(alias, indices);
             case Operation.Write(var index, var first, var count, var price) ->
                 shop.write(index, IntStream.range(first, first + count), price);

@@ -228,7 +228,10 @@ final class ClusterScenarios {
                 LabPlan.REPLACE_AFTER.plus(Duration.ofSeconds(5)));
     }
 
-    /** The standby lacks an alias, cannot be compared any more, and is red. But it has all shards of the service. */
+    /**
+     * The standby cannot be compared any more, and is red. But it has all shards of the service. Only a missing alias
+     * blocks the failover, until an operator adds it.
+     */
     static void standbyReturns(Stage stage) throws InterruptedException {
         var lab = stage.lab();
         String alias = "/" + Indices.ORDERS_INDEX + "/_alias/shop";
@@ -246,13 +249,21 @@ final class ClusterScenarios {
         stage.await("detected: standby is red", ClusterTransition.class,
                 t -> t.cluster().equals(LabPlan.STANDBY) && t.to() == ClusterState.DEGRADED, ClusterTransition::reason,
                 TAKEN_OVER_WITHIN);
+        stage.await("the page names the alias, and offers to force the move", Alert.class,
+                alert -> Stream.of("aliases.shop", "--force catch-up").allMatch(alert.lines().toString()::contains),
+                Alert::title, TAKEN_OVER_WITHIN);
+        stage.require("traffic has not moved", () -> stage.noneSinceFault(FailoverTransition.class, _ -> true));
+        stage.act("an operator adds the alias to the standby",
+                () -> Indices.call(lab.standby().url(), "PUT", alias, ""));
+        stage.awaitEvent("the repair is noticed", ActionVerdict.class,
+                decision -> decision.actsOnFault(Action.FAIL_OVER), DEFINITIONS_COMPARED_WITHIN);
         awaitFailover(stage);
-        stage.await("the page names each caveat", Alert.class, alert -> alert.lines()
-                .stream()
-                .anyMatch(line -> Stream.of("since its outage", "aliases.shop", "red index").allMatch(line::contains)),
+        stage.await("the page names each caveat", Alert.class,
+                alert -> alert.lines()
+                        .stream()
+                        .anyMatch(line -> Stream.of("since its outage", "red index").allMatch(line::contains)),
                 Alert::title, ACTED_WITHIN);
         Indices.delete(lab.standby().url(), UNASSIGNABLE);
-        Indices.call(lab.standby().url(), "PUT", alias, "");
     }
 
     static void killQuorum(Stage stage) throws InterruptedException {

@@ -61,7 +61,8 @@ public final class PendingAliases {
             case AliasRules.Wait(var alias, _) -> Stream.of(alias);
             case AliasRules.Point(var alias, var indices, _) ->
                 indices.equals(inTarget.get(alias)) ? Stream.empty() : Stream.of(alias);
-            case AliasRules.Conflict _, AliasRules.Unselected _ -> Stream.empty();
+            case AliasRules.Conflict _,
+                    AliasRules.Unselected _ -> Stream.empty();
         });
     }
 

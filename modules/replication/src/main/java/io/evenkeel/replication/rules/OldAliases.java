@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Keeps replication from breaking an alias that works in the target. A rebuild ends by moving an alias, and by deleting,
- * closing or emptying the old index, in any order. Until the alias can follow, the old copy is what clients would get.
- * Not thread-safe.
+ * Keeps replication from breaking an alias that works in the target. A rebuild ends by moving an alias, and by
+ * deleting, closing or emptying the old index, in any order. Until the alias can follow, the old copy is what clients
+ * would get. Not thread-safe.
  */
 public final class OldAliases {
 

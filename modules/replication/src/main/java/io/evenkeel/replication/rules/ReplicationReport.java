@@ -43,7 +43,7 @@ public record ReplicationReport(Instant at, List<String> selection, List<Problem
      *
      * @param closedInBoth the closed copies whose source index is closed too
      * @param sourceSeqNos a digest of the sequence numbers of the source at the last poll; null if there was none
-     * @param differing what the last comparison has found missing in each copy, by the UUID of the copy
+     * @param differing what the last comparison has found missing or undeleted in each copy, by the UUID of the copy
      * @param settled the UUIDs of the source indices that have replaced another one, and whose copy has kept up since
      * @param sharedAliases an alias of several indices that each unsettled source index has taken over, by its UUID
      * @param verified the indices of a cluster that a planned switch has left, by name. Empty once replication has

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Finishes the moves of aliases after the source has died. Otherwise a failover would lead clients to the old index of a
- * rebuild, although the new one is complete.
+ * Finishes the moves of aliases after the source has died. Otherwise a failover would lead clients to the old index of
+ * a rebuild, although the new one is complete.
  */
 record AliasCompletion(AliasCopy aliases) {
 
@@ -24,7 +24,8 @@ record AliasCompletion(AliasCopy aliases) {
                 }
             });
             // The name of the alias may still belong to an old copy, and only the source can confirm its deletion.
-            if (!present.equals(each.indices().keySet()) && !copies.containsKey(each.alias()) && isCopied(each, copies)) {
+            if (!present.equals(each.indices().keySet()) && !copies.containsKey(each.alias())
+                    && isCopied(each, copies)) {
                 present.removeAll(each.indices().keySet());
                 aliases.finish(each, present);
                 hasMoved = true;

@@ -50,7 +50,7 @@ public final class CopyComparison {
     /**
      * A replication that this process is running: the cluster that it copies from, and its last status.
      *
-     * @param results receives the UUID of each compared copy and what that copy lacks, for the report
+     * @param results receives the UUID of each compared copy and how that copy differs, for the report
      */
     public record Running(ClusterId source, ReplicationStatus status, BiConsumer<String, Flaw> results) {}
 
@@ -153,9 +153,8 @@ public final class CopyComparison {
             var found = sample.pending().finish();
             if (readUuids(index.index(), now.source()).equals(sample.uuids())) {
                 results.put(index.index(), new Result(found, sample.comparison().confirmed()));
-                now.results()
-                        .accept(sample.uuids().getLast(), new Flaw(Cause.DIFFERS, index.index(),
-                                sample.comparison().lackingRight(), found.primary()));
+                var flaw = new Flaw(Cause.DIFFERS, index.index(), sample.comparison().lackingRight(), found.primary());
+                now.results().accept(sample.uuids().getLast(), flaw.withUndeleted(sample.comparison().onlyRight()));
             } else {
                 sampledAt.remove(index.index());
             }

@@ -202,7 +202,9 @@ final class Direction implements AutoCloseable {
     }
 
     private void store(ReplicationReport report) throws ClusterException {
-        var whole = inventory == null ? report.about(service.selection().expressions()) : inventory.complete(report, pendingAliases);
+        var whole = inventory == null
+                ? report.about(service.selection().expressions())
+                : inventory.complete(report, pendingAliases);
         clusters.store().writeReport(service.id(), permit.announce(whole));
         reportedAt = report.at();
     }

@@ -57,7 +57,8 @@ final class NameCheck {
     List<Shortfall> check(Map<String, NameCounts> expected, Map<String, TargetCheck.Copy> copies,
             Set<String> closedInBoth, @Nullable Instant polledAt, Instant now) {
         var found = count(copies, closedInBoth, now);
-        checks.removeIf(check -> polledAt == null || check.at().equals(now) || now.isAfter(polledAt.plus(nextPollWithin)));
+        checks.removeIf(
+                check -> polledAt == null || check.at().equals(now) || now.isAfter(polledAt.plus(nextPollWithin)));
         checks.add(found);
         while (checks.size() > 1 && polledAt != null && checks.get(1).at().isBefore(polledAt)) {
             checks.removeFirst();

@@ -85,14 +85,15 @@ final class ReportLimits {
     }
 
     /**
-     * Returns the worst few flaws for each cause. It prefers those that block a failover, and then those with the most
-     * missing documents.
+     * Returns the worst few flaws for each cause. It prefers those that block a failover, then those with undeleted
+     * documents, and then those with the most missing documents.
      *
      * @param entryOf returns the entry of a flaw's index. Whether an index without an alias matters depends on its
      *     entry
      */
     static List<Flaw> findWorst(Stream<Flaw> flaws, Function<Flaw, String> entryOf) {
         var worstFirst = Comparator.comparing((Flaw flaw) -> Tolerance.accepts(flaw.missing(), flaw.documents()))
+                .thenComparing(flaw -> flaw.undeleted() == null)
                 .thenComparing(Flaw::missing, Comparator.reverseOrder());
         var seen = new HashSet<List<?>>();
         var counts = new HashMap<List<?>, Integer>();

@@ -19,8 +19,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the documents of each selected index of the source, and of each of their aliases. It uses the statistics of the
- * primary shards, which every poll reads anyway. No I/O. Not thread-safe.
+ * Counts the documents of each selected index of the source, and of each of their aliases. It uses the statistics of
+ * the primary shards, which every poll reads anyway. No I/O. Not thread-safe.
  */
 final class SourceNames {
 
@@ -73,7 +73,8 @@ final class SourceNames {
                                 maxLag.apply(indices.isEmpty() ? "" : indices.getFirst().entry()));
             }
         }
-        histories.entrySet().removeIf(each -> !names.containsKey(each.getKey()) && each.getValue().counts().kept() == 0);
+        histories.entrySet()
+                .removeIf(each -> !names.containsKey(each.getKey()) && each.getValue().counts().kept() == 0);
     }
 
     /** An index whose source has lost writes is not counted, because its copy may be the only good one. */

@@ -104,7 +104,7 @@ final class TargetInventory {
 
     /** Records the result of a comparison. It lasts until the next comparison of that copy, or until a resync. */
     void noteComparison(String copyUuid, Flaw found) {
-        differing.compute(copyUuid, (_, _) -> found.missing() > 0 ? found : null);
+        differing.compute(copyUuid, (_, _) -> found.missing() > 0 || found.undeleted() != null ? found : null);
     }
 
     /**

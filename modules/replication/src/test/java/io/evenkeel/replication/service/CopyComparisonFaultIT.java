@@ -10,17 +10,18 @@ import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.ShopFixture;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -41,10 +42,9 @@ final class CopyComparisonFaultIT extends ShopFixture {
                             new ReplicatedCluster(replication.connectAsSuperuser(STANDBY))),
                     Map.of(), Pace.DEFAULT);
     private final AtomicReference<ReplicationStatus> status = new AtomicReference<>();
-    private final AtomicLong lacking = new AtomicLong();
+    private final AtomicReference<Flaw> reported = new AtomicReference<>();
     private final CopyComparison comparison = new CopyComparison(service,
-            () -> Optional
-                    .of(new CopyComparison.Running(PRIMARY, status.get(), (_, flaw) -> lacking.set(flaw.missing()))),
+            () -> Optional.of(new CopyComparison.Running(PRIMARY, status.get(), (_, flaw) -> reported.set(flaw))),
             InstantSource.system());
 
     /** Lets replication catch up, and the comparison finish one sample and begin the next. */
@@ -70,7 +70,7 @@ final class CopyComparisonFaultIT extends ShopFixture {
         assertThat(List.of(alert.name(), alert.status(), alert.severity())).containsExactly(AlertName.DOCUMENTS_DIFFER,
                 Alert.Status.FIRING, Severity.WARN);
         assertThat(alert.lines()).anyMatch(line -> line.contains(shop.name) && line.contains("document 7 "));
-        assertThat(lacking).hasValue(1);
+        assertThat(reported.get()).returns(1L, Flaw::missing).returns(null, Flaw::undeleted);
 
         shop.change(PRIMARY, "7=1");
         assertThat(catchUpAndCompare()).map(ProblemReported::status).contains(Alert.Status.RESOLVED);
@@ -91,5 +91,24 @@ final class CopyComparisonFaultIT extends ShopFixture {
         comparison.takeTurn(Duration.ZERO);
 
         assertThat(comparison.findDifferences()).map(ProblemReported::status).contains(Alert.Status.RESOLVED);
+        assertThat(reported.get().undeleted()).isNull();
+    }
+
+    @Test
+    void deletedDocumentsThatAreStillInTheCopyAreReported() throws Exception {
+        replication.createAndCatchUp(10);
+        status.set(replication.catchUp());
+        shop.change(PRIMARY, "1= 2= 3=");
+        shop.call(PRIMARY, "POST", "/@/_refresh", "");
+        shop.call(STANDBY, "POST", "/@/_refresh", "");
+        // With a clock in the past, replication seems to have passed the sample, although it has missed the deletes.
+        var misled = new CopyComparison(service,
+                () -> Optional.of(new CopyComparison.Running(PRIMARY, status.get(), (_, flaw) -> reported.set(flaw))),
+                InstantSource.fixed(Instant.EPOCH));
+
+        misled.takeTurn(Duration.ZERO);
+        misled.takeTurn(Duration.ZERO);
+
+        assertThat(reported.get()).returns(0L, Flaw::missing).returns(3L, Flaw::undeleted);
     }
 }

@@ -137,15 +137,20 @@ final class ModelClusters {
                 registry = registry.retire(RetiredCopy.of(target, now, link), link).replaceLink(name, link, null);
                 standby.remove(name);
             }
-            case Step.Wait _, Step.AwaitSuccessor _ -> {
+            case Step.Wait _,
+                    Step.AwaitSuccessor _ -> {
             }
-            case Step.Open _, Step.Refuse _, Step.Stop _, Step.FinishRetiring _ ->
+            case Step.Open _,
+                    Step.Refuse _,
+                    Step.Stop _,
+                    Step.FinishRetiring _ ->
                 throw new AssertionError("the model has no " + step);
         }
     }
 
     private void copy(ModelIndex index, ModelIndex copy) {
-        if (!index.isAssigned || index.name.equals(unreadable) || (index.name.equals(stalled) && index.seqNo > copy.seqNo)) {
+        if (!index.isAssigned || index.name.equals(unreadable)
+                || (index.name.equals(stalled) && index.seqNo > copy.seqNo)) {
             return;
         }
         copy.prices.putAll(index.prices);
@@ -171,7 +176,8 @@ final class ModelClusters {
         standby.forEach((name, copy) -> {
             var position = new Position(
                     new Position.Source("history", 1, copy.seqNo, copy.seqNo, copy.seqNo, copy.deleteSeqNo),
-                    new Position.Target("history", 0, copy.prices.size(), Claims.NONE), Map.of(), List.of(), null, null);
+                    new Position.Target("history", 0, copy.prices.size(), Claims.NONE), Map.of(), List.of(), null,
+                    null);
             copies.put(name, new TargetCheck.Copy(registry.links().get(name), copy.metadata(), Map.of(0, position),
                     Optional.empty(), (long) copy.prices.size()));
         });

@@ -53,7 +53,8 @@ final class TargetInventoryTest {
     private ReplicatedData data;
 
     private TargetInventory inventory(ReplicationReport earlier) {
-        return new TargetInventory(List.of(DirectIndex.replicated(entry, DecisionPolicy.MAX_LAG)), earlier, Pace.DEFAULT);
+        return new TargetInventory(List.of(DirectIndex.replicated(entry, DecisionPolicy.MAX_LAG)), earlier,
+                Pace.DEFAULT);
     }
 
     private static Instant at(int second) {
@@ -435,5 +436,19 @@ final class TargetInventoryTest {
         poll(510, source(OPEN, 999), copy(copy, position(-1)));
 
         assertThat(data.flaws()).containsExactly(new Flaw(Cause.INITIAL_SYNC, "shop"));
+    }
+
+    @Test
+    void deletedDocumentsThatAComparisonHasFoundOutlastARestartUntilTheNextComparison() {
+        var clean = new Flaw(Cause.DIFFERS, "shop", 0, 10);
+        inventory.noteComparison("copy", clean.withUndeleted(5));
+        poll(1, source(OPEN, 9), copy(9));
+        restart();
+        poll(2, source(OPEN, 9), copy(9));
+        assertThat(data.flaws()).containsExactly(clean.withUndeleted(5));
+
+        inventory.noteComparison("copy", clean.withUndeleted(0));
+        poll(3, source(OPEN, 9), copy(9));
+        assertThat(data.flaws()).isEmpty();
     }
 }

@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges each verdict by what a client finds under each name in the standby. No kind of move may be allowed while a name
- * finds too little, and none may be refused for long while the standby has the data. It shares no code with Evenkeel.
- * Thread-safe.
+ * Judges each verdict by what a client finds under each name in the standby. No kind of move may be allowed while a
+ * name finds too little, and none may be refused for long while the standby has the data. It shares no code with
+ * Evenkeel. Thread-safe.
  */
 public final class ClientJudge {
 
@@ -136,8 +136,8 @@ public final class ClientJudge {
         for (String name : searchable) {
             var hits = search(name, standby);
             var own = names.get(name);
-            String found = "finds %d of %d documents, error: %s".formatted(hits.documents().size(), own.size(),
-                    hits.error());
+            String found =
+                    "finds %d of %d documents, error: %s".formatted(hits.documents().size(), own.size(), hits.error());
             if (isUsed.test(name)) {
                 findLacks(name, hits).forEach(lack -> lacks.put(name + " " + lack, found));
                 if (own.findRemoved(hits.documents()).stream().anyMatch(at -> isOlder(at, maxLag))) {
@@ -234,7 +234,8 @@ public final class ClientJudge {
             return !hasUnreadableDeletes && searchable.stream().filter(isUsed).allMatch(complete::contains);
         }
         return !isSourceDown && unreadable == null && !searchable.isEmpty() && complete.containsAll(searchable)
-                && searchable.stream().allMatch(name -> names.get(name).findRemoved(lastHits.get(name).documents()).isEmpty());
+                && searchable.stream()
+                        .allMatch(name -> names.get(name).findRemoved(lastHits.get(name).documents()).isEmpty());
     }
 
     private boolean lasts(String finding, Duration length, Map<String, Instant> next) {

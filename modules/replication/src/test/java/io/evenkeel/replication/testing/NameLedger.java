@@ -41,7 +41,11 @@ final class NameLedger {
 
     /** Returns since when the name has had each document that a search of the standby has not found. */
     List<Moment> findMissing(Set<String> found) {
-        return present.entrySet().stream().filter(each -> !found.contains(each.getKey())).map(Map.Entry::getValue).toList();
+        return present.entrySet()
+                .stream()
+                .filter(each -> !found.contains(each.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     /** Returns when each document that the standby still finds was deleted or replaced. */

@@ -31,7 +31,9 @@ public final class SourceLedger {
                 }
             }
             case Operation.DeleteAll(var index) -> prices.get(index).clear();
-            case Operation.Stall _, Operation.FailReads _, Operation.Repair _ -> {
+            case Operation.Stall _,
+                    Operation.FailReads _,
+                    Operation.Repair _ -> {
             }
         }
     }
@@ -59,7 +61,9 @@ public final class SourceLedger {
     /** Returns the documents of each index and alias that a client can search. */
     Map<String, Set<String>> search() {
         var names = new TreeMap<String, Set<String>>();
-        indices().stream().filter(index -> !closed.contains(index)).forEach(index -> names.put(index, documents(index)));
+        indices().stream()
+                .filter(index -> !closed.contains(index))
+                .forEach(index -> names.put(index, documents(index)));
         aliases.forEach((alias, indices) -> {
             if (!indices.isEmpty() && names.keySet().containsAll(indices)) {
                 var documents = new HashSet<String>();

@@ -4,6 +4,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.replication.cluster.ApiCheck;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 
 /** Checks what replication needs in both clusters of a service, and what it does not copy. */
 record ReplicationChecks(EvenkeelConfig config) {
+
+    private static final int DIFFERENCES_NAMED = 5;
 
     List<Finding> apis() {
         return WriterSetup.replicated(config)
@@ -41,7 +44,10 @@ record ReplicationChecks(EvenkeelConfig config) {
         }
     }
 
-    /** Reports the pipelines, stored scripts and synonym sets that a standby lacks. They block no failover. */
+    /**
+     * Reports the aliases and field types that block a failover, and the pipelines, stored scripts and synonym sets
+     * that a standby lacks, which do not. It reads only the clusters, so it works with any running version, or none.
+     */
     List<Finding> definitions() {
         var findings = new LinkedHashSet<Finding>();
         config.policies()
@@ -57,6 +63,7 @@ record ReplicationChecks(EvenkeelConfig config) {
         var findings = new ArrayList<Finding>();
         try (var clusters =
                 ClusterPair.of(service.primary(), service.standby(), id -> WriterSetup.readAccess(config, id))) {
+            findings.addAll(findBrokenSearches(service, clusters));
             var uncopied = clusters.findUncopied(id -> config.cluster(id).indexSettings());
             for (var found : uncopied.found()) {
                 findings.add(Finding.warning(
@@ -65,6 +72,35 @@ record ReplicationChecks(EvenkeelConfig config) {
                         found.command()));
             }
             uncopied.notCompared().forEach(what -> findings.add(Finding.skipped("not compared: " + what)));
+        }
+        return findings;
+    }
+
+    /** These are only warnings, because a deployment may be in progress. */
+    private List<Finding> findBrokenSearches(Service service, ClusterPair clusters) {
+        DefinitionComparison.Result result;
+        try {
+            result = clusters.compareIndices(service.indexNames(), id -> config.cluster(id).indexSettings());
+        } catch (ClusterException failed) {
+            return List.of(Finding.skipped("not compared: aliases and field types. " + failed.getMessage()));
+        }
+        // Before its initial sync, a standby lacks everything.
+        if (result.indices().stream().allMatch(match -> match.standby() == null)) {
+            return List.of();
+        }
+        var findings = new ArrayList<Finding>();
+        for (var cluster : List.of(service.standby(), service.primary())) {
+            var broken = result.differences()
+                    .stream()
+                    .filter(found -> found.breaks(service, cluster))
+                    .map(found -> found.describe(service.primary(), service.standby()))
+                    .toList();
+            if (!broken.isEmpty()) {
+                findings.add(Finding.warning(
+                        "if this lasts, " + service.id() + " does not fail over to " + cluster + ": "
+                                + Finding.list(broken, DIFFERENCES_NAMED),
+                        "make the clusters match. If they differ on purpose, list the alias or field in ignoreDefinitions"));
+            }
         }
         return findings;
     }

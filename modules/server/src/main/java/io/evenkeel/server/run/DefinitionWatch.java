@@ -1,6 +1,7 @@
 package io.evenkeel.server.run;
 
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.core.facts.DefinitionReading;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -13,12 +14,17 @@ import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Periodically compares the index definitions in the two clusters of each service, using the agents' credentials. Each
  * service has its own thread, so a cluster that hangs does not delay other services.
+ *
+ * <p>
+ * If a comparison fails, it checks the known differences in the cluster that still responds, so that a repair during an
+ * outage unblocks the failover.
  */
 final class DefinitionWatch implements AutoCloseable {
 
@@ -31,13 +37,20 @@ final class DefinitionWatch implements AutoCloseable {
     private static final int REST_PER_WORK = 19;
 
     private final EvenkeelConfig config;
+    private final Function<Service, List<DefinitionDifference>> known;
     private final Consumer<DefinitionReading> listener;
     private final ExecutorService threads =
             Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("definitions-", 0).daemon().factory());
 
-    /** Starts the threads immediately. */
-    DefinitionWatch(EvenkeelConfig config, Consumer<DefinitionReading> listener) {
+    /**
+     * Starts the threads immediately.
+     *
+     * @param known reads the differences that the gates know. They may be older than this process
+     */
+    DefinitionWatch(EvenkeelConfig config, Function<Service, List<DefinitionDifference>> known,
+            Consumer<DefinitionReading> listener) {
         this.config = config;
+        this.known = known;
         this.listener = listener;
         config.policies()
                 .decision()
@@ -56,7 +69,12 @@ final class DefinitionWatch implements AutoCloseable {
             Thread.sleep(INTERVAL);
             while (!threads.isShutdown()) {
                 long began = System.nanoTime();
-                boolean wasCompared = compare(service);
+                var reading = read(service);
+                if (threads.isShutdown()) {
+                    return;
+                }
+                publish(reading);
+                boolean wasCompared = reading.problem() == null;
                 var rest = Duration.ofNanos(System.nanoTime() - began).multipliedBy(wasCompared ? REST_PER_WORK : 0);
                 Thread.sleep(Collections.max(List.of(INTERVAL, rest)));
             }
@@ -65,24 +83,47 @@ final class DefinitionWatch implements AutoCloseable {
         }
     }
 
-    private boolean compare(Service service) {
-        try (var clusters =
-                ClusterPair.of(service.primary(), service.standby(), id -> WriterSetup.readAccess(config, id))) {
-            listener.accept(DefinitionReading.of(service.id(),
+    private void publish(DefinitionReading reading) {
+        try {
+            listener.accept(reading);
+        } catch (RuntimeException failed) {
+            LOG.atDebug()
+                    .setCause(failed)
+                    .addKeyValue("service", reading.service())
+                    .log("failed to publish the definitions");
+        }
+    }
+
+    /** Compares the definitions once. The reading has a problem if that has failed. */
+    private DefinitionReading read(Service service) {
+        try (var clusters = connect(service)) {
+            return DefinitionReading.of(service.id(),
                     clusters.compareDefinitions(service.indexNames(), id -> config.cluster(id).indexSettings())
-                            .differences()));
-            return true;
+                            .differences());
         } catch (ClusterException | RuntimeException failed) {
             LOG.atDebug()
                     .setCause(failed)
                     .addKeyValue("service", service.id())
                     .log("failed to compare the definitions");
-            if (!threads.isShutdown()) {
-                listener.accept(new DefinitionReading(service.id(), List.of(),
-                        Objects.requireNonNullElse(failed.getMessage(), failed.toString())));
-            }
-            return false;
+            return new DefinitionReading(service.id(), List.of(),
+                    Objects.requireNonNullElse(failed.getMessage(), failed.toString()), findRepaired(service, failed));
         }
+    }
+
+    private List<String> findRepaired(Service service, Exception cause) {
+        try (var clusters = connect(service)) {
+            return clusters.findRepaired(known.apply(service), id -> config.cluster(id).indexSettings(), cause);
+        } catch (RuntimeException failed) {
+            LOG.atDebug()
+                    .setCause(failed)
+                    .addKeyValue("service", service.id())
+                    .log("failed to check for repaired definitions");
+            return List.of();
+        }
+    }
+
+    private ClusterPair connect(Service service) {
+        return ClusterPair.of(service.primary(), service.standby(), id -> WriterSetup.readAccess(config, id));
     }
 
     @Override

@@ -187,7 +187,7 @@ public final class Pipeline implements AutoCloseable {
         }));
         startActions(setup.handlers(rules.policies(), watchQueues(rules.publisher()), replication, rehearsals),
                 signals);
-        started(new DefinitionWatch(config, reading -> {
+        started(new DefinitionWatch(config, rules.session().fleet()::definitionDifferences, reading -> {
             var _ = rules.publisher().send(topics.decisionInputs(), reading);
         }));
         if (!rehearsals.isEmpty()) {
@@ -210,7 +210,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** The objects created along with HEALTH, DECISION and ALERT that the other components need. */
     private record Rules(AccessWatch access, EventPublisher publisher, PolicyTable policies, FilePolicy own,
-            PeriodicChecks periodicChecks) {}
+            PeriodicChecks periodicChecks, AdminSession session) {}
 
     private Rules startRules() throws InterruptedException {
         CompressionLibraries.load();
@@ -245,7 +245,7 @@ public final class Pipeline implements AutoCloseable {
         if (config.metrics().enabled()) {
             started(new ProtectionMeters(registry, () -> Protection.read(session.fleet()))).start();
         }
-        return new Rules(access, publisher, policies, own, periodicChecks);
+        return new Rules(access, publisher, policies, own, periodicChecks, session);
     }
 
     /**

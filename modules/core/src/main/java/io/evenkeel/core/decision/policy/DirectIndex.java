@@ -28,8 +28,8 @@ public record DirectIndex(String name, @Nullable String timeField, Duration maxL
     }
 
     /**
-     * Returns the limit of the entry with this pattern, without its exclusions. If the entries have been edited and none
-     * has it, the shortest limit applies.
+     * Returns the limit of the entry with this pattern, without its exclusions. If the entries have been edited and
+     * none has it, the shortest limit applies.
      */
     public static Duration maxLagOf(List<DirectIndex> entries, String inclusion) {
         var own = entries.stream().filter(entry -> entry.pattern().inclusion().equals(inclusion)).toList();
