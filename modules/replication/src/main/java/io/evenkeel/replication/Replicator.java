@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -302,7 +303,10 @@ public final class Replicator implements AutoCloseable {
         boolean isSourceWhole = followed.stream()
                 .map(Step.Follow::source)
                 .allMatch(index -> inSource.getOrDefault(index.uuid(), Map.of()).size() == index.shards());
-        var decisions = act(rules, name -> ready.getOrDefault(name, false), isSourceWhole, now);
+        var stats = new HashMap<>(inTarget);
+        stats.putAll(inSource);
+        var kept = oldAliases.update(rules, stats, settings.permit()::aliasGrace, settings.permit().isSwitching(), now);
+        var decisions = act(rules, name -> ready.getOrDefault(name, false), isSourceWhole, kept, now);
         lastPoll = new Poll(now, rules, inSource, each((_, worker) -> worker.findFailedBySource()), status.indices(),
                 settings.isByHand() ? List.of() : pendingAliases.update(rules, decisions, inSource));
         if (isFirstPoll && !settings.resync().isEmpty() && names.stream().noneMatch(name -> mayResync(name, rules))) {
@@ -313,8 +317,7 @@ public final class Replicator implements AutoCloseable {
 
     /** Returns what it has decided about the aliases. */
     private List<AliasRules.Decision> act(IndexRules rules, Predicate<String> isReady, boolean isSourceWhole,
-            Instant now) throws ClusterException {
-        var kept = oldAliases.update(rules, settings.permit()::aliasGrace, settings.permit().isSwitching(), now);
+            OldAliases.Kept kept, Instant now) throws ClusterException {
         var steps = new TreeMap<String, Step>();
         var statuses = new TreeMap<String, IndexStatus>();
         boolean isSettled = true;

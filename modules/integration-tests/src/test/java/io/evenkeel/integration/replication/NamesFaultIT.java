@@ -52,6 +52,13 @@ final class NamesFaultIT extends ShopServiceFixture {
 
         await().atMost(Shop.LIMIT).until(() -> count("@.live") == 300);
         assertThat(shop.get(STANDBY, "/@-2/_alias")).isEqualTo(shop.get(PRIMARY, "/@-2/_alias"));
+
+        // An operator prefers the old index, and the writer leaves the alias there.
+        await().pollDelay(Duration.ofSeconds(1)).until(() -> count("@.live") == 300);
+        shop.call(STANDBY, "POST", "/_aliases", """
+                {'actions': [{'remove': {'index': '@-2', 'alias': '@.live'}},
+                             {'add': {'index': '@-1', 'alias': '@.live'}}]}""");
+        await().during(Duration.ofSeconds(8)).atMost(Duration.ofSeconds(12)).until(() -> count("@.live") == 200);
     }
 
     private String describeReport() {

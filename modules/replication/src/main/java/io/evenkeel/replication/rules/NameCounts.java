@@ -18,6 +18,16 @@ public record NameCounts(long old, long kept, long last, boolean isAlias, @Nulla
     private static final long OLD_TOLERATED = 100;
     private static final long USUAL_TOLERATED = 10;
 
+    /** Returns how many of these old documents a name may lack. */
+    static long tolerate(long old) {
+        return Math.max(OLD_TOLERATED, old / 100);
+    }
+
+    /** Returns the numbers of a name that has lost this many documents since the last poll. */
+    public NameCounts afterDeletes(long deleted) {
+        return new NameCounts(Math.clamp(last - deleted, 0, old), kept, last, isAlias, rolledOverFrom);
+    }
+
     /**
      * Returns how many documents the name should find, or empty if it finds enough.
      *
@@ -29,7 +39,7 @@ public record NameCounts(long old, long kept, long last, boolean isAlias, @Nulla
         if (documents * 2 < usual && (found == null || usual - documents > USUAL_TOLERATED)) {
             return OptionalLong.of(usual);
         }
-        if (old - documents > Math.max(OLD_TOLERATED, old / 100)) {
+        if (old - documents > tolerate(old)) {
             return OptionalLong.of(old);
         }
         return OptionalLong.empty();

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.rules;
 
+import io.evenkeel.elasticsearch.index.ShardStats;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -7,6 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /**
  * Keeps replication from breaking an alias that works in the target. A rebuild ends by moving an alias, and by
@@ -31,16 +33,22 @@ public final class OldAliases {
 
     private record Link(String alias, String copyUuid) {}
 
-    /** When a poll first saw that the source index of a copy no longer has this alias. */
-    private Map<Link, Instant> leftAt = Map.of();
+    /** The first poll that saw that the source index of a copy no longer has an alias, and its size at that time. */
+    private record Left(Instant at, long documents) {}
+
+    private Map<Link, Left> left = Map.of();
+    /** The statistics of the previous poll. */
+    private Map<String, Map<Integer, ShardStats>> earlier = Map.of();
 
     /**
+     * @param stats the active primary shards of both clusters, by index UUID and shard number
      * @param grace returns for how long the copies of a pattern are kept
      * @param followsRemovals whether an alias that the source has removed is removed at once
      */
-    public Kept update(IndexRules rules, Function<String, Duration> grace, boolean followsRemovals, Instant now) {
+    public Kept update(IndexRules rules, Map<String, Map<Integer, ShardStats>> stats,
+            Function<String, Duration> grace, boolean followsRemovals, Instant now) {
         var inSource = rules.source().aliases().keySet();
-        var next = new HashMap<Link, Instant>();
+        var next = new HashMap<Link, Left>();
         var kept = new Kept(new HashSet<>(), new HashSet<>());
         for (String name : rules.names()) {
             var link = rules.registry().links().get(name);
@@ -58,15 +66,45 @@ public final class OldAliases {
                     continue;
                 }
                 var key = new Link(alias, copy.uuid());
-                var since = leftAt.getOrDefault(key, now);
+                var since = left.getOrDefault(key, new Left(now, Math.max(sum(stats, copy.uuid(), ShardStats::documents),
+                        sum(stats, link.sourceUuid(), ShardStats::documents))));
                 next.put(key, since);
-                if (now.isBefore(since.plus(grace.apply(link.selectedBy())))) {
-                    kept.copies().add(name);
+                if (now.isBefore(since.at().plus(grace.apply(link.selectedBy())))) {
+                    if (original == null || mayBreak(original, isRemoved, since.documents(), stats)) {
+                        kept.copies().add(name);
+                    }
                     kept.aliases().addAll(isRemoved ? Set.of(alias) : Set.of());
                 }
             }
         }
-        leftAt = next;
+        left = next;
+        earlier = stats;
         return kept;
+    }
+
+    /**
+     * Returns whether following this index could break an alias that has left it. Otherwise its copy must get the deletes,
+     * because other names may still use it, and it cannot receive a new alias without them.
+     *
+     * @param had the number of documents when the alias left
+     */
+    private boolean mayBreak(IndexMetadata original, boolean isRemoved, long had,
+            Map<String, Map<Integer, ShardStats>> stats) {
+        String uuid = original.uuid();
+        boolean hasAlias = !original.aliases().isEmpty();
+        if (!original.isOpen() || (!hasAlias && !isRemoved)
+                || stats.getOrDefault(uuid, Map.of()).size() < original.shards()
+                || earlier.getOrDefault(uuid, Map.of()).size() < original.shards()) {
+            return true;
+        }
+        // The statistics count only refreshed documents, so each write since the previous poll may be a delete.
+        long writes = sum(stats, uuid, ShardStats::maxSeqNo) - sum(earlier, uuid, ShardStats::maxSeqNo);
+        long lost = had - sum(stats, uuid, ShardStats::documents) + writes;
+        // The alias of a tenant is often removed together with its documents.
+        return lost > had / 2 || (!(hasAlias && isRemoved) && lost > NameCounts.tolerate(had));
+    }
+
+    private static long sum(Map<String, Map<Integer, ShardStats>> stats, String uuid, ToLongFunction<ShardStats> value) {
+        return stats.getOrDefault(uuid, Map.of()).values().stream().mapToLong(value).sum();
     }
 }

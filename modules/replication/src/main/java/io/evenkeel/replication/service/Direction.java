@@ -334,10 +334,10 @@ final class Direction implements AutoCloseable {
             }
             var began = clock.instant();
             try {
-                var copies = target.read();
+                var copies = readCopies();
                 data = inventory.update(source, copies, began);
                 if (repair(copies, inventory.suspects())) {
-                    data = inventory.update(source, target.read(), began);
+                    data = inventory.update(source, readCopies(), began);
                 }
                 checkFailure = null;
             } catch (ClusterException failed) {
@@ -347,6 +347,12 @@ final class Direction implements AutoCloseable {
                     .min(List.of(LONGEST_REST, Duration.between(began, clock.instant()).multipliedBy(REST_PER_CHECK))));
         }
         return data;
+    }
+
+    private Map<String, TargetCheck.Copy> readCopies() throws ClusterException, InterruptedException {
+        var copies = target.read();
+        pendingAliases = AliasCompletion.findUnfinished(pendingAliases, copies);
+        return copies;
     }
 
     /**

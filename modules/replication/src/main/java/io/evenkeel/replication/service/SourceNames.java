@@ -28,6 +28,11 @@ final class SourceNames {
     /** The last number that each shard has reported, by index UUID. A shard that does not respond keeps it. */
     private Map<String, Map<Integer, Long>> shards = Map.of();
     private @Nullable Instant polledAt;
+    /** The documents of each copy at the last check, and at the check before its source was last counted. By its UUID. */
+    private Map<String, Long> checked = Map.of();
+    private final Map<String, Long> beforeCount = new HashMap<>();
+    /** How many documents the copies under each name have lost between those two checks. */
+    private final Map<String, Long> deleted = new HashMap<>();
 
     /** @param earlier the result of {@link #counts} from the previous writer */
     SourceNames(Map<String, NameCounts> earlier) {
@@ -39,22 +44,54 @@ final class SourceNames {
         var counts = new TreeMap<String, NameCounts>();
         histories.forEach((name, history) -> {
             if (history.counts().kept() > 0) {
-                counts.put(name, history.counts());
+                counts.put(name, history.counts().afterDeletes(deleted.getOrDefault(name, 0L)));
             }
         });
         return counts;
     }
 
     /**
-     * Applies a poll, unless it was applied before.
+     * Applies a check of the copies, and a poll unless it was applied before.
      *
      * @param maxLag returns the limit of an entry
      */
     void observe(SourceView source, Map<String, TargetCheck.Copy> copies, Function<String, Duration> maxLag) {
-        var passed = polledAt == null ? Duration.ZERO : Duration.between(polledAt, source.at());
-        if (source.at().equals(polledAt)) {
-            return;
+        boolean isNew = !source.at().equals(polledAt);
+        noteDeletes(source, copies, isNew);
+        if (isNew) {
+            notePoll(source, copies, maxLag);
         }
+    }
+
+    /**
+     * Replication also copies deletes that no poll has counted yet. If the source dies during a purge, none ever will, and
+     * those documents must not count as old ones that the target lacks.
+     */
+    private void noteDeletes(SourceView source, Map<String, TargetCheck.Copy> copies, boolean isNewPoll) {
+        var next = new HashMap<String, Long>();
+        deleted.clear();
+        source.indices().forEach((name, index) -> {
+            var copy = copies.get(name);
+            var metadata = copy == null ? null : copy.index();
+            var documents = copy == null ? null : copy.searchable();
+            if (metadata == null || !metadata.isOpen() || documents == null) {
+                return;
+            }
+            next.put(metadata.uuid(), documents);
+            if (isNewPoll && isWhole(index)) {
+                beforeCount.put(metadata.uuid(), checked.getOrDefault(metadata.uuid(), documents));
+            }
+            long lost = beforeCount.computeIfAbsent(metadata.uuid(), _ -> documents) - documents;
+            if (lost > 0) {
+                metadata.names().forEach(each -> deleted.merge(each, lost, Long::sum));
+            }
+        });
+        checked = next;
+        beforeCount.keySet().retainAll(next.keySet());
+    }
+
+    private void notePoll(SourceView source, Map<String, TargetCheck.Copy> copies, Function<String, Duration> maxLag) {
+        var passed = polledAt == null ? Duration.ZERO : Duration.between(polledAt, source.at());
         if (passed.isNegative() || passed.compareTo(SourceView.LONGEST_BETWEEN_POLLS) > 0) {
             passed = Duration.ZERO;
         }
@@ -119,23 +156,28 @@ final class SourceNames {
         }
     }
 
-    /** Returns null if a shard was never counted. A closed index finds nothing. */
+    /**
+     * Returns null if no index was counted. Otherwise an index that was not counted keeps the number of the previous
+     * writer, so that its alias still follows the other indices.
+     */
     private @Nullable Long count(List<SourceView.Index> indices) {
         long documents = 0;
+        boolean isCounted = indices.isEmpty();
         for (var index : indices) {
             var metadata = index.metadata();
             if (metadata == null) {
                 return null;
             }
-            if (metadata.isOpen()) {
-                var own = shards.getOrDefault(metadata.uuid(), Map.of());
-                if (own.size() < metadata.shards()) {
-                    return null;
-                }
-                documents += own.values().stream().mapToLong(Long::longValue).sum();
+            var own = shards.getOrDefault(metadata.uuid(), Map.of());
+            if (metadata.isOpen() && own.size() < metadata.shards()) {
+                var history = histories.get(metadata.name());
+                documents += history == null ? 0 : history.counts().last();
+            } else {
+                isCounted = true;
+                documents += metadata.isOpen() ? own.values().stream().mapToLong(Long::longValue).sum() : 0;
             }
         }
-        return documents;
+        return isCounted ? documents : null;
     }
 
     private static boolean isWhole(SourceView.Index index) {

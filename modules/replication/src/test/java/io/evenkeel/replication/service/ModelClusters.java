@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Two clusters in memory. The real rules of replication choose each step, and the model carries it out at once. */
@@ -94,7 +95,10 @@ final class ModelClusters {
         var ready = rules.names().stream().filter(this::hasCaughtUp).collect(Collectors.toSet());
         Predicate<String> isReady = ready::contains;
         var steps = new TreeMap<String, Step>();
-        kept = oldAliases.update(rules, _ -> maxLag, false, now);
+        var stats = Stream.concat(primary.values().stream(), standby.values().stream())
+                .filter(index -> index.isOpen && index.isAssigned)
+                .collect(Collectors.toMap(index -> index.uuid, index -> Map.of(0, index.stats())));
+        kept = oldAliases.update(rules, stats, _ -> maxLag, false, now);
         rules.names().forEach(name -> steps.put(name, kept.postpone(name, rules.next(name, isReady))));
         var decisions = new AliasRules(rules.source(), rules.target(), steps, isReady, kept.aliases()).decide();
         registry = rules.rememberAliases(registry, decisions);
