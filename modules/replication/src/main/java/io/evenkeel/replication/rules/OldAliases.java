@@ -45,8 +45,8 @@ public final class OldAliases {
      * @param grace returns for how long the copies of a pattern are kept
      * @param followsRemovals whether an alias that the source has removed is removed at once
      */
-    public Kept update(IndexRules rules, Map<String, Map<Integer, ShardStats>> stats,
-            Function<String, Duration> grace, boolean followsRemovals, Instant now) {
+    public Kept update(IndexRules rules, Map<String, Map<Integer, ShardStats>> stats, Function<String, Duration> grace,
+            boolean followsRemovals, Instant now) {
         var inSource = rules.source().aliases().keySet();
         var next = new HashMap<Link, Left>();
         var kept = new Kept(new HashSet<>(), new HashSet<>());
@@ -66,8 +66,9 @@ public final class OldAliases {
                     continue;
                 }
                 var key = new Link(alias, copy.uuid());
-                var since = left.getOrDefault(key, new Left(now, Math.max(sum(stats, copy.uuid(), ShardStats::documents),
-                        sum(stats, link.sourceUuid(), ShardStats::documents))));
+                var since =
+                        left.getOrDefault(key, new Left(now, Math.max(sum(stats, copy.uuid(), ShardStats::documents),
+                                sum(stats, link.sourceUuid(), ShardStats::documents))));
                 next.put(key, since);
                 if (now.isBefore(since.at().plus(grace.apply(link.selectedBy())))) {
                     if (original == null || mayBreak(original, isRemoved, since.documents(), stats)) {
@@ -83,8 +84,8 @@ public final class OldAliases {
     }
 
     /**
-     * Returns whether following this index could break an alias that has left it. Otherwise its copy must get the deletes,
-     * because other names may still use it, and it cannot receive a new alias without them.
+     * Returns whether following this index could break an alias that has left it. Otherwise its copy must get the
+     * deletes, because other names may still use it, and it cannot receive a new alias without them.
      *
      * @param had the number of documents when the alias left
      */
@@ -104,7 +105,8 @@ public final class OldAliases {
         return lost > had / 2 || (!(hasAlias && isRemoved) && lost > NameCounts.tolerate(had));
     }
 
-    private static long sum(Map<String, Map<Integer, ShardStats>> stats, String uuid, ToLongFunction<ShardStats> value) {
+    private static long sum(Map<String, Map<Integer, ShardStats>> stats, String uuid,
+            ToLongFunction<ShardStats> value) {
         return stats.getOrDefault(uuid, Map.of()).values().stream().mapToLong(value).sum();
     }
 }

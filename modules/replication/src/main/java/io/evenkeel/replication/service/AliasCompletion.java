@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finishes the moves of aliases after the source has died. Otherwise a failover would lead clients to the old index of a
- * rebuild, although the new one is complete.
+ * Finishes the moves of aliases after the source has died. Otherwise a failover would lead clients to the old index of
+ * a rebuild, although the new one is complete.
  */
 record AliasCompletion(AliasCopy aliases) {
 

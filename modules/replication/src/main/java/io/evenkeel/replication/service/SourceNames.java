@@ -28,7 +28,9 @@ final class SourceNames {
     /** The last number that each shard has reported, by index UUID. A shard that does not respond keeps it. */
     private Map<String, Map<Integer, Long>> shards = Map.of();
     private @Nullable Instant polledAt;
-    /** The documents of each copy at the last check, and at the check before its source was last counted. By its UUID. */
+    /**
+     * The documents of each copy at the last check, and at the check before its source was last counted. By its UUID.
+     */
     private Map<String, Long> checked = Map.of();
     private final Map<String, Long> beforeCount = new HashMap<>();
     /** How many documents the copies under each name have lost between those two checks. */
@@ -64,8 +66,8 @@ final class SourceNames {
     }
 
     /**
-     * Replication also copies deletes that no poll has counted yet. If the source dies during a purge, none ever will, and
-     * those documents must not count as old ones that the target lacks.
+     * Replication also copies deletes that no poll has counted yet. If the source dies during a purge, none ever will,
+     * and those documents must not count as old ones that the target lacks.
      */
     private void noteDeletes(SourceView source, Map<String, TargetCheck.Copy> copies, boolean isNewPoll) {
         var next = new HashMap<String, Long>();
