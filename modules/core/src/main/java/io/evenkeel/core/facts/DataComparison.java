@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -90,8 +91,8 @@ public record DataComparison(ServiceId service, Duration age, List<Side> sides, 
 
     public DataComparison {
         sides = List.copyOf(sides);
-        checks = List.copyOf(checks);
-        writes = List.copyOf(writes);
+        checks = List.copyOf(Objects.requireNonNullElse(checks, List.of()));
+        writes = List.copyOf(Objects.requireNonNullElse(writes, List.of()));
     }
 
     public DataComparison(ServiceId service, Duration age, List<Side> sides, @Nullable String problem) {

@@ -4,6 +4,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,8 @@ public record TrafficCheck(ServiceId service, Duration age, @Nullable String rec
     public TrafficCheck {
         problems = List.copyOf(problems);
         notChecked = List.copyOf(notChecked);
-        failingHealthChecks = List.copyOf(failingHealthChecks);
+        // The stored state of an earlier version lacks this list.
+        failingHealthChecks = List.copyOf(Objects.requireNonNullElse(failingHealthChecks, List.of()));
     }
 
     public TrafficCheck(ServiceId service, Duration age, @Nullable String record, @Nullable String name,

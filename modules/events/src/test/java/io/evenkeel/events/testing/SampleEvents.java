@@ -225,7 +225,7 @@ public final class SampleEvents {
                                 new Steering(Steering.Mode.BLIND, true, "no agent reports"),
                                 List.of(FallbackAlias.remove(CLUSTER, "primary is FAILED"),
                                         new FallbackAlias(new ClusterId("standby"), FallbackAlias.Wish.SET,
-                                                "it has the data", T0)),
+                                                "it has the data", T0, T0.plusSeconds(1))),
                                 new RewindPermit(RewindPermit.Mode.MANUAL, "dry run", "alex holds primary",
                                         "primary is DEGRADED"),
                                 new TrafficMove(T0, true),
