@@ -136,6 +136,10 @@ class CommandsTest {
         var known = new HashMap<String, OptionSpec>();
         for (var command : all()) {
             for (var option : command.getCommandSpec().options()) {
+                // 'arm' has only one check to bypass, so its --force names none.
+                if (command.getCommandName().equals("arm") && option.longestName().equals("--force")) {
+                    continue;
+                }
                 var same = known.computeIfAbsent(option.longestName(), _ -> option);
                 assertThat(option.names()).as(command.getCommandSpec().qualifiedName()).containsExactly(same.names());
                 assertThat(option.paramLabel()).as(option.longestName()).isEqualTo(same.paramLabel());
