@@ -214,8 +214,12 @@ public final class FallbackAliasReconciler implements AutoCloseable {
     }
 
     private Optional<String> refusalToSet() {
+        var hold = inputs.holdFile().refusal();
+        if (hold.isPresent()) {
+            return hold;
+        }
         var active = Objects.requireNonNull(inputs.states().of(service)).status().active();
-        return inputs.holdFile().refusal().or(() -> inputs.signals().refusalToSetAlias(service, cluster, active));
+        return inputs.signals().refusalToSetAlias(service, cluster, active);
     }
 
     private void changed(boolean present, CallResult result, String reason) {
