@@ -92,6 +92,12 @@ final class Aliases {
         return stale;
     }
 
+    /** Returns the aliases that only the target has. Replication keeps a removed one for a while. */
+    List<String> findRemoved() {
+        var inSource = source.aliases();
+        return inTarget.keySet().stream().filter(alias -> !inSource.containsKey(alias)).toList();
+    }
+
     /** Returns the aliases that the retired copies of this selection had, each with the pattern of its copy. */
     private Map<String, String> findRetiredAliases() {
         var entries = new HashMap<String, String>();

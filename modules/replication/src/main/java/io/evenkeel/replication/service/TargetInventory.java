@@ -3,6 +3,7 @@ package io.evenkeel.replication.service;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.facts.CopiedIndices;
 import io.evenkeel.core.facts.ReplicatedData;
+import io.evenkeel.core.facts.ReplicatedData.Activity;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicatedData.Lag;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,6 +47,8 @@ final class TargetInventory {
     private final Map<String, TrackedIndex> indices = new HashMap<>();
     /** The lags that each stale alias had when it last pointed to the same indices in both clusters. */
     private Map<String, List<Lag>> staleAliases = Map.of();
+    /** Up to when each alias that the source has removed had all deletes in the target. It may return. */
+    private Map<String, Instant> removedAliases = Map.of();
     private final Replacements replacements;
     private final SourceNames names;
     private final NameCheck nameCheck;
@@ -132,7 +136,7 @@ final class TargetInventory {
         // was created later.
         var lags = new ArrayList<>(
                 entries.stream().map(entry -> Lag.completeAsOf(entry.pattern().inclusion(), source.at())).toList());
-        lags.addAll(trackAliases(aliases.findStale(), source.at()));
+        lags.addAll(trackAliases(aliases, source.at()));
         indices.keySet().retainAll(source.indices().keySet());
         closedAndComplete.clear();
         closedInBoth.clear();
@@ -216,9 +220,9 @@ final class TargetInventory {
      * Returns the lags of the stale aliases. Through such an alias, clients find what its old indices had when the
      * alias moved in the source.
      */
-    private List<Lag> trackAliases(List<Aliases.Stale> stale, Instant polledAt) {
+    private List<Lag> trackAliases(Aliases aliases, Instant polledAt) {
         var next = new HashMap<String, List<Lag>>();
-        for (var alias : stale) {
+        for (var alias : aliases.findStale()) {
             var lags = staleAliases.get(alias.alias());
             if (lags == null) {
                 var known = new ArrayList<>(findKnown(alias.entry(), true));
@@ -228,15 +232,29 @@ final class TargetInventory {
                         known.addAll(tracked.lags(alias.entry(), true));
                     }
                 }
-                known.add(Lag.completeAsOf(alias.entry(), polledAt));
+                var deletesAsOf = alias.inSource().containsAll(alias.inTarget())
+                        ? polledAt
+                        : removedAliases.getOrDefault(alias.alias(), polledAt);
+                known.add(new Lag(alias.entry(), null, true, polledAt, deletesAsOf, 0, Activity.NONE));
                 lags = ReportLimits.merge(
                         known.stream().map(lag -> lag.of(alias.entry(), alias.alias(), true).with(0, lag.activity())));
             }
             next.put(alias.alias(), lags);
             problems.add(new Problem(State.COPYING, alias.alias(), alias.describe()));
         }
+        removedAliases = aliases.findRemoved()
+                .stream()
+                .collect(Collectors.toMap(alias -> alias, alias -> findDeletesAsOf(alias, polledAt)));
         staleAliases = next;
         return next.values().stream().flatMap(List::stream).toList();
+    }
+
+    private Instant findDeletesAsOf(String alias, Instant polledAt) {
+        var lags = staleAliases.get(alias);
+        if (lags != null) {
+            return Collections.min(lags.stream().map(Lag::deletesAsOf).toList());
+        }
+        return removedAliases.getOrDefault(alias, lastPoll == null ? polledAt : lastPoll.at());
     }
 
     private void noteClosed(String name, SourceView.Index index, TargetCheck.@Nullable Copy copy) {

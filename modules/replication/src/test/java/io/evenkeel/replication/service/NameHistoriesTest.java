@@ -104,6 +104,22 @@ final class NameHistoriesTest {
         assertThat(model.clusters.standby).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theDeletesOfAnAliasThatReturnsAreAsOldAsItsFirstChange(boolean movesFirst) throws ReplicationException {
+        start(true);
+        buildNewIndexFasterThanReplication();
+        play(5, new Point(ALIAS, movesFirst ? Set.of(NEW) : Set.of()), new Delete(OLD));
+        play(10, new Point(ALIAS, Set.of()));
+        play(3, new Point(ALIAS, Set.of(NEW)));
+        assertThat(model.verdicts().get(Strictness.FALLBACK).allowsMove()).isTrue();
+        play(4);
+
+        assertThat(model.clusters.searchStandby(ALIAS).documents()).contains("0=1");
+        assertThat(model.verdicts().get(Strictness.FALLBACK).allowsMove()).isFalse();
+        assertThat(killPrimary().allowsMove()).isTrue();
+    }
+
     @Test
     void aReusedNameDoesNotWaitAndItsAliasBlocksUntilItIsBack() throws ReplicationException {
         start(true);
