@@ -11,6 +11,7 @@ import io.evenkeel.replication.cluster.ConcurrencyLimits;
 import io.evenkeel.replication.definition.CopyCloser;
 import io.evenkeel.replication.definition.CopyCreator;
 import io.evenkeel.replication.definition.Retirement;
+import io.evenkeel.replication.rules.Caveat;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FailureCode.Effect;
@@ -55,6 +56,8 @@ final class IndexWorker {
     private @Nullable IndexCopy copy;
     private boolean wasRunning;
     private boolean wasCopying;
+    /** Whether a resync was still to be done when this poll began. */
+    private boolean wasResyncDue;
     /** Whether an alias of the target still needs this copy. See {@link OldAliases}. */
     private boolean isKept;
     private Set<String> aliases = Set.of();
@@ -93,6 +96,7 @@ final class IndexWorker {
      * the clusters, because that metadata may show only part of the effect of a running step.
      */
     void beforePoll() {
+        wasResyncDue = mayResync;
         wasRunning = main.isRunning();
         wasCopying = copy != null && copy.isCopying();
     }
@@ -187,6 +191,16 @@ final class IndexWorker {
     /** Returns the shards that are not copied because the source is busy, has server errors or does not respond. */
     Set<Integer> findFailedBySource() {
         return copy == null ? Set.of() : copy.findFailedBySource(main.isFailedBy(clusters.source()));
+    }
+
+    /** Returns the caveats of the copy, or empty if the index is being copied and they are not known yet. */
+    Optional<List<Caveat>> findCaveats(Step step) {
+        var followed = findCopy(step);
+        return followed == null ? Optional.of(List.of()) : followed.definition().caveats();
+    }
+
+    private boolean needsResync(Step step) {
+        return findCaveats(step).orElse(List.of()).stream().anyMatch(Caveat::needsResync);
     }
 
     Optional<String> findWarning() {
@@ -290,7 +304,8 @@ final class IndexWorker {
      */
     boolean isSettled(Step step, IndexStatus status) {
         return switch (status.state()) {
-            case SYNCING, FOLLOWING -> status.hasCaughtUpWith(aliasesSince);
+            case SYNCING, FOLLOWING ->
+                status.hasCaughtUpWith(aliasesSince) && !(wasResyncDue && needsResync(step));
             case INCOMPLETE -> status.hasCaughtUpWith(aliasesSince) && !wasRunning && !mayResync;
             case DELETED -> step instanceof Step.AwaitSuccessor;
             case WAITING -> givesUp.hasPassed() || hasEffect(findFailure(step), Effect.WAIT);
@@ -300,7 +315,7 @@ final class IndexWorker {
     }
 
     void work(Step step, IndexStatus status, IndexRules rules) {
-        boolean differs = !status.differences().isEmpty();
+        boolean differs = !status.differences().isEmpty() || needsResync(step);
         mayResync &= !status.follows() || differs;
         if (mayResync && (differs || hasEffect(findCause(step), Effect.STOP))) {
             change(() -> {

@@ -18,6 +18,7 @@ import io.evenkeel.replication.definition.PendingAliases;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.definition.RetiredCopies;
 import io.evenkeel.replication.rules.AliasRules;
+import io.evenkeel.replication.rules.Caveat;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.IndexRules;
@@ -118,6 +119,7 @@ public final class Replicator implements AutoCloseable {
     private volatile ReplicationStatus status =
             new ReplicationStatus(null, List.of(), List.of(), List.of(), List.of(), null, false);
     private volatile @Nullable Poll lastPoll;
+    private volatile @Nullable List<String> caveats;
     private boolean isFirstPoll = true;
     private boolean hasCheckedApis;
     private boolean hasSettled;
@@ -194,6 +196,14 @@ public final class Replicator implements AutoCloseable {
      */
     public Optional<RetiredCopies.Capacity> capacity() {
         return metadataSync.capacity();
+    }
+
+    /**
+     * Describes the {@linkplain Caveat caveats} of all copies. Returns empty while none is known and some copy has not
+     * been checked yet. Any thread may call this.
+     */
+    public Optional<List<String>> caveats() {
+        return Optional.ofNullable(caveats);
     }
 
     public Counters counters() {
@@ -343,9 +353,21 @@ public final class Replicator implements AutoCloseable {
         var byLabel = new TreeMap<String, IndexStatus>();
         workers.forEach((name, worker) -> byLabel.put(Selection.label(name), requireNonNull(statuses.get(name))
                 .withDifferences(metadataSync.describeOutdated(worker.pipelines(requireNonNull(steps.get(name)))))));
+        caveats = describeCaveats(steps);
         status = new ReplicationStatus(now, List.copyOf(byLabel.values()), findRetired(rules), metadataSync.problems(),
                 findWarnings(rules), null, isSettled);
         return decisions;
+    }
+
+    private @Nullable List<String> describeCaveats(Map<String, Step> steps) {
+        var described = new ArrayList<String>();
+        boolean isKnown = true;
+        for (var each : workers.entrySet()) {
+            var own = each.getValue().findCaveats(requireNonNull(steps.get(each.getKey())));
+            isKnown &= own.isPresent();
+            own.orElse(List.of()).forEach(caveat -> described.add(caveat.describe(each.getKey())));
+        }
+        return isKnown || !described.isEmpty() ? List.copyOf(described) : null;
     }
 
     private List<String> findRetired(IndexRules rules) {
@@ -359,7 +381,7 @@ public final class Replicator implements AutoCloseable {
     }
 
     private List<String> findWarnings(IndexRules rules) {
-        var warnings = new ArrayList<String>();
+        var warnings = new ArrayList<>(caveats().orElse(List.of()));
         // Only "evenkeel replicate" warns about per-cluster settings that match no selected index. In the pipeline,
         // such settings may belong to other services.
         if (settings.isByHand()) {

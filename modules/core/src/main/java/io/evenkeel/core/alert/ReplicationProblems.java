@@ -3,12 +3,15 @@ package io.evenkeel.core.alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.remedy.Remedy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the problem reports of a writer about the replicated indices of a service. */
 public record ReplicationProblems(ServiceId service) {
+
+    private static final int CAVEATS_NAMED = 5;
 
     /**
      * @param findings the indices that differ, with examples
@@ -46,6 +49,28 @@ public record ReplicationProblems(ServiceId service) {
                                 "copies of deleted indices are filling the passive cluster of service " + service,
                                 List.of(warning), null)
                         .withLabel(Labels.SERVICE, service.value());
+    }
+
+    /**
+     * Reports or resolves DefinitionsDiffer for copies that follow their source, but may answer differently.
+     *
+     * @param caveats what is wrong with each copy, and what to do
+     */
+    public ProblemReported caveats(List<String> caveats) {
+        var name = AlertName.DEFINITIONS_DIFFER;
+        String source = source() + "/copies";
+        if (caveats.isEmpty()) {
+            return ProblemReported.resolved(name, source, "no copy of service " + service + " needs attention");
+        }
+        var lines = new ArrayList<>(caveats.subList(0, Math.min(caveats.size(), CAVEATS_NAMED)));
+        if (caveats.size() > CAVEATS_NAMED) {
+            lines.add("'evenkeel doctor' lists " + (caveats.size() - CAVEATS_NAMED) + " more");
+        }
+        lines.add("Replication continues, and this blocks no failover");
+        return ProblemReported
+                .firing(name, source, Severity.WARN,
+                        "the copies of service " + service + " may answer differently than their source", lines, null)
+                .withLabel(Labels.SERVICE, service.value());
     }
 
     private ProblemReported firing(AlertName name, Severity severity, String what, List<String> lines) {

@@ -104,7 +104,9 @@ public final class CopyCloser {
         // Read the metadata of the copy again, because the caller may just have changed its mapping.
         var copy = clusters.target().state().reread(polled);
         var actual = clusters.target().state().readDefinition(copy);
-        var wanted = clusters.forCopy(copy.name(), IndexDefinition.readCopyable(clusters.source(), source), actual);
+        var original = clusters.source().state().readDefinition(source);
+        var _ = new RefusalCheck(clusters).checkExistingCopy(original);
+        var wanted = clusters.forCopy(copy.name(), original, actual);
         if (wanted.changesForClosed(actual).isEmpty()) {
             return;
         }

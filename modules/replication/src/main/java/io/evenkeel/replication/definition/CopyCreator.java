@@ -47,7 +47,8 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
      */
     public Definition check(Step.Create step, IndexRules rules) throws ClusterException {
         String name = step.source().name();
-        var definition = clusters.forCopy(name, IndexDefinition.readCopyable(clusters.source(), step.source()), null);
+        new RefusalCheck(clusters).requireNewCopy(step.source());
+        var definition = clusters.forCopy(name, clusters.source().state().readDefinition(step.source()), null);
         var occupant = step.occupant();
         if (!rules.registry().links().containsKey(name)) {
             if (isCopyOf(rules.target(), name)) {
@@ -129,7 +130,7 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
     public void resync(String name, IndexRules rules) throws ClusterException {
         var source = rules.source().indices().get(name);
         if (source != null) {
-            var _ = IndexDefinition.readCopyable(clusters.source(), source);
+            new RefusalCheck(clusters).requireNewCopy(source);
         }
         var _ = link(name, source, rules.target().indices().get(name), rules);
     }

@@ -11,12 +11,14 @@ import io.evenkeel.elasticsearch.index.Digester;
 import io.evenkeel.elasticsearch.index.Storage;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
+import io.evenkeel.replication.rules.Caveat;
 import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +31,7 @@ public final class IndexDefinition {
     private static final ClusterId TARGET = new ClusterId("target");
 
     private record Followed(long sourceVersion, long targetVersion, ReadFormat format, List<String> differences,
-            List<String> pipelines, boolean hasLeftovers) {}
+            List<Caveat> caveats, List<String> pipelines, boolean hasLeftovers) {}
 
     private final Clusters clusters;
     private volatile @Nullable Followed followed;
@@ -58,6 +60,12 @@ public final class IndexDefinition {
     public List<String> differences() {
         var last = followed;
         return last == null ? List.of() : last.differences();
+    }
+
+    /** Returns the caveats of the copy at the last {@link #follow}, or empty before the first one. */
+    public Optional<List<Caveat>> caveats() {
+        var last = followed;
+        return last == null ? Optional.empty() : Optional.of(last.caveats());
     }
 
     /**
@@ -94,7 +102,8 @@ public final class IndexDefinition {
 
     private synchronized void update(IndexMetadata source, IndexMetadata copy) throws ClusterException {
         if (!isCurrent(source, copy)) {
-            var original = readCopyable(clusters.source(), source);
+            var original = clusters.source().state().readDefinition(source);
+            var caveats = new RefusalCheck(clusters).checkExistingCopy(original);
             var actual = clusters.target().state().readDefinition(copy);
             var wanted = clusters.forCopy(copy.name(), original, actual);
             var settings = wanted.changesFor(actual);
@@ -115,7 +124,7 @@ public final class IndexDefinition {
             var differences = new ArrayList<>(describeDifferences(wanted, actual));
             differences.addAll(original.findUnexpected(clusters.source().ownSettings().find(List.of(source.name()))));
             followed = new Followed(source.version(), copy.version(), format(wanted, source, copy),
-                    List.copyOf(differences), ClusterMetadata.findPipelines(wanted.tree()).toList(),
+                    List.copyOf(differences), caveats, ClusterMetadata.findPipelines(wanted.tree()).toList(),
                     !wanted.changesForClosed(actual).equals(wanted.changesFor(actual)));
         }
     }
@@ -158,20 +167,6 @@ public final class IndexDefinition {
         return new ReadFormat(source == null ? true : wholeSource(clusters.source(), source),
                 wholeSource(clusters.target(), copy), definition.maxHits(),
                 new Digester(Storage.findVectors(definition.mapping())), definition.refreshesItself());
-    }
-
-    /**
-     * Reads the settings and mappings of an index, and checks that replication supports them.
-     *
-     * @throws ClusterException also if the documents of the index cannot be copied exactly
-     */
-    static Definition readCopyable(ReplicatedCluster cluster, IndexMetadata index) throws ClusterException {
-        var definition = cluster.state().readDefinition(index);
-        var refusal = definition.findRefusal();
-        if (refusal.isPresent()) {
-            throw FailureCode.UNSUPPORTED_INDEX.exception(refusal.get().cause() + ". " + refusal.get().advice());
-        }
-        return definition;
     }
 
     private void change(IndexMetadata copy, String part, JsonNode body) throws ClusterException {

@@ -19,6 +19,7 @@ import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.CopyCreator;
+import io.evenkeel.replication.definition.RefusalCheck;
 import io.evenkeel.replication.definition.TemporaryTemplates;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FollowedIndex;
@@ -309,7 +310,7 @@ public final class Rewind {
 
     private void add(String name, RewindStep.Resync resync) throws ClusterException {
         var source = rules.forward().source().indices().get(name);
-        if (isCopyable(clusters.source(), source)
+        if ((source == null || new RefusalCheck(clusters).findForNewCopy(source).isEmpty())
                 && isCopyable(clusters.target(), source == null ? resync.target() : null)) {
             long documents = resync.target() == null ? 0 : clusters.target().count(name);
             resyncs.add(name);

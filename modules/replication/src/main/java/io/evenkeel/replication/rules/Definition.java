@@ -34,9 +34,6 @@ public record Definition(JsonNode tree, JsonNode mapping, Set<String> own) {
             "lifecycle\\.name|(plugins|opendistro)\\.index_state_management\\.(policy_id|rollover_alias|auto_manage)");
     private static final String USE_THE_QUEUE = "Write it through the queue, or restore snapshots";
 
-    /** Why the documents of an index cannot be copied exactly, and what to use instead. */
-    public record Refusal(String cause, String advice) {}
-
     /**
      * Extracts the settings and mappings from a cluster's description of an index.
      *
@@ -100,24 +97,24 @@ public record Definition(JsonNode tree, JsonNode mapping, Set<String> own) {
                 .stream()
                 .anyMatch(setting -> LIFECYCLE.matcher(setting.getKey()).matches()
                         && !setting.getValue().asText().matches("|false"))) {
-            refusal = new Refusal("it has a lifecycle policy", "Write logs through the queue, with mode: append");
+            refusal = Refusal.ofAnyCopy("it has a lifecycle policy", "Write logs through the queue, with mode: append");
         } else if (is("disable_sequence_numbers", "true")) {
-            refusal = new Refusal("it has no sequence numbers", USE_THE_QUEUE);
+            refusal = Refusal.ofAnyCopy("it has no sequence numbers", USE_THE_QUEUE);
         } else if (!source.path("enabled").asBoolean(true) || is("mapping.source.mode", "disabled")) {
-            refusal = new Refusal("it stores no _source", USE_THE_QUEUE);
+            refusal = Refusal.ofAnyCopy("it stores no _source", USE_THE_QUEUE);
         } else if (!source.path("includes").isEmpty() || !source.path("excludes").isEmpty()) {
-            refusal = new Refusal("its _source is filtered, so a copy would lack fields", USE_THE_QUEUE);
+            refusal = Refusal.ofAnyCopy("its _source is filtered, so a copy would lack fields", USE_THE_QUEUE);
         } else if (source.path("mode").asText().equals("synthetic") || is("mapping.source.mode", "synthetic")
                 || is("mode", "logsdb|time_series") || is("derived_source.enabled", "true")) {
-            refusal = new Refusal("it rebuilds _source from its fields, so a copy would differ", USE_THE_QUEUE);
+            refusal = Refusal.ofAnyCopy("it rebuilds _source from its fields, so a copy would differ", USE_THE_QUEUE);
         } else if (is("final_pipeline", "(?!_none$).+")) {
-            refusal = new Refusal("it has a final pipeline, which would run again in the target",
+            refusal = Refusal.ofAnyCopy("it has a final pipeline, which would run again in the target",
                     "Make that its default_pipeline");
         } else if (mapping.path("properties")
                 .findValuesAsText("type")
                 .stream()
                 .anyMatch(type -> type.matches("semantic(_text)?"))) {
-            refusal = new Refusal("it has a semantic field, which the target would compute again", USE_THE_QUEUE);
+            refusal = Refusal.ofAnyCopy("it has a semantic field, which the target would compute again", USE_THE_QUEUE);
         }
         return Optional.ofNullable(refusal);
     }

@@ -126,6 +126,15 @@ final class Direction implements AutoCloseable {
                 .map(capacity -> new ReplicationProblems(service.id()).retiredCopies(capacity.warning()));
     }
 
+    /** Returns the alert about copies that have caveats, or its resolution. Any thread may call this. */
+    Optional<ProblemReported> findCaveatProblem() {
+        var running = replicator;
+        if (running == null) {
+            return Optional.empty();
+        }
+        return running.caveats().map(new ReplicationProblems(service.id())::caveats);
+    }
+
     /** Starts replication or advances a reversal if needed, and stores a report in the target. */
     void advance() throws ClusterException, InterruptedException {
         var earlier = readReport();

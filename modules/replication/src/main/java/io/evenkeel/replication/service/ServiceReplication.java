@@ -126,6 +126,15 @@ public final class ServiceReplication implements AutoCloseable {
         return current == null ? Optional.empty() : current.findCapacityProblem();
     }
 
+    /**
+     * Returns the alert about copies that continue although they may answer differently, or its resolution. Returns
+     * empty unless this process has checked the copies.
+     */
+    public Optional<ProblemReported> findCaveatProblem() {
+        var current = direction;
+        return current == null ? Optional.empty() : current.findCaveatProblem();
+    }
+
     /** Returns empty unless this process is replicating the indices of the service. */
     public Optional<CopyComparison.Running> findRunning() {
         var current = direction;

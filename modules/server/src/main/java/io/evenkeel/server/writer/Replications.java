@@ -99,7 +99,8 @@ final class Replications implements AutoCloseable {
     List<ProblemReported> problems() {
         return members.stream()
                 .flatMap(each -> Stream.of(each.comparison.findDifferences(),
-                        Optional.ofNullable(each.comparisonFailure), each.replication.findCapacityProblem()))
+                        Optional.ofNullable(each.comparisonFailure), each.replication.findCapacityProblem(),
+                        each.replication.findCaveatProblem()))
                 .flatMap(Optional::stream)
                 .toList();
     }
