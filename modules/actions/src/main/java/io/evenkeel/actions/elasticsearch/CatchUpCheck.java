@@ -49,8 +49,7 @@ record CatchUpCheck(ClusterSession from, ClusterSession to, ServiceId service, D
         String timeField = index.timeField();
         var query = Map.of("size", 0, "track_total_hits", true, "aggs",
                 timeField == null ? Map.of() : Map.of("newest", Map.of("max", Map.of("field", timeField))));
-        var found = session.send("POST", path + "/_search?ignore_unavailable=true&allow_partial_search_results=false",
-                query);
+        var found = session.search(path + "/_search?ignore_unavailable=true&allow_partial_search_results=false", query);
         var total = found.at("/hits/total/value");
         if (refreshed.at("/_shards/failed").asInt() > 0 || !total.isNumber()) {
             throw new CallFailedException(

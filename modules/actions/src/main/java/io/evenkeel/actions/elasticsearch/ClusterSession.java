@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.auth.AwsRefusal;
+import io.evenkeel.elasticsearch.client.PrimaryPreference;
 import io.evenkeel.events.json.Json;
 import java.net.ConnectException;
 import java.net.URI;
@@ -46,6 +47,7 @@ final class ClusterSession implements AutoCloseable {
     private final AdminAccess access;
     private final HttpClient http;
     private final List<URI> urls;
+    private final PrimaryPreference primaries = new PrimaryPreference();
     private long deadlineNanos;
 
     ClusterSession(AdminAccess access, Duration timeout) {
@@ -105,19 +107,29 @@ final class ClusterSession implements AutoCloseable {
         }
     }
 
-    /** Sends a request. It tries the next address only if the request was certainly not sent. */
+    /** Searches the {@linkplain PrimaryPreference primary shards}. The path must have a query parameter. */
+    JsonNode search(String path, Object body) throws CallFailedException {
+        return read(primaries.search(path, each -> exchange("POST", each, body), found -> Json.tree(found.body())));
+    }
+
     JsonNode send(String method, String path, @Nullable Object body) throws CallFailedException {
+        return read(exchange(method, path, body));
+    }
+
+    /** Sends a request. It tries the next address only if the request was certainly not sent. */
+    private HttpResponse<String> exchange(String method, String path, @Nullable Object body)
+            throws CallFailedException {
         try {
             var request = request(method, path, body == null ? new byte[0] : Json.bytes(body));
-            return read(http.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BYTES))
-                    .get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
+            return http.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), MAX_BYTES))
+                    .get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException failed) {
             var cause = failed.getCause();
             boolean notSent = cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException
                     || cause instanceof SSLHandshakeException;
             if (notSent && urls.size() > 1) {
                 urls.removeFirst();
-                return send(method, path, body);
+                return exchange(method, path, body);
             }
             throw noResponse(String.valueOf(cause));
         } catch (TimeoutException _) {

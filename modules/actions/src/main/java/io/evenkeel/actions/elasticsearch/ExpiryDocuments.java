@@ -46,7 +46,7 @@ record ExpiryDocuments(ClusterSession session, String index, ServiceId service) 
     Stored read() throws CallFailedException {
         // The response has the resolved bound of the range, which is the time of the cluster.
         var clock = Map.of("date_range", Map.of("field", EXPIRES_AT, "ranges", List.of(Map.of("to", "now"))));
-        var result = session.send("POST", path("/_search?request_cache=false&allow_partial_search_results=false"),
+        var result = session.search(path("/_search?request_cache=false&allow_partial_search_results=false"),
                 Map.of("size", 0, "query", Map.of("term", Map.of(SERVICE, service.value())), "aggs",
                         Map.of("clock", clock, "expiry", Map.of("max", Map.of("field", EXPIRES_AT)))));
         var now = result.at("/aggregations/clock/buckets/0/to");

@@ -74,6 +74,7 @@ public final class ClusterClient implements AutoCloseable {
 
     private final ClusterAccess access;
     private final String name;
+    private final PrimaryPreference primaries = new PrimaryPreference();
     private volatile SSLContext tls;
     private volatile Rest5Client client;
     private volatile HttpHost lastResponded;
@@ -195,12 +196,16 @@ public final class ClusterClient implements AutoCloseable {
     /**
      * Searches the documents as they are stored, bypassing search pipelines. In OpenSearch, the default search pipeline
      * of an index could otherwise filter or change the results. If the engine rejects the parameter, the search is
-     * repeated without it.
+     * repeated without it. It reads the {@linkplain PrimaryPreference primary shards}.
      *
      * @param path must already have at least one query parameter
      * @param mayBeLarge allows a response of 32 MiB instead of 8 MiB
      */
     public ClusterResponse search(String path, Map<String, ?> body, boolean mayBeLarge) throws ClusterException {
+        return primaries.search(path, each -> searchStored(each, body, mayBeLarge), ClusterResponse::body);
+    }
+
+    private ClusterResponse searchStored(String path, Map<String, ?> body, boolean mayBeLarge) throws ClusterException {
         if (lacksSearchPipelinesUntil.hasPassed()) {
             String bypassing = path + "&search_pipeline=_none";
             var response = mayBeLarge ? post(bypassing, body) : postForSmallResponse(bypassing, body);

@@ -12,6 +12,7 @@ import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.facts.WriteAttempts;
+import io.evenkeel.elasticsearch.client.PrimaryPreference;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.Elasticsearch;
@@ -52,6 +53,7 @@ public final class DataProbe {
     private final Map<String, Instant> emptyAt = new HashMap<>();
 
     private final Map<ClusterId, IndexChecker> checkers = new HashMap<>();
+    private final Map<ClusterId, PrimaryPreference> preferences = new HashMap<>();
     private final Map<ClusterId, WriteAttemptWatch> watches = new HashMap<>();
     /** The indices that this agent has seen in any cluster. */
     private final Set<String> existed = new HashSet<>();
@@ -81,7 +83,8 @@ public final class DataProbe {
                 problems.add(cluster.id() + ": no node responds as a member of the cluster");
                 continue;
             }
-            var reader = new IndexReader(cluster.http(), nodes.getLast().url());
+            var reader = new IndexReader(cluster.http(), nodes.getLast().url(),
+                    preferences.computeIfAbsent(cluster.id(), _ -> new PrimaryPreference()));
             if (nodes.getLast().hasMaster()) {
                 readers.put(cluster.id(), reader);
             } else {

@@ -10,6 +10,7 @@ import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.facts.IndexData.Documents;
 import io.evenkeel.core.facts.WriteActivity;
 import io.evenkeel.core.probe.Proof;
+import io.evenkeel.elasticsearch.client.PrimaryPreference;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.http.Elasticsearch;
 import io.evenkeel.probe.http.ProbeHttp;
@@ -32,7 +33,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Reads indices through one node for a data comparison. A result that lacks some shards is marked as partial. */
-public record IndexReader(ProbeHttp http, String url) {
+public record IndexReader(ProbeHttp http, String url, PrimaryPreference primaries) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int SAMPLE_SIZE = 50;
@@ -57,6 +58,10 @@ public record IndexReader(ProbeHttp http, String url) {
         Documents documents() {
             return new Documents(count, times.isEmpty() ? null : times.firstEntry().getValue());
         }
+    }
+
+    public IndexReader(ProbeHttp http, String url) {
+        this(http, url, new PrimaryPreference());
     }
 
     /** Sends each kind of request once, to verify that the cluster allows it. */
@@ -188,11 +193,11 @@ public record IndexReader(ProbeHttp http, String url) {
         }
         String search = "_search?allow_partial_search_results=true&source_content_type=application/json&source="
                 + encode(request);
-        var response = send(index.name(), search);
+        var response = searchPrimaries(index.name(), search);
         if (isClosed(response)) {
             // A pattern skips closed indices by itself. ignore_unavailable is not sent by default, because it also
             // hides a missing privilege.
-            response = send(index.name(), search + "&ignore_unavailable=true");
+            response = searchPrimaries(index.name(), search + "&ignore_unavailable=true");
         }
         if (hasNoShard(response)) {
             return new Hits(true, true, 0, new LinkedHashMap<>());
@@ -214,6 +219,13 @@ public record IndexReader(ProbeHttp http, String url) {
         boolean partial =
                 result.at("/_shards/successful").asInt(shards) < shards || result.at("/_shards/failed").asInt() > 0;
         return new Hits(shards > 0, partial, result.at("/hits/total/value").asLong(), times);
+    }
+
+    private ProbeResponse searchPrimaries(String index, String search) {
+        return primaries.search(path(index, "/" + search), each -> http.get(url, each, TIMEOUT),
+                response -> response instanceof ProbeResponse.Response(_, String body)
+                        ? Json.tree(body)
+                        : MissingNode.getInstance());
     }
 
     private static boolean isClosed(ProbeResponse response) {

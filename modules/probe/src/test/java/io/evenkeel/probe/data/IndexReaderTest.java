@@ -2,6 +2,8 @@ package io.evenkeel.probe.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.testing.FakeElasticsearch;
@@ -20,6 +22,16 @@ class IndexReaderTest {
                      "plain": {"settings": {"index.xpack.ccr.following_index": "false"}}}""");
 
             assertThat(new IndexReader(http, node.url()).findFollowers("*")).containsExactly("elastic", "open");
+        }
+    }
+
+    @Test
+    void documentsAreCountedOnThePrimaries() throws IOException {
+        try (var node = new FakeElasticsearch(); var http = new ProbeHttp(Credentials.NONE, 0)) {
+            var _ = new IndexReader(http, node.url())
+                    .readAll(new DirectIndex("orders", "time", DecisionPolicy.MAX_LAG));
+
+            assertThat(node.requests()).singleElement().asString().endsWith("&preference=_primary");
         }
     }
 }
