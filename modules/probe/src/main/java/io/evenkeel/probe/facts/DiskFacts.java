@@ -4,22 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.Roles;
 import io.evenkeel.core.facts.ClusterFacts.NodeDisk;
 import io.evenkeel.probe.http.ClusterIdentity;
+import io.evenkeel.probe.http.Watermark;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.StreamSupport;
 
-/**
- * Reads how much space each data node has left before it reaches the high watermark. Old versions do not report the
- * watermark, so the default settings are assumed for them.
- */
+/** Reads how much space each data node has left before it reaches the high {@link Watermark}. */
 final class DiskFacts {
-
-    /** Default of {@code cluster.routing.allocation.disk.watermark.high}. */
-    private static final double HIGH = 0.90;
-
-    /** Default of {@code cluster.routing.allocation.disk.watermark.high.max_headroom}. */
-    private static final long MAX_HEADROOM_BYTES = 150L << 30;
 
     private DiskFacts() {}
 
@@ -33,7 +25,7 @@ final class DiskFacts {
                 + Math.max(1, timeout.toMillis() / 2) + "ms";
     }
 
-    static SortedMap<String, NodeDisk> of(JsonNode response, ClusterIdentity cluster) {
+    static SortedMap<String, NodeDisk> of(JsonNode response, ClusterIdentity cluster, boolean hasHeadroom) {
         var disks = new TreeMap<String, NodeDisk>();
         for (var entry : response.path("nodes").properties()) {
             var node = entry.getValue();
@@ -43,9 +35,8 @@ final class DiskFacts {
                 for (var path : node.path("fs").path("data")) {
                     long total = path.path("total_in_bytes").asLong();
                     long available = path.path("available_in_bytes").asLong();
-                    long usual = Math.min(MAX_HEADROOM_BYTES, Math.round(total * (1 - HIGH)));
                     used += Math.max(0, total - available);
-                    room += Math.max(0, available - path.path("high_watermark_free_space_in_bytes").asLong(usual));
+                    room += Math.max(0, available - Watermark.HIGH.freeBytes(path, hasHeadroom));
                 }
                 disks.put(cluster.nodeName(entry.getKey(), node.path("name").asText()), new NodeDisk(used, room));
             }

@@ -12,6 +12,7 @@ import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.OneLine;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.probe.http.Watermark;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -189,11 +190,22 @@ public final class FactReader {
 
     private ClusterFacts withDisks(ClusterFacts facts, String url, Map<FactGroup, Long> times) {
         long startedAt = nanoTime.getAsLong();
-        return get(url, DiskFacts.path(subject.timeout()), FactGroup.DISKS).map(response -> {
-            times.put(FactGroup.DISKS, startedAt);
-            return new ClusterFacts(facts.cluster(), facts.agent(), facts.ages(), facts.membership(), facts.copies(),
-                    facts.allocation(), facts.shutdowns(), DiskFacts.of(response, cluster), facts.scalingGroups());
-        }).orElse(facts);
+        var stats = get(url, DiskFacts.path(subject.timeout()), FactGroup.DISKS).orElse(null);
+        if (stats == null) {
+            return facts;
+        }
+        boolean hasHeadroom = false;
+        if (Watermark.HIGH.dependsOnVersion(stats.path("nodes"))) {
+            var version = get(url, Watermark.VERSION, FactGroup.DISKS);
+            if (version.isEmpty()) {
+                return facts;
+            }
+            hasHeadroom = Watermark.hasHeadroom(version.get());
+        }
+        times.put(FactGroup.DISKS, startedAt);
+        return new ClusterFacts(facts.cluster(), facts.agent(), facts.ages(), facts.membership(), facts.copies(),
+                facts.allocation(), facts.shutdowns(), DiskFacts.of(stats, cluster, hasHeadroom),
+                facts.scalingGroups());
     }
 
     private ClusterFacts withScaling(ClusterFacts facts, Map<FactGroup, Long> times) {

@@ -1,6 +1,7 @@
 package io.evenkeel.probe.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.probe.FailureReason;
@@ -9,13 +10,13 @@ import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.http.OneLine;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
+import io.evenkeel.probe.http.Watermark;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import java.util.stream.StreamSupport;
 
 /**
  * Detects nodes that have a data path beyond the flood-stage watermark, at which Elasticsearch rejects writes.
@@ -34,12 +35,6 @@ public final class DiskWatch {
      * How long a node's last disk usage reading stays valid. Three intervals allow two consecutive requests to fail.
      */
     static final Duration VALID_FOR = INTERVAL.multipliedBy(3);
-
-    /** Default of {@code cluster.routing.allocation.disk.watermark.flood_stage}. */
-    private static final double FLOOD_STAGE = 0.95;
-
-    /** Default of {@code cluster.routing.allocation.disk.watermark.flood_stage.max_headroom}. */
-    private static final long MAX_HEADROOM_BYTES = 100L << 30;
 
     private static final String PATH = "/_nodes/_local/stats/fs?filter_path=nodes.*.name,nodes.*.fs.data&timeout=";
 
@@ -89,19 +84,29 @@ public final class DiskWatch {
         // The server-side timeout is shorter, so that a node without a master responds in time and the connection stays
         // usable.
         long serverMillis = Math.max(1, timeout.toMillis() * 3 / 4);
-        if (http.getBrief(target.watchedUrl(), PATH + serverMillis + "ms",
-                timeout) instanceof ProbeResponse.Response(int status, String body) && status == 200) {
-            responded(target, now, Json.tree(body).path("nodes"));
+        var stats = read(target, PATH + serverMillis + "ms", timeout).path("nodes");
+        boolean hasHeadroom = false;
+        if (Watermark.FLOOD_STAGE.dependsOnVersion(stats)) {
+            var version = read(target, Watermark.VERSION, timeout.dividedBy(4));
+            if (version.isMissingNode()) {
+                return;
+            }
+            hasHeadroom = Watermark.hasHeadroom(version);
+        }
+        for (var node : stats) {
+            if (node.path("name").asText().equals(target.member().name())) {
+                nodes.put(target.node(),
+                        new Seen(target.incarnation(), now, nanoTime.getAsLong(), findFull(node, hasHeadroom)));
+            }
         }
     }
 
-    private void responded(NodeTarget target, long requestedAt, JsonNode response) {
-        for (var node : response) {
-            if (node.path("name").asText().equals(target.member().name())) {
-                nodes.put(target.node(),
-                        new Seen(target.incarnation(), requestedAt, nanoTime.getAsLong(), fullest(node)));
-            }
-        }
+    /** Returns a missing node if the request fails. */
+    private JsonNode read(NodeTarget target, String path, Duration timeout) {
+        var response = http.getBrief(target.watchedUrl(), path, timeout);
+        return response instanceof ProbeResponse.Response(int status, String body) && status == 200
+                ? Json.tree(body)
+                : MissingNode.getInstance();
     }
 
     private Optional<String> full(NodeTarget target) {
@@ -114,31 +119,24 @@ public final class DiskWatch {
                 .filter(seen -> seen.incarnation().equals(target.incarnation()));
     }
 
-    private static Optional<String> fullest(JsonNode node) {
-        return StreamSupport.stream(node.path("fs").path("data").spliterator(), false)
-                .filter(DiskWatch::isFull)
-                .findFirst()
-                .map(DiskWatch::described);
+    private static Optional<String> findFull(JsonNode node, boolean hasHeadroom) {
+        for (var path : node.at("/fs/data")) {
+            long floodStage = path.path("frozen_flood_stage_free_space_in_bytes")
+                    .asLong(Watermark.FLOOD_STAGE.freeBytes(path, hasHeadroom));
+            if (path.path("total_in_bytes").asLong() > 0 && path.has("available_in_bytes")
+                    && path.path("available_in_bytes").asLong() < floodStage) {
+                return Optional.of(described(path, floodStage));
+            }
+        }
+        return Optional.empty();
     }
 
-    private static boolean isFull(JsonNode path) {
-        return path.path("total_in_bytes").asLong() > 0 && path.has("available_in_bytes")
-                && path.path("available_in_bytes").asLong() < floodStageBytes(path);
-    }
-
-    /** Returns the flood-stage threshold that the node reports. Old versions report none, so the defaults apply. */
-    private static long floodStageBytes(JsonNode path) {
-        long usual = Math.min(MAX_HEADROOM_BYTES, Math.round(path.path("total_in_bytes").asLong() * (1 - FLOOD_STAGE)));
-        return path.path("frozen_flood_stage_free_space_in_bytes")
-                .asLong(path.path("flood_stage_free_space_in_bytes").asLong(usual));
-    }
-
-    private static String described(JsonNode path) {
+    private static String described(JsonNode path, long floodStage) {
         double total = path.path("total_in_bytes").asLong();
         double free = path.path("available_in_bytes").asLong();
         return OneLine.line(
                 String.format(Locale.ROOT, "data path %s is %.1f %% full: %.1f of %.1f GB left, flood stage at %.1f GB",
                         path.path("path").asText("?"), 100 * (1 - free / total), free / (1 << 30), total / (1 << 30),
-                        (double) floodStageBytes(path) / (1 << 30)));
+                        (double) floodStage / (1 << 30)));
     }
 }

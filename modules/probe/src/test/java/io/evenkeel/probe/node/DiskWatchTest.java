@@ -56,8 +56,10 @@ final class DiskWatchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"200, 10, false", "200, 9, true", "4000, 150, false", "4000, 99, true"})
-    void withoutAWatermarkFromTheNodeTheDefaultsApply(long total, long free, boolean full) {
+    @CsvSource({"8.11.0, 200, 10, false", "8.11.0, 200, 9, true", "8.11.0, 4000, 150, false", "8.5.0, 4000, 99, true",
+            "8.4.3, 4000, 150, true", "7.17.9, 4000, 150, true", "3.5.0, 4000, 150, true", "3.5.0, 4000, 201, false"})
+    void withoutAWatermarkFromTheNodeTheDefaultsOfItsVersionApply(String version, long total, long free, boolean full) {
+        node.local(200, "{\"nodes\":{\"x\":{\"version\":\"" + version + "\"}}}");
         node.disk(200, body("n1", total * GB, free * GB, "\"type\":\"ext4\""));
         disks.refreshIfDue(target("i-1"), PATIENT);
 
