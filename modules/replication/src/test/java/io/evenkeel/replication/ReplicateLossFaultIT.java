@@ -72,10 +72,13 @@ final class ReplicateLossFaultIT extends ShopFixture {
         shop.assertEqual("@");
     }
 
-    /** The row without a value stands for the unassigned shards. */
+    /** A frozen node is always full, but holds no copy. */
     private void fillDisk(FaultyProxy proxy, int percent) {
-        String rows = "[{'disk.percent': '10'}, {'disk.percent': '%d'}, {'disk.percent': null}]".formatted(percent);
-        proxy.answers.put("/_cat/allocation", new Answer(200, shop.expand(rows)));
+        String node = "{'roles': ['%s'], 'fs': {'total': {'total_in_bytes': 100, 'available_in_bytes': %d}}}";
+        proxy.answers.put("/_nodes/stats/fs",
+                new Answer(200,
+                        shop.expand("{'nodes': {'a': %s, 'b': %s, 'c': %s}}".formatted(node.formatted("data", 90),
+                                node.formatted("data_content", 100 - percent), node.formatted("data_frozen", 5)))));
     }
 
     @Test

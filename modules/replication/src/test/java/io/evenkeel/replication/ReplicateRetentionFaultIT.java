@@ -51,7 +51,8 @@ final class ReplicateRetentionFaultIT extends ShopFixture {
         replication.keepDeleted(WEEK);
         try (var proxy = new FaultyProxy(shop.target)) {
             shop.target = proxy.url();
-            proxy.answers.put("/_cat/allocation", new FaultyProxy.Answer(200, "[{\"disk.percent\": \"94\"}]"));
+            proxy.answers.put("/_nodes/stats/fs", new FaultyProxy.Answer(200, shop.expand(
+                    "{'nodes': {'a': {'roles': ['data'], 'fs': {'total': {'total_in_bytes': 100, 'available_in_bytes': 6}}}}}")));
             replication.onceAfter(WEEK.minusHours(1));
             assertThat(shop.retired()).hasSize(1);
 

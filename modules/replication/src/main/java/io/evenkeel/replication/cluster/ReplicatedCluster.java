@@ -34,6 +34,9 @@ public final class ReplicatedCluster {
 
     private static final long DEFAULT_SHARDS_PER_NODE = 1_000;
 
+    /** The roles of the nodes that hold copies. The disk of a frozen node, for example, is always full of its cache. */
+    private static final Set<String> COPY_ROLES = Set.of("data", "data_content", "data_hot");
+
     /**
      * After a cluster has rejected a read from a specific node, how long to wait before trying such a read again. The
      * same URL may later point to Elasticsearch, which does not support the substitute, {@code preference=_primary}.
@@ -242,14 +245,18 @@ public final class ReplicatedCluster {
         return found;
     }
 
-    /** Returns the usage of the fullest disk, from 0 to 1. */
+    /** Returns the usage of the fullest disk among the nodes that hold copies, from 0 to 1. */
     public double readDiskUsed() throws ClusterException {
-        return client.get("/_cat/allocation?format=json&h=disk.percent")
+        double fullest = 0;
+        for (var node : client.get("/_nodes/stats/fs?timeout=5s&filter_path=error,nodes.*.roles,nodes.*.fs.total")
                 .orThrow()
-                .valueStream()
-                .mapToDouble(node -> node.path("disk.percent").asDouble() / 100)
-                .max()
-                .orElse(0);
+                .path("nodes")) {
+            double total = node.at("/fs/total/total_in_bytes").asLong();
+            if (total > 0 && node.path("roles").valueStream().map(JsonNode::asText).anyMatch(COPY_ROLES::contains)) {
+                fullest = Math.max(fullest, (total - node.at("/fs/total/available_in_bytes").asLong()) / total);
+            }
+        }
+        return fullest;
     }
 
     /**
